@@ -15,8 +15,8 @@
   <description>The claim and the business rows of an event in one transaction.</description>
 
   <properties>
-    <mutation.classes>*.FailurePolicy*History,*.FailurePolicy,*.FollowerTrial,*.CommitFence</mutation.classes>
-    <mutation.tests>*.VerdictsTest,*.CommitFenceTest,*.FollowerTrialTest,*.RareRunsTest,*.SlowServerTest</mutation.tests>
+    <mutation.classes>*.FailurePolicy*History,*.FailurePolicy,*.NextRecordsProbe,*.CommitFence</mutation.classes>
+    <mutation.tests>*.VerdictsTest,*.CommitFenceTest,*.NextRecordsProbeTest,*.RareRunsTest,*.SlowServerTest</mutation.tests>
   </properties>
 
   <dependencies>

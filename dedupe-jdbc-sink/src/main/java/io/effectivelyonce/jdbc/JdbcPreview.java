@@ -49,7 +49,7 @@ final class JdbcPreview {
         }
         List<StatementExplanation> explanations = described.explain(config.runOrder());
         // the explanations say so themselves if events are kept apart
-        String way = described.sharedState().isEmpty()
+        String way = described.batchRestriction().isEmpty()
                 ? " " + config.transactionPerEvent().explain(Optional.empty())
                 : "";
         List<Effect> effects = new ArrayList<>();

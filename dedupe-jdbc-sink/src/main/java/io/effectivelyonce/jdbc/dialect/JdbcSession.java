@@ -7,7 +7,7 @@ import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.jdbc.offsets.PartitionStarts;
 import io.effectivelyonce.jdbc.row.RowChange;
-import io.effectivelyonce.jdbc.sharing.SharedState;
+import io.effectivelyonce.jdbc.sharing.BatchRestriction;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.sink.RecordException;
 import java.sql.Connection;
@@ -37,18 +37,18 @@ public abstract class JdbcSession implements WriteSession {
 
     @Override
     public boolean needsOwnTransaction(Optional<RowChange> row, List<StatementRun> runs) {
-        return needs(row, SharedState.Need.OWN_TRANSACTION);
+        return needs(row, BatchRestriction.Need.OWN_TRANSACTION);
     }
 
     @Override
     public boolean needsOwnCommit(Optional<RowChange> row) {
-        return needs(row, SharedState.Need.OWN_COMMIT);
+        return needs(row, BatchRestriction.Need.OWN_COMMIT);
     }
 
-    private boolean needs(Optional<RowChange> row, SharedState.Need need) {
-        Optional<SharedState> shared = row.isPresent()
-                ? tables().orElseThrow().sharedState(row.get())
-                : statements().sharedState();
+    private boolean needs(Optional<RowChange> row, BatchRestriction.Need need) {
+        Optional<BatchRestriction> shared = row.isPresent()
+                ? tables().orElseThrow().batchRestriction(row.get())
+                : statements().batchRestriction();
         return shared.isPresent() && shared.get().need() == need;
     }
 

@@ -13,7 +13,7 @@ import io.effectivelyonce.jdbc.postgres.claims.PostgresOffsetsTable;
 import io.effectivelyonce.jdbc.postgres.encoding.ValueEncoder;
 import io.effectivelyonce.jdbc.postgres.statement.LoopStatement;
 import io.effectivelyonce.jdbc.postgres.statement.LoopStatement.Execution;
-import io.effectivelyonce.jdbc.postgres.statement.PreparedStatements;
+import io.effectivelyonce.jdbc.postgres.statement.PostgresStatements;
 import io.effectivelyonce.jdbc.postgres.table.ServerLoopRowStatements;
 import io.effectivelyonce.sink.RecordException;
 import java.sql.Connection;
@@ -89,18 +89,18 @@ final class PostgresCommitLoop implements CommitLoop {
     private final Connection connection;
     private final JdbcSinkConfig config;
     private final BeginStatement begin;
-    private final PreparedStatements statements;
+    private final PostgresStatements statements;
     private final PostgresOffsetsTable offsetsTable;
-    private final LoopClaims claims;
+    private final CommitLoopClaims claims;
 
     PostgresCommitLoop(
-            Connection connection, JdbcSinkConfig config, BeginStatement begin, PreparedStatements statements) {
+            Connection connection, JdbcSinkConfig config, BeginStatement begin, PostgresStatements statements) {
         this.connection = connection;
         this.config = config;
         this.begin = begin;
         this.statements = statements;
         this.offsetsTable = new PostgresOffsetsTable(config.offsets().orElseThrow());
-        this.claims = new LoopClaims(config);
+        this.claims = new CommitLoopClaims(config);
     }
 
     @Override

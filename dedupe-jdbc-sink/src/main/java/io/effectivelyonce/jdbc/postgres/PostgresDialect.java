@@ -15,7 +15,7 @@ import io.effectivelyonce.jdbc.postgres.claims.BeginStatement;
 import io.effectivelyonce.jdbc.postgres.claims.PostgresClaimsTable;
 import io.effectivelyonce.jdbc.postgres.claims.PostgresOffsetsTable;
 import io.effectivelyonce.jdbc.postgres.claims.SharedConsumerCheck;
-import io.effectivelyonce.jdbc.postgres.statement.PreparedStatements;
+import io.effectivelyonce.jdbc.postgres.statement.PostgresStatements;
 import io.effectivelyonce.jdbc.postgres.table.PostgresTableMode;
 import io.effectivelyonce.jdbc.statement.Statements;
 import io.effectivelyonce.jdbc.table.TableModeContext;
@@ -56,7 +56,7 @@ public final class PostgresDialect implements Dialect {
 
     @Override
     public Statements describe(Connection connection) throws DatabaseException {
-        return PreparedStatements.describe(connection, config);
+        return PostgresStatements.describe(connection, config);
     }
 
     @Override

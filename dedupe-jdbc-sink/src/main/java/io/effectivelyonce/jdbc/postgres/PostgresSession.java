@@ -15,7 +15,7 @@ import io.effectivelyonce.jdbc.dialect.JdbcSession;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.jdbc.postgres.claims.BeginStatement;
 import io.effectivelyonce.jdbc.postgres.claims.SharedConsumerCheck;
-import io.effectivelyonce.jdbc.postgres.statement.PreparedStatements;
+import io.effectivelyonce.jdbc.postgres.statement.PostgresStatements;
 import io.effectivelyonce.jdbc.postgres.table.BlockedChangeFinder;
 import io.effectivelyonce.jdbc.postgres.table.PostgresTableMode;
 import io.effectivelyonce.jdbc.postgres.table.PostgresTriggersAndCascades;
@@ -52,7 +52,7 @@ final class PostgresSession extends JdbcSession {
     private static final Map<String, String> BY_INDEX = Map.of("enable_seqscan", "off");
 
     private final Optional<SharedConsumerCheck> sharedConsumer;
-    private final PreparedStatements statements;
+    private final PostgresStatements statements;
     private final PreparedStatement commitIfCurrent;
     private final Optional<TableWriter> tables;
     private final Optional<TableConfig> tableConfig;
@@ -74,7 +74,7 @@ final class PostgresSession extends JdbcSession {
         super(DatabaseKind.POSTGRES, connection, offsets);
         this.sharedConsumer = sharedConsumer;
         this.executor = connection.unwrap(BaseConnection.class).getQueryExecutor();
-        this.statements = PreparedStatements.describe(connection, config);
+        this.statements = PostgresStatements.describe(connection, config);
         this.commitIfCurrent = statements.commitIfCurrent();
         this.tableConfig = config.table();
         this.tables = config.table().map(rows -> new TableWriter(PostgresTableMode.on(connection, others, config)));
@@ -168,7 +168,7 @@ final class PostgresSession extends JdbcSession {
     public boolean givesNoValue(Optional<RowChange> row, List<StatementRun> runs, DatabaseException failure)
             throws SQLException {
         try {
-            return new RefusingColumns(row, runs).getNoValue(connection, failure);
+            return new ViolatedColumns(row, runs).getNoValueFromEvent(connection, failure);
         } finally {
             rollback();
         }

@@ -1,6 +1,6 @@
 package io.effectivelyonce.jdbc.sharing;
 
-import io.effectivelyonce.jdbc.sharing.SharedState.Need;
+import io.effectivelyonce.jdbc.sharing.BatchRestriction.Need;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -13,20 +13,20 @@ public enum TransactionPerEvent {
 
     public static final String OPTION = "transaction.per.event";
 
-    static final SharedState CONFIGURED = new SharedState(Need.OWN_TRANSACTION, "the configuration says so");
+    static final BatchRestriction CONFIGURED = new BatchRestriction(Need.OWN_TRANSACTION, "the configuration says so");
 
     /** The finding that decides how the events of statements, or of a table, are written. */
-    public Optional<SharedState> forStatements(List<SharedState> found) {
+    public Optional<BatchRestriction> forStatements(List<BatchRestriction> found) {
         return this == ALWAYS
                 ? Optional.of(CONFIGURED)
                 : found.stream()
                         .filter(each -> this == AUTO || each.sharesTransaction())
-                        .min(Comparator.comparing(SharedState::need));
+                        .min(Comparator.comparing(BatchRestriction::need));
     }
 
     /** Says in one line how events are committed, and why. */
-    public String explain(Optional<SharedState> decided) {
-        return decided.map(SharedState::toString)
+    public String explain(Optional<BatchRestriction> decided) {
+        return decided.map(BatchRestriction::toString)
                 .orElse("Events share a transaction, because "
                         + (this == NEVER
                                 ? "the configuration says so."

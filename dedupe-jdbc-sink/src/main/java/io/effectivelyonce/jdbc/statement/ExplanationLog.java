@@ -1,7 +1,7 @@
 package io.effectivelyonce.jdbc.statement;
 
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
-import io.effectivelyonce.jdbc.sharing.SharedState;
+import io.effectivelyonce.jdbc.sharing.BatchRestriction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +15,7 @@ public final class ExplanationLog {
     private List<String> logged = List.of();
 
     public synchronized void update(Statements statements, JdbcSinkConfig config) {
-        Optional<SharedState> shared = statements.sharedState();
+        Optional<BatchRestriction> shared = statements.batchRestriction();
         List<String> lines = new ArrayList<>();
         // table mode says it for each table
         if (config.table().isEmpty()) {

@@ -1,6 +1,6 @@
 package io.effectivelyonce.jdbc.statement;
 
-import io.effectivelyonce.jdbc.sharing.SharedState;
+import io.effectivelyonce.jdbc.sharing.BatchRestriction;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,7 +29,7 @@ public record StatementExplanation(String statement, Method method, boolean summ
     }
 
     /** The explanation for a statement whose executions nothing may combine. */
-    public StatementExplanation separated(SharedState shared) {
+    public StatementExplanation separated(BatchRestriction shared) {
         return new StatementExplanation(statement, Method.ROW_BY_ROW, false, List.of(shared.toString()));
     }
 

@@ -2,7 +2,7 @@ package io.effectivelyonce.jdbc.statement;
 
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.jdbc.config.BatchOrder;
-import io.effectivelyonce.jdbc.sharing.SharedState;
+import io.effectivelyonce.jdbc.sharing.BatchRestriction;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,7 +21,7 @@ public interface Statements {
     }
 
     /** What keeps events from being written together; empty if nothing is known to. */
-    default Optional<SharedState> sharedState() {
+    default Optional<BatchRestriction> batchRestriction() {
         return Optional.empty();
     }
 

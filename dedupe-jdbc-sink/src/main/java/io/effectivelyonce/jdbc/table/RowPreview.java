@@ -41,7 +41,7 @@ public final class RowPreview {
         TableDefinition table = definition(change);
         Effect effect = planned(action, table, change);
         access.connection().setAutoCommit(false);
-        String way = config.transactionPerEvent().explain(access.sharedState(change.table()));
+        String way = config.transactionPerEvent().explain(access.batchRestriction(change.table()));
         access.connection().setAutoCommit(true);
         return withNote(
                 effect,

@@ -3,7 +3,7 @@ package io.effectivelyonce.jdbc.table;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.row.RowChange;
-import io.effectivelyonce.jdbc.sharing.SharedState;
+import io.effectivelyonce.jdbc.sharing.BatchRestriction;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,14 +23,14 @@ final class SchemaChangeDetector {
     private final TableModeContext access;
     private final TableDefinitions definitions;
     private final Map<TableName, String> digests = new HashMap<>();
-    private final Map<TableName, Optional<SharedState>> sharedStates = new HashMap<>();
+    private final Map<TableName, Optional<BatchRestriction>> sharedStates = new HashMap<>();
 
     SchemaChangeDetector(TableModeContext access, TableDefinitions definitions) {
         this.access = access;
         this.definitions = definitions;
     }
 
-    Optional<SharedState> sharedState(TableName table) {
+    Optional<BatchRestriction> batchRestriction(TableName table) {
         return sharedStates.getOrDefault(table, Optional.empty());
     }
 
@@ -45,7 +45,7 @@ final class SchemaChangeDetector {
         for (Map.Entry<TableName, String> table : current.entrySet()) {
             if (!table.getValue().equals(digests.get(table.getKey()))) {
                 definitions.hasChangedSinceRead(table.getKey());
-                Optional<SharedState> shared = access.sharedState(table.getKey());
+                Optional<BatchRestriction> shared = access.batchRestriction(table.getKey());
                 if (!shared.equals(sharedStates.put(table.getKey(), shared))) {
                     LOG.info(
                             "Table {}: {}",

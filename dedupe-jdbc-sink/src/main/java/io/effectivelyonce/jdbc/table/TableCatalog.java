@@ -2,7 +2,7 @@ package io.effectivelyonce.jdbc.table;
 
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
-import io.effectivelyonce.jdbc.sharing.SharedState;
+import io.effectivelyonce.jdbc.sharing.BatchRestriction;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +33,7 @@ public interface TableCatalog {
      * Returns the features of the table, such as triggers, that could make a batch end differently than one transaction per event. Must be
      * called between transactions; the caller rolls back.
      */
-    List<SharedState> sharedState(TableName table, TableConfig config) throws SQLException;
+    List<BatchRestriction> batchRestriction(TableName table, TableConfig config) throws SQLException;
 
     /** Returns the ALTER TABLE that makes the column compare texts exactly, including their case, or empty if it does so already. */
     Optional<String> exactComparisonSql(TableDefinition table, String column) throws SQLException;

@@ -4,7 +4,7 @@ import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.row.RowChange;
-import io.effectivelyonce.jdbc.sharing.SharedState;
+import io.effectivelyonce.jdbc.sharing.BatchRestriction;
 import io.effectivelyonce.sink.Outcome;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -55,7 +55,8 @@ public record TableModeContext(
     }
 
     /** Returns the reason why writes to the table can't share a transaction or a statement, if any. Must be called between transactions. */
-    Optional<SharedState> sharedState(TableName table) throws SQLException {
-        return config.transactionPerEvent().forStatements(readAndRollBack(() -> catalog.sharedState(table, config)));
+    Optional<BatchRestriction> batchRestriction(TableName table) throws SQLException {
+        return config.transactionPerEvent()
+                .forStatements(readAndRollBack(() -> catalog.batchRestriction(table, config)));
     }
 }

@@ -7,7 +7,7 @@ import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.config.TableConfig.InsertMode;
 import io.effectivelyonce.jdbc.row.RowChange;
-import io.effectivelyonce.jdbc.sharing.SharedState;
+import io.effectivelyonce.jdbc.sharing.BatchRestriction;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.RecordException;
 import java.sql.Connection;
@@ -82,8 +82,8 @@ public final class TableWriter {
     }
 
     /** Returns the reason that {@link #prepare} has found, if any, why the change can't be batched with other changes. */
-    public Optional<SharedState> sharedState(RowChange change) {
-        return versions.sharedState(change.table());
+    public Optional<BatchRestriction> batchRestriction(RowChange change) {
+        return versions.batchRestriction(change.table());
     }
 
     public TableDefinitions definitions() {

@@ -16,7 +16,7 @@ final class BacklogDetector {
     private static final long LONGEST_PAUSE = Duration.ofMillis(250).toNanos();
 
     /** The next poll is expected within this many times the average distance of the polls so far. */
-    private static final int PATIENCE = 3;
+    private static final int MOST_INTERVALS = 3;
 
     private long records;
     private long polls;
@@ -43,7 +43,7 @@ final class BacklogDetector {
         if (records < FEWEST_RECORDS) {
             return Duration.ZERO;
         }
-        long expected = Math.min(LONGEST_PAUSE, PATIENCE * (latest - first) / polls);
+        long expected = Math.min(LONGEST_PAUSE, MOST_INTERVALS * (latest - first) / polls);
         return Duration.ofNanos(Math.max(0, latest + expected - now));
     }
 }

@@ -7,8 +7,8 @@ import io.effectivelyonce.jdbc.config.DatabaseHints;
 import io.effectivelyonce.jdbc.dialect.WriteSession;
 import io.effectivelyonce.jdbc.offsets.JdbcOffsetStore;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
-import io.effectivelyonce.jdbc.writer.FailurePolicy.Followers;
 import io.effectivelyonce.jdbc.writer.FailurePolicy.History;
+import io.effectivelyonce.jdbc.writer.FailurePolicy.NextRecords;
 import io.effectivelyonce.jdbc.writer.TransactionResult.Committed;
 import io.effectivelyonce.jdbc.writer.TransactionResult.Failure;
 import io.effectivelyonce.jdbc.writer.TransactionResult.RecordFailed;
@@ -45,11 +45,11 @@ final class BatchWriter {
     private final BatchQueue queue;
     private final SessionProvider sessions;
     private final TransactionWriter transactions;
-    private final LoopWriter loop;
+    private final CommitLoopWriter loop;
     private final WriterContext task;
     private final Optional<JdbcOffsetStore<JdbcEvent>> offsets;
     private final int index;
-    private final ReferenceWait references;
+    private final RowDependencyWait references;
     private final Outage outage;
     private volatile WaitCause waitCause = WaitCause.OTHER;
 
@@ -68,11 +68,11 @@ final class BatchWriter {
         this.queue = queue;
         this.sessions = sessions;
         this.transactions = transactions;
-        this.loop = new LoopWriter(transactions, task, index);
+        this.loop = new CommitLoopWriter(transactions, task, index);
         this.task = task;
         this.offsets = task.offsets();
         this.index = index;
-        this.references = new ReferenceWait(task, sessions);
+        this.references = new RowDependencyWait(task, sessions);
         this.outage = new Outage("Writing to the database", task.config().retry(), task.scheduler());
         task.metrics().waiting().add(outage::since, () -> waitCause);
         task.metrics().waiting().add(references::since, () -> WaitCause.RECORD);
@@ -164,13 +164,13 @@ final class BatchWriter {
             session = sessions.session();
         } catch (DatabaseException e) {
             pauses = 0;
-            History history = new History(0, sessions.hasConnected(), 0, false, Followers.NONE);
+            History history = new History(0, sessions.hasConnected(), 0, false, NextRecords.NONE);
             recover(part, FailurePolicy.classify(e, false, false), history);
             return;
         }
         int allowed = Math.max(1, task.limit().current() / task.config().writers());
-        int sharing = sharingTransaction(session, part.subList(0, Math.min(allowed, part.size())));
-        int inLoop = loop.accepts(session, part.subList(0, sharing));
+        int sharing = countSharingTransaction(session, part.subList(0, Math.min(allowed, part.size())));
+        int inLoop = loop.recordsForNextMessage(session, part.subList(0, sharing));
         int size = inLoop > 0 ? inLoop : sharing;
         List<PendingRecord<JdbcEvent>> records = part.subList(0, size);
         long begin = task.scheduler().nanoTime();
@@ -188,7 +188,8 @@ final class BatchWriter {
             }
         } else {
             putBack(part.subList(size, part.size()));
-            Followers known = size == 1 && records.get(0) == suspect ? Followers.WRITTEN_BEFORE : Followers.NOT_TRIED;
+            NextRecords known =
+                    size == 1 && records.get(0) == suspect ? NextRecords.WRITTEN_BEFORE : NextRecords.NOT_TRIED;
             recover(records, (Failure) result, new History(size, hasWritten, pauses, true, known));
         }
     }
@@ -213,10 +214,10 @@ final class BatchWriter {
     }
 
     /** How many of the first records may share a transaction, or a message of the server's loop. */
-    private int sharingTransaction(WriteSession session, List<PendingRecord<JdbcEvent>> part) {
+    private int countSharingTransaction(WriteSession session, List<PendingRecord<JdbcEvent>> part) {
         for (int i = 0; i < part.size(); i++) {
             JdbcEvent event = part.get(i).event();
-            if (loop.goesAlone(part.get(i)) || session.needsOwnTransaction(event.row(), event.runs())) {
+            if (loop.needsOrdinaryTransaction(part.get(i)) || session.needsOwnTransaction(event.row(), event.runs())) {
                 return Math.max(1, i);
             }
         }
@@ -245,8 +246,8 @@ final class BatchWriter {
             case SPLIT -> split(records);
             case REJECT -> reject(records.get(0), failure);
             case KEEP -> keep(records, (Refusal) failure, history);
-            case TRY_FOLLOWERS ->
-                recover(records, failure, history.with(tryFollowers(records.get(0), (Refusal) failure)));
+            case PROBE_NEXT_RECORDS ->
+                recover(records, failure, history.with(probeNextRecords(records.get(0), (Refusal) failure)));
             case PAUSE -> {
                 pause(records, ((Refusal) failure).error());
                 pauses += history.records() > 0 ? 1 : 0;
@@ -299,22 +300,22 @@ final class BatchWriter {
         }
     }
 
-    private Followers tryFollowers(PendingRecord<JdbcEvent> failed, Refusal failure) {
+    private NextRecords probeNextRecords(PendingRecord<JdbcEvent> failed, Refusal failure) {
         // a new session reads the tables again, because they may have been altered
         sessions.drop();
         boolean tolerated = !task.tolerance().stopsAt(FailurePolicy.asInvalid(failure.error()));
-        Followers followers = FollowerTrial.of(
+        NextRecords nextRecords = NextRecordsProbe.of(
                 failed,
                 Stream.concat(parts.stream().flatMap(List::stream), queue.waiting().stream()),
                 FailurePolicy.triesOthers(outage.duration(), tolerated),
-                this::rehearse);
-        suspect = followers == Followers.WRITTEN ? failed : null;
-        return followers;
+                this::dryRun);
+        suspect = nextRecords == NextRecords.WRITTEN ? failed : null;
+        return nextRecords;
     }
 
-    private TransactionResult rehearse(PendingRecord<JdbcEvent> record) {
+    private TransactionResult dryRun(PendingRecord<JdbcEvent> record) {
         try {
-            return transactions.rehearse(
+            return transactions.dryRun(
                     sessions.session(), record, offsets.map(store -> store.checksFor(List.of(record))));
         } catch (DatabaseException e) {
             return FailurePolicy.classify(e, false, false);

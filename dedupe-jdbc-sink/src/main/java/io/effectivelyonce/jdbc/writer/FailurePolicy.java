@@ -22,7 +22,7 @@ final class FailurePolicy {
     /** After this many pauses in a row, the batch itself may be the cause, as if it keeps meeting a deadlock or a locked row. */
     private static final int PAUSES_BEFORE_SPLIT = 3;
 
-    private static final Duration WAIT_FOR_FOLLOWERS = Duration.ofMinutes(2);
+    private static final Duration WAIT_FOR_SIMILAR_RECORDS = Duration.ofMinutes(2);
 
     enum Action {
         /** Write the same records again at once. */
@@ -34,7 +34,7 @@ final class FailurePolicy {
         /** Set aside the records that wait for a row, and write the others. If none may wait, ask again. */
         KEEP,
         /** Try the next records and undo them. Then ask again. {@link #triesOthers} says which. */
-        TRY_FOLLOWERS,
+        PROBE_NEXT_RECORDS,
         /** Wait, and write the same records again. */
         PAUSE,
         PAUSE_AND_SPLIT,
@@ -43,7 +43,7 @@ final class FailurePolicy {
     }
 
     /** What is known of the records that follow the failed one and use the same table or statements. */
-    enum Followers {
+    enum NextRecords {
         NOT_TRIED,
         /** They could be written after this failure. */
         WRITTEN,
@@ -62,12 +62,12 @@ final class FailurePolicy {
      * @param pauses how often the writer has paused since its last commit or split
      * @param mayWait false once it is known that none of the records may wait for a row
      */
-    record History(int records, boolean worked, int pauses, boolean mayWait, Followers followers) {
+    record History(int records, boolean worked, int pauses, boolean mayWait, NextRecords nextRecords) {
         History withoutWaiting() {
-            return new History(records, worked, pauses, false, followers);
+            return new History(records, worked, pauses, false, nextRecords);
         }
 
-        History with(Followers tried) {
+        History with(NextRecords tried) {
             return new History(records, worked, pauses, mayWait, tried);
         }
     }
@@ -114,10 +114,10 @@ final class FailurePolicy {
             return alone ? Action.REJECT : Action.SPLIT;
         }
         if (failure instanceof RecordOrTable undecided) {
-            return alone ? byFollowers(undecided.error(), history) : Action.SPLIT;
+            return alone ? byNextRecords(undecided.error(), history) : Action.SPLIT;
         }
         if (failure instanceof Misconfigured misconfigured) {
-            if (!mayPass(misconfigured.error(), history)) {
+            if (!mayBeTemporary(misconfigured.error(), history)) {
                 return Action.FAIL;
             }
             // the records before the one that meets the cause are written
@@ -135,13 +135,13 @@ final class FailurePolicy {
         }
     }
 
-    private static Action byFollowers(DatabaseException error, History history) {
-        return switch (history.followers()) {
-            case NOT_TRIED -> Action.TRY_FOLLOWERS;
+    private static Action byNextRecords(DatabaseException error, History history) {
+        return switch (history.nextRecords()) {
+            case NOT_TRIED -> Action.PROBE_NEXT_RECORDS;
             // the cause may have been removed just before they were tried
             case WRITTEN -> Action.REPEAT;
             case WRITTEN_BEFORE -> Action.REJECT;
-            case REFUSED -> mayPass(error, history) ? Action.PAUSE : Action.FAIL;
+            case REFUSED -> mayBeTemporary(error, history) ? Action.PAUSE : Action.FAIL;
             case NONE -> Action.PAUSE;
         };
     }
@@ -151,11 +151,11 @@ final class FailurePolicy {
      * record of a rare kind could hold up the rest for ever. If a rejection would stop the task, waiting is better.
      */
     static boolean triesOthers(Duration waited, boolean toleratesErrors) {
-        return toleratesErrors && waited.compareTo(WAIT_FOR_FOLLOWERS) >= 0;
+        return toleratesErrors && waited.compareTo(WAIT_FOR_SIMILAR_RECORDS) >= 0;
     }
 
     /** Whether the configuration may be right, so that waiting can help. */
-    private static boolean mayPass(DatabaseException error, History history) {
+    private static boolean mayBeTemporary(DatabaseException error, History history) {
         return history.worked() || error.reason().isMendedInDatabase() || error.reason() == FailureCause.UNKNOWN;
     }
 }

@@ -34,10 +34,10 @@ final class ReadAhead {
     private final WaitingRecords waiting;
     private final WriterContext task;
     private final InstantSource clock;
-    private final Map<PartitionAssignment, Pass> passes = new HashMap<>();
-    private final Map<TopicPartition, FinishedPass> finished = new HashMap<>();
+    private final Map<PartitionAssignment, Scan> scans = new HashMap<>();
+    private final Map<TopicPartition, FinishedScan> finished = new HashMap<>();
 
-    private final class Pass {
+    private final class Scan {
         final PendingRecord<JdbcEvent> first;
         final Instant waitingSince;
         final Duration length;
@@ -47,7 +47,7 @@ final class ReadAhead {
         long dropped;
         boolean ended;
 
-        Pass(PendingRecord<JdbcEvent> first, Instant waitingSince, Duration length) {
+        Scan(PendingRecord<JdbcEvent> first, Instant waitingSince, Duration length) {
             this.first = first;
             this.waitingSince = waitingSince;
             this.length = length;
@@ -55,7 +55,7 @@ final class ReadAhead {
         }
     }
 
-    private record FinishedPass(long lastDropped, long dropped, Duration nextLength) {}
+    private record FinishedScan(long lastDropped, long dropped, Duration nextLength) {}
 
     ReadAhead(Duration firstLength, WaitingRecords waiting, WriterContext task) {
         this.firstLength = firstLength;
@@ -66,25 +66,25 @@ final class ReadAhead {
 
     /** The records that hold back the offsets of the partitions which are read ahead. */
     Stream<PendingRecord<JdbcEvent>> held() {
-        return passes.values().stream().map(pass -> pass.first);
+        return scans.values().stream().map(scan -> scan.first);
     }
 
     Stream<Instant> waitingSince() {
-        return passes.values().stream().map(pass -> pass.waitingSince);
+        return scans.values().stream().map(scan -> scan.waitingSince);
     }
 
     /** Returns the new records that may overtake dropped ones. Any other could need their values, so it is dropped too. */
     List<PendingRecord<JdbcEvent>> admit(List<PendingRecord<JdbcEvent>> batch) {
-        if (passes.isEmpty()) {
+        if (scans.isEmpty()) {
             return batch;
         }
-        passes.forEach((assignment, pass) -> {
+        scans.forEach((assignment, scan) -> {
             if (batch.stream().anyMatch(record -> record.assignment() == assignment)) {
-                pass.lastRecord = clock.instant();
+                scan.lastRecord = clock.instant();
             }
         });
         Map<Boolean, List<PendingRecord<JdbcEvent>>> admitted = batch.stream()
-                .collect(Collectors.partitioningBy(record -> !passes.containsKey(record.assignment())
+                .collect(Collectors.partitioningBy(record -> !scans.containsKey(record.assignment())
                         || record.event()
                                 .row()
                                 .filter(RowChange::replacesEarlierChanges)
@@ -95,7 +95,7 @@ final class ReadAhead {
 
     /** Begins, continues and ends passes. Called when no waiting record could be written. Returns whether it made room. */
     boolean advance() {
-        passes.keySet().removeIf(assignment -> !assignment.isActive());
+        scans.keySet().removeIf(assignment -> !assignment.isActive());
         boolean madeRoom = false;
         for (List<PendingRecord<JdbcEvent>> partition : waiting.all().stream()
                 .filter(record -> record.assignment().isHeldUp())
@@ -104,10 +104,10 @@ final class ReadAhead {
                 .values()) {
             madeRoom |= makeRoom(partition);
         }
-        for (Pass pass : passes.values()) {
-            if (!pass.ended
-                    && (hasPassed(pass.length, pass.begin) || (!madeRoom && hasPassed(QUIET, pass.lastRecord)))) {
-                end(pass);
+        for (Scan scan : scans.values()) {
+            if (!scan.ended
+                    && (hasPassed(scan.length, scan.begin) || (!madeRoom && hasPassed(QUIET, scan.lastRecord)))) {
+                end(scan);
             }
         }
         return madeRoom;
@@ -115,7 +115,7 @@ final class ReadAhead {
 
     private boolean makeRoom(List<PendingRecord<JdbcEvent>> partition) {
         PendingRecord<JdbcEvent> first = partition.get(0);
-        if (passes.containsKey(first.assignment())) {
+        if (scans.containsKey(first.assignment())) {
             drop(partition);
         } else if (partition.stream().allMatch(WaitingRecords::waitsAlone) && beginIfDue(first)) {
             drop(partition.subList(1, partition.size()));
@@ -127,8 +127,8 @@ final class ReadAhead {
     }
 
     private boolean beginIfDue(PendingRecord<JdbcEvent> first) {
-        FinishedPass last = finished.computeIfPresent(
-                first.assignment().partition(), (partition, pass) -> first.offset() > pass.lastDropped() ? null : pass);
+        FinishedScan last = finished.computeIfPresent(
+                first.assignment().partition(), (partition, scan) -> first.offset() > scan.lastDropped() ? null : scan);
         Duration length = last == null ? firstLength : last.nextLength();
         if (!hasPassed(length, waiting.since(first))) {
             return false;
@@ -138,16 +138,16 @@ final class ReadAhead {
                         + " follow, and then again from this record.",
                 Coordinates.of(first.record()),
                 length.toMillis());
-        passes.put(first.assignment(), new Pass(first, waiting.since(first), length));
+        scans.put(first.assignment(), new Scan(first, waiting.since(first), length));
         return true;
     }
 
     private void drop(List<PendingRecord<JdbcEvent>> records) {
         for (PendingRecord<JdbcEvent> record : records) {
-            Pass pass = passes.get(record.assignment());
-            pass.dropped++;
-            pass.lastDropped = Math.max(pass.lastDropped, record.offset());
-            pass.lastRecord = clock.instant();
+            Scan scan = scans.get(record.assignment());
+            scan.dropped++;
+            scan.lastDropped = Math.max(scan.lastDropped, record.offset());
+            scan.lastRecord = clock.instant();
         }
         task.offsets().ifPresent(store -> store.remove(records));
         task.results()
@@ -155,13 +155,13 @@ final class ReadAhead {
     }
 
     /** The pass is kept until the task has rewound, because records may still arrive. */
-    private void end(Pass pass) {
-        pass.ended = true;
-        finished.compute(pass.first.assignment().partition(), (partition, last) -> {
-            boolean fewer = last != null && pass.dropped < last.dropped();
-            return new FinishedPass(pass.lastDropped, pass.dropped, pass.length.multipliedBy(fewer ? 1 : 2));
+    private void end(Scan scan) {
+        scan.ended = true;
+        finished.compute(scan.first.assignment().partition(), (partition, last) -> {
+            boolean fewer = last != null && scan.dropped < last.dropped();
+            return new FinishedScan(scan.lastDropped, scan.dropped, scan.length.multipliedBy(fewer ? 1 : 2));
         });
-        task.results().put(List.of(new WriteResult.ReadAgain<>(pass.first)));
+        task.results().put(List.of(new WriteResult.ReadAgain<>(scan.first)));
     }
 
     private boolean hasPassed(Duration time, Instant since) {

@@ -34,13 +34,14 @@ final class TransactionWriter {
     private final boolean replacesRows;
     private final CommitFence fence;
     private final SlowTransactionMonitor monitor;
-    private final LoneRecordCheck loneRecords;
+    private final SingleRecordFailureCheck singleRecordFailures;
 
     TransactionWriter(
             NewEventFilter newEvents, JdbcSinkConfig config, CommitFence fence, SlowTransactionMonitor monitor) {
 
         this.newEvents = newEvents;
-        this.loneRecords = new LoneRecordCheck(config.connection().kind());
+        this.singleRecordFailures =
+                new SingleRecordFailureCheck(config.connection().kind());
         this.order = config.runOrder();
         this.replacesRows = config.table()
                 .filter(table -> table.mode() != TableConfig.InsertMode.INSERT)
@@ -98,7 +99,7 @@ final class TransactionWriter {
     }
 
     /** How the transaction of a record would end. It is always rolled back. */
-    TransactionResult rehearse(WriteSession session, PendingRecord<JdbcEvent> record, Optional<OffsetUpdates> offsets) {
+    TransactionResult dryRun(WriteSession session, PendingRecord<JdbcEvent> record, Optional<OffsetUpdates> offsets) {
         try {
             return apply(session, List.of(record), offsets);
         } catch (DatabaseException e) {
@@ -211,7 +212,7 @@ final class TransactionWriter {
             return error;
         }
         if (records.size() == 1) {
-            return loneRecords.judge(session, records.get(0).event(), error);
+            return singleRecordFailures.actualCause(session, records.get(0).event(), error);
         }
         try {
             if (!session.rollback() || session.statements().isCurrent()) {
@@ -229,7 +230,7 @@ final class TransactionWriter {
     /** A row may have been encoded for a table that has been altered since. */
     private Failure unlessAltered(WriteSession session, JdbcEvent event, RecordException error) {
         Optional<DatabaseException> altered = event.row().isPresent() && session.rollback()
-                ? LoneRecordCheck.altered(session, event)
+                ? SingleRecordFailureCheck.altered(session, event)
                 : Optional.empty();
         return altered.isPresent()
                 ? FailurePolicy.classify(altered.get(), true, replacesRows)

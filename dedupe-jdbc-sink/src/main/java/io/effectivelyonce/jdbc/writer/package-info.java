@@ -6,7 +6,7 @@
  *   <li>{@link BatchQueue} collects the records for that writer, while the previous batch is written.
  *   <li>{@link BatchWriter} writes a batch until every record has a result.
  *   <li>{@link TransactionWriter} claims the events, runs their statements and commits.
- *   <li>{@link LoopWriter} does that instead for events that may not share a transaction: the server commits each of them.
+ *   <li>{@link CommitLoopWriter} does that instead for events that may not share a transaction: the server commits each of them.
  *   <li>{@link FailurePolicy} decides what follows a failure: the batch is split or retried, or a record is rejected.
  * </ol>
  */

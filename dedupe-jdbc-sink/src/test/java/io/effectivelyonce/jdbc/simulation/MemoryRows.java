@@ -59,8 +59,8 @@ final class MemoryRows implements RowStore {
                         this::digests,
                         "exactComparisonSql",
                         any -> Optional.empty(),
-                        "sharedState",
-                        any -> table.sharedState().stream().toList()));
+                        "batchRestriction",
+                        any -> table.batchRestriction().stream().toList()));
         this.deletedRows = config.guard().map(DeletedRows::new);
     }
 

@@ -82,7 +82,7 @@ final class MemorySession implements WriteSession {
 
     @Override
     public boolean needsOwnCommit(Optional<RowChange> row) {
-        return row.map(change -> tables.orElseThrow().sharedState(change).isPresent())
+        return row.map(change -> tables.orElseThrow().batchRestriction(change).isPresent())
                 .orElse(hadTrigger);
     }
 

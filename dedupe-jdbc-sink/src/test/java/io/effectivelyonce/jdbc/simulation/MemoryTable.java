@@ -1,7 +1,7 @@
 package io.effectivelyonce.jdbc.simulation;
 
 import io.effectivelyonce.jdbc.encoding.ColumnType;
-import io.effectivelyonce.jdbc.sharing.SharedState;
+import io.effectivelyonce.jdbc.sharing.BatchRestriction;
 import io.effectivelyonce.jdbc.simulation.MemoryDatabase.Client;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.selector.SelectedValue;
@@ -113,8 +113,8 @@ final class MemoryTable {
     }
 
     /** What the catalog shows. */
-    Optional<SharedState> sharedState() {
-        return Optional.of(new SharedState(SharedState.Need.OWN_COMMIT, "orders has a trigger"))
+    Optional<BatchRestriction> batchRestriction() {
+        return Optional.of(new BatchRestriction(BatchRestriction.Need.OWN_COMMIT, "orders has a trigger"))
                 .filter(any -> hasTrigger);
     }
 

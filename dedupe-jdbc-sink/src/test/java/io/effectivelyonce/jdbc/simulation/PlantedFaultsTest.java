@@ -35,8 +35,8 @@ class PlantedFaultsTest {
             a writer without a marker            # writers=[23].*FAILOVER                 # BatchWriter        # store.markersFor(records, index) # store.checksFor(records)
             a delete that is forgotten           # DELETION                               # TableWriter        # !plan.deleted().isEmpty() # false
             overtaking a waiting record          # parent=100                             # WaitingRecords     # blocked.add(record.assignment()); # ;
-            a result beyond the loop's end       # TRIGGER                                # LoopWriter         # each <= commits # each <= Math.min(commits + 1, message.events().size())
-            a loop's events taken for done       # TRIGGER                                # LoopProgress       # value >= of(record).after() # true
+            a result beyond the loop's end       # TRIGGER                                # CommitLoopWriter         # each <= commits # each <= Math.min(commits + 1, message.events().size())
+            a loop's events taken for done       # TRIGGER                                # CommitLoopProgress       # value >= of(record).after() # true
             a dead letter that is trusted        # REFUSED_DEAD                           # DeadLetterReporter # tolerance.hasQueue() && future.isDone() # false
             a COMMIT for some revoked partitions # batch=16, linger=20.*SLOW_SERVER       # CommitFence        # !records.stream().allMatch(record -> record.assignment().isActive()) # !records.isEmpty() && records.stream().noneMatch(record -> record.assignment().isActive())
             a rewind past a dead letter          # retention=true.*REFUSED_DEAD.*FAILOVER # CommittableOffsets # Math.min(stored, tracker.lowestPending(partition).orElse(stored)) # stored

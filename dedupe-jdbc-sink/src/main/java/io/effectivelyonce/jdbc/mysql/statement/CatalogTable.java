@@ -2,8 +2,8 @@ package io.effectivelyonce.jdbc.mysql.statement;
 
 import io.effectivelyonce.database.IdentifierSyntax;
 import io.effectivelyonce.database.TableName;
-import io.effectivelyonce.jdbc.sharing.SharedState;
-import io.effectivelyonce.jdbc.sharing.SharedState.Need;
+import io.effectivelyonce.jdbc.sharing.BatchRestriction;
+import io.effectivelyonce.jdbc.sharing.BatchRestriction.Need;
 import io.effectivelyonce.mysql.MySqlCatalog;
 import io.effectivelyonce.mysql.MySqlGrants;
 import io.effectivelyonce.mysql.MySqlTableDescription;
@@ -70,11 +70,11 @@ public record CatalogTable(
     }
 
     /** What makes a write to the table notice a batch, whatever the statement is. */
-    public Stream<SharedState> sharedStates() {
-        List<SharedState> found = new ArrayList<>();
+    public Stream<BatchRestriction> sharedStates() {
+        List<BatchRestriction> found = new ArrayList<>();
         if (type.equals("SYSTEM VERSIONED")) {
             // MariaDB may keep only one version of a row for each transaction
-            found.add(new SharedState(Need.OWN_TRANSACTION, "table " + name + " is system-versioned"));
+            found.add(new BatchRestriction(Need.OWN_TRANSACTION, "table " + name + " is system-versioned"));
         }
         triggers.forEach(trigger -> found.add(ownStatements("table " + name + " has the trigger " + trigger)));
         if (!type.equals("BASE TABLE")) {
@@ -128,7 +128,7 @@ public record CatalogTable(
     }
 
     /** The rows of one statement get one time, so a unique key with that time would take them for one row. */
-    Optional<SharedState> keyedTime(Set<String> timedColumns) {
+    Optional<BatchRestriction> keyedTime(Set<String> timedColumns) {
         return timedColumns.stream()
                 .filter(column -> linesThatUse(column).anyMatch(line -> !isPlainIndex(line) && !isCheck(line)))
                 .findFirst()
@@ -169,7 +169,7 @@ public record CatalogTable(
                 .collect(Collectors.toSet());
     }
 
-    static SharedState ownStatements(String reason) {
-        return new SharedState(Need.OWN_STATEMENTS, reason);
+    static BatchRestriction ownStatements(String reason) {
+        return new BatchRestriction(Need.OWN_STATEMENTS, reason);
     }
 }

@@ -1,8 +1,8 @@
 package io.effectivelyonce.jdbc.mysql.statement;
 
 import io.effectivelyonce.jdbc.config.StatementConfig;
-import io.effectivelyonce.jdbc.sharing.SharedState;
-import io.effectivelyonce.jdbc.sharing.SharedState.Need;
+import io.effectivelyonce.jdbc.sharing.BatchRestriction;
+import io.effectivelyonce.jdbc.sharing.BatchRestriction.Need;
 import io.effectivelyonce.jdbc.sql.Expression;
 import io.effectivelyonce.jdbc.sql.TableStatement;
 import io.effectivelyonce.jdbc.sql.Token;
@@ -40,11 +40,11 @@ record Footprint(StatementConfig config, Expression all, Optional<TableStatement
     }
 
     /** What keeps all statements from being combined or moved, because this one may read or change more than its words show. */
-    Stream<SharedState> sharedStates() {
-        List<SharedState> found = new ArrayList<>();
+    Stream<BatchRestriction> sharedStates() {
+        List<BatchRestriction> found = new ArrayList<>();
         // a full-text search finds only committed rows
         if (all.calls().contains("against") || all.names().contains("innodb_trx")) {
-            found.add(new SharedState(Need.OWN_TRANSACTION, this + " reads what only a commit changes"));
+            found.add(new BatchRestriction(Need.OWN_TRANSACTION, this + " reads what only a commit changes"));
         }
         unknownCode().ifPresent(code -> found.add(CatalogTable.ownStatements(this + " " + code)));
         return Stream.concat(found.stream(), tables.stream().flatMap(CatalogTable::sharedStates));

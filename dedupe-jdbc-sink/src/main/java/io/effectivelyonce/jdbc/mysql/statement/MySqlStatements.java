@@ -9,7 +9,7 @@ import io.effectivelyonce.jdbc.config.BatchOrder;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.mysql.value.PacketLimit;
-import io.effectivelyonce.jdbc.sharing.SharedState;
+import io.effectivelyonce.jdbc.sharing.BatchRestriction;
 import io.effectivelyonce.jdbc.statement.RunOrder;
 import io.effectivelyonce.jdbc.statement.StatementExplanation;
 import io.effectivelyonce.jdbc.statement.StatementRun;
@@ -39,7 +39,7 @@ public final class MySqlStatements implements Statements {
     private final Map<TableName, String> versions = new HashMap<>();
     private final PacketLimit packets;
     private final Messages messages;
-    private final Optional<SharedState> shared;
+    private final Optional<BatchRestriction> shared;
     private final StatementGroups groups;
     private final boolean seesAllTriggers;
 
@@ -57,7 +57,7 @@ public final class MySqlStatements implements Statements {
                 doing = "statement '" + statement + "'";
                 footprints.add(add(statement, grants));
             }
-            List<SharedState> found = Stream.concat(
+            List<BatchRestriction> found = Stream.concat(
                             footprints.stream().flatMap(Footprint::sharedStates),
                             StoredTimes.noticed(footprints).stream())
                     .toList();
@@ -145,7 +145,7 @@ public final class MySqlStatements implements Statements {
     }
 
     @Override
-    public Optional<SharedState> sharedState() {
+    public Optional<BatchRestriction> batchRestriction() {
         return shared;
     }
 

@@ -1,6 +1,6 @@
 package io.effectivelyonce.jdbc.mysql.statement;
 
-import io.effectivelyonce.jdbc.sharing.SharedState;
+import io.effectivelyonce.jdbc.sharing.BatchRestriction;
 import io.effectivelyonce.jdbc.sql.Expression;
 import io.effectivelyonce.jdbc.sql.TableStatement;
 import java.util.ArrayList;
@@ -15,9 +15,9 @@ final class StoredTimes {
     private StoredTimes() {}
 
     /** What could notice that several rows have the same time. */
-    static Optional<SharedState> noticed(List<Footprint> statements) {
+    static Optional<BatchRestriction> noticed(List<Footprint> statements) {
         for (Footprint writer : statements) {
-            Optional<SharedState> found = writer.plain().flatMap(plain -> noticed(writer, plain, statements));
+            Optional<BatchRestriction> found = writer.plain().flatMap(plain -> noticed(writer, plain, statements));
             if (found.isPresent()) {
                 return found;
             }
@@ -25,7 +25,8 @@ final class StoredTimes {
         return Optional.empty();
     }
 
-    private static Optional<SharedState> noticed(Footprint writer, TableStatement plain, List<Footprint> statements) {
+    private static Optional<BatchRestriction> noticed(
+            Footprint writer, TableStatement plain, List<Footprint> statements) {
         CatalogTable table = writer.tables().get(0);
         if (plain.insert().isPresent() && writer.plainTable().isEmpty() && Footprint.readsClock(writer.all())) {
             return Optional.of(CatalogTable.ownStatements(writer

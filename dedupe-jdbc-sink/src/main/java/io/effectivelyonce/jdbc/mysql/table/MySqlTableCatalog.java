@@ -7,7 +7,7 @@ import io.effectivelyonce.jdbc.mysql.statement.HiddenTriggers;
 import io.effectivelyonce.jdbc.mysql.statement.TableDefinitionText;
 import io.effectivelyonce.jdbc.mysql.value.Collations;
 import io.effectivelyonce.jdbc.mysql.value.MySqlType;
-import io.effectivelyonce.jdbc.sharing.SharedState;
+import io.effectivelyonce.jdbc.sharing.BatchRestriction;
 import io.effectivelyonce.jdbc.table.TableCatalog;
 import io.effectivelyonce.jdbc.table.TableDefinition;
 import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
@@ -142,17 +142,17 @@ final class MySqlTableCatalog implements TableCatalog {
     }
 
     @Override
-    public List<SharedState> sharedState(TableName table, TableConfig config) throws SQLException {
+    public List<BatchRestriction> batchRestriction(TableName table, TableConfig config) throws SQLException {
         List<CatalogTable> found = CatalogTable.read(connection, table, new MySqlGrants(connection)).stream()
                 .toList();
         hiddenTriggers.warn(connection, found);
-        List<SharedState> shared =
+        List<BatchRestriction> shared =
                 found.stream().flatMap(CatalogTable::sharedStates).toList();
         read(table).ifPresent(definition -> sharing.put(definition.sql(), shared.isEmpty()));
         return shared;
     }
 
-    /** Returns whether several rows of the table may be written with one statement, according to the last call of {@link #sharedState}. */
+    /** Returns whether several rows of the table may be written with one statement, according to the last call of {@link #batchRestriction}. */
     boolean sharesStatements(TableDefinition table) {
         return sharing.getOrDefault(table.sql(), false);
     }

@@ -4,7 +4,7 @@ import io.effectivelyonce.core.data.ConnectValues;
 import io.effectivelyonce.core.data.LogicalType;
 import io.effectivelyonce.database.MySqlLiterals;
 import io.effectivelyonce.jdbc.encoding.NamedValueEncoder;
-import io.effectivelyonce.jdbc.encoding.Unions;
+import io.effectivelyonce.jdbc.encoding.UnionStructs;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import java.math.BigDecimal;
@@ -79,7 +79,7 @@ public final class MySqlValues {
         return value.value() instanceof Struct struct
                 ? ConnectValues.decimal(struct)
                         .map(number -> SelectedValue.of(null, number))
-                        .or(() -> Unions.branch(struct))
+                        .or(() -> UnionStructs.branch(struct))
                         .orElse(value)
                 : value;
     }

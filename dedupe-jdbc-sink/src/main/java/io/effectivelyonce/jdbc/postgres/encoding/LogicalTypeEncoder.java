@@ -4,7 +4,7 @@ import io.effectivelyonce.core.data.ConnectValues;
 import io.effectivelyonce.core.data.LogicalType;
 import io.effectivelyonce.core.data.TimeValues;
 import io.effectivelyonce.jdbc.encoding.TimeEncoder;
-import io.effectivelyonce.jdbc.encoding.Unions;
+import io.effectivelyonce.jdbc.encoding.UnionStructs;
 import io.effectivelyonce.sink.RecordException;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
@@ -105,7 +105,9 @@ final class LogicalTypeEncoder {
 
     /** The branch of a union that is in use; empty if the struct isn't a union. */
     private static Optional<String> branch(Struct struct, PostgresType type) {
-        return type.json() ? Optional.empty() : Unions.branch(struct).map(branch -> ValueEncoder.of(branch, type));
+        return type.json()
+                ? Optional.empty()
+                : UnionStructs.branch(struct).map(branch -> ValueEncoder.of(branch, type));
     }
 
     private static Optional<String> geometry(Struct struct, PostgresType type) {

@@ -71,7 +71,7 @@ public record PostgresType(String name) implements ColumnType {
 
     @Override
     public String encode(SelectedValue selected, boolean decodesJson, Consumer<String> warnings) {
-        if (LocalDateText.dependsOnDateStyle(selected.value(), this)) {
+        if (YearLastDates.dependsOnDateStyle(selected.value(), this)) {
             warnings.accept(
                     "a date such as 04/03/2026 can be read in two ways. The database's DateStyle decides, which is month first"
                             + " by default. Send it as 2026-03-04, or state its order in a statement, as in to_date(:name, 'DD/MM/YYYY').");

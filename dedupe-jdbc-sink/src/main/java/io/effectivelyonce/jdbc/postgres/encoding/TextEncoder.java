@@ -25,8 +25,8 @@ final class TextEncoder {
     static String of(String text, PostgresType type) {
         return switch (type.name()) {
             case "bytea" -> demandBytes(text);
-            case "date", "timestamptz" -> LocalDateText.withoutDots(text);
-            case "timestamp" -> withoutOffset(LocalDateText.withoutDots(text), type);
+            case "date", "timestamptz" -> YearLastDates.withoutDots(text);
+            case "timestamp" -> withoutOffset(YearLastDates.withoutDots(text), type);
             case "time" -> withoutOffset(text, type);
             case "hstore" -> text.startsWith("{") ? HstoreEncoder.ofJson(text) : text;
             case "name" -> demandLength(text, LONGEST_NAME, type);

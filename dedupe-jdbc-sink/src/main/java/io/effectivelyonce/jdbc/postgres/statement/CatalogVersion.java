@@ -43,7 +43,7 @@ public record CatalogVersion(Map<String, String> digests, List<String> functions
                 UNION ALL SELECT objid, xmin FROM pg_depend WHERE classid = to_regclass('pg_catalog.pg_publication_namespace')
                 UNION ALL (SELECT 0, '0'::xid %s LIMIT 1)
                 UNION ALL SELECT oid, xmin FROM pg_proc WHERE proname = ANY ((SELECT ?::text[])::name[])) AS entries)
-            FROM unnest((SELECT ?::text[])) AS name, to_regclass(name) AS named""".formatted(SharingProof.CASCADES, RowOrder.SLOTS_OF_ALL_TABLES);
+            FROM unnest((SELECT ?::text[])) AS name, to_regclass(name) AS named""".formatted(SharedTransactionProof.CASCADES, RowOrder.SLOTS_OF_ALL_TABLES);
 
     /** SQL has no conditional COMMIT, so a cast fails for an altered table, and the server skips the rest of the message. */
     private static final String CHECK_AND_COMMIT =

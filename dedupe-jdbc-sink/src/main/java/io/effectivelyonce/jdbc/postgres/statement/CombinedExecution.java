@@ -42,7 +42,7 @@ final class CombinedExecution {
      * @return none if they have run; otherwise all, in the order in which they have to run row by row
      */
     List<List<String>> run(List<? extends RowToInsert> rows) throws SQLException, DatabaseException {
-        if (plan.copy().isPresent() && !plan.hasOnConflict() && rows.size() >= TextCopy.FEW) {
+        if (plan.copy().isPresent() && !plan.hasOnConflict() && rows.size() >= CopyInsert.FEW) {
             plan.copy().get().run(rows);
         } else if (plan.copy().isPresent() && optimistic.isDue(rows.size())) {
             // if COPY succeeds, no row existed, and ON CONFLICT would have had nothing to do

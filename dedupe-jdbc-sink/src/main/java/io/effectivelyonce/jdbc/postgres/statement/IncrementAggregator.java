@@ -39,7 +39,7 @@ final class IncrementAggregator {
     private static final Pattern NOT_NEGATIVE =
             Pattern.compile("CHECK \\(\\((\\w+|\"\\w+\") >= (0|\\(0\\)::numeric)\\)\\)");
 
-    private final Footprint footprint;
+    private final StatementFootprint footprint;
     private final TableStatement statement;
     private final RowKey key;
 
@@ -49,7 +49,7 @@ final class IncrementAggregator {
     private final Set<Token> constants = new HashSet<>();
     private final Map<Token, String> replacements = new HashMap<>();
 
-    IncrementAggregator(Footprint footprint, RowKey key) throws NotCombinableException {
+    IncrementAggregator(StatementFootprint footprint, RowKey key) throws NotCombinableException {
         this.footprint = footprint;
         this.statement = footprint.statement();
         this.key = key;
@@ -149,7 +149,7 @@ final class IncrementAggregator {
     /** The decimal places that a type keeps; -1 if its sums aren't exact. */
     private static int scale(String type, int modifier) {
         if (!type.equals("numeric")) {
-            return KeyForm.of(type) == KeyForm.INTEGER ? 0 : -1;
+            return CanonicalKeyFormat.of(type) == CanonicalKeyFormat.INTEGER ? 0 : -1;
         }
         int scale = modifier == -1 ? ANY_SCALE : (modifier - 4) & 2047;
         return scale <= ANY_SCALE ? scale : -1;

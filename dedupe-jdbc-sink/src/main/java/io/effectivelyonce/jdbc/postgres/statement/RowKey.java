@@ -19,10 +19,10 @@ import java.util.stream.Collectors;
  */
 record RowKey(List<Part> parts) {
     /** @param parameter its index in the statement */
-    record Part(String column, int parameter, KeyForm form) {}
+    record Part(String column, int parameter, CanonicalKeyFormat form) {}
 
     /** A key such that executions with different keys don't affect each other. It has no parts if all may change the same row. */
-    static RowKey ofIndependentRows(Footprint footprint) throws NotCombinableException {
+    static RowKey ofIndependentRows(StatementFootprint footprint) throws NotCombinableException {
         TableStatement statement = footprint.statement();
         refuseIf(footprint.table().decoded(), "logical decoding may read each change of " + statement.table());
         refuseIf(footprint.changesKey(), "it may change a unique key");
@@ -45,12 +45,12 @@ record RowKey(List<Part> parts) {
                 .ifPresent(equal.keySet()::retainAll);
         return new RowKey(equal.entrySet().stream()
                 .map(entry -> part(footprint, entry.getKey(), entry.getValue()))
-                .filter(part -> part.form() != KeyForm.UNKNOWN)
+                .filter(part -> part.form() != CanonicalKeyFormat.UNKNOWN)
                 .toList());
     }
 
     /** Whether the change of an existing row may use a default, by that word or as a rising value of EXCLUDED. */
-    private static boolean readsDefaults(Footprint footprint) {
+    private static boolean readsDefaults(StatementFootprint footprint) {
         Set<String> names = CalledFunctions.collect(footprint.statement(), Expression::names);
         boolean readsOmitted = footprint.table().columns().keySet().stream()
                 .anyMatch(column ->
@@ -60,7 +60,7 @@ record RowKey(List<Part> parts) {
     }
 
     /** The parameters that an INSERT writes to these columns. Columns that get a constant are left out. */
-    static RowKey ofInserted(Footprint footprint, List<String> columns) throws NotCombinableException {
+    static RowKey ofInserted(StatementFootprint footprint, List<String> columns) throws NotCombinableException {
         refuseIf(columns.isEmpty(), "ON CONFLICT names no plain columns");
         List<Part> parts = new ArrayList<>();
         for (String column : columns) {
@@ -76,25 +76,27 @@ record RowKey(List<Part> parts) {
         return new RowKey(parts);
     }
 
-    private static Part part(Footprint footprint, String name, int parameter) {
+    private static Part part(StatementFootprint footprint, String name, int parameter) {
         PostgresTableDescription.Column column = footprint.table().columns().get(name);
-        KeyForm form = KeyForm.of(column.type().builtInName());
+        CanonicalKeyFormat form = CanonicalKeyFormat.of(column.type().builtInName());
         boolean known = column.deterministic()
-                && form == KeyForm.of(footprint.types().get(parameter).name());
-        return new Part(name, parameter, known ? form : KeyForm.UNKNOWN);
+                && form
+                        == CanonicalKeyFormat.of(
+                                footprint.types().get(parameter).name());
+        return new Part(name, parameter, known ? form : CanonicalKeyFormat.UNKNOWN);
     }
 
     List<String> columns() {
         return parts.stream().map(Part::column).toList();
     }
 
-    List<KeyForm> forms() {
+    List<CanonicalKeyFormat> forms() {
         return parts.stream().map(Part::form).toList();
     }
 
     /** Whether there are parts, and their texts can be canonical. */
     boolean separatesRows() {
-        return !parts.isEmpty() && !forms().contains(KeyForm.UNKNOWN);
+        return !parts.isEmpty() && !forms().contains(CanonicalKeyFormat.UNKNOWN);
     }
 
     /** The key of an execution as one text. No value can contain the separator. */

@@ -66,12 +66,12 @@ final class ServerLoop {
             }
             refuseIf(statement.isCall() && statement.returnsRows(), statement + " calls a procedure that has results");
             refuseIf(
-                    statement.mentions(LoopCheck.OF_CLIENT_STATEMENT),
+                    statement.mentions(ServerLoopCheck.OF_CLIENT_STATEMENT),
                     statement + " uses statement_timestamp or current_query");
             cases.append(statement.inLoop().counting(statement.position()));
         }
         ServerLoop loop = new ServerLoop(connection, BLOCK.formatted(cases));
-        LoopCheck.refuseIfFails(() -> loop.send(List.of()));
+        ServerLoopCheck.refuseIfFails(() -> loop.send(List.of()));
         return loop;
     }
 

@@ -23,7 +23,7 @@ final class StatementBatcher {
     /** Fewer adjacent executions of a statement aren't worth a round trip of their own. */
     private static final int FEW = 16;
 
-    private final PreparedStatements statements;
+    private final PostgresStatements statements;
     private final BatchOrder order;
     private final boolean alone;
     private final List<Execution> pending = new ArrayList<>();
@@ -34,7 +34,7 @@ final class StatementBatcher {
     /**
      * @param alone whether each statement is sent separately, which shows the one that failed
      */
-    StatementBatcher(PreparedStatements statements, BatchOrder order, boolean alone) {
+    StatementBatcher(PostgresStatements statements, BatchOrder order, boolean alone) {
         this.statements = statements;
         this.order = order;
         this.alone = alone;
@@ -47,7 +47,7 @@ final class StatementBatcher {
      */
     void run(List<StatementRun> inEventOrder) throws DatabaseException {
         try {
-            if (!alone && statements.sharedState().isPresent()) {
+            if (!alone && statements.batchRestriction().isPresent()) {
                 runGroup(RunOrder.adjacent(RunOrder.arranged(order, inEventOrder)));
                 return;
             }
@@ -73,7 +73,7 @@ final class StatementBatcher {
             StatementExecutor executor = statements.executor(same.get(0).statement());
             // a single event runs as it was configured, so that its failure is its own
             boolean together =
-                    !alone && statements.sharedState().isEmpty() && (parts.size() == 1 || same.size() >= FEW);
+                    !alone && statements.batchRestriction().isEmpty() && (parts.size() == 1 || same.size() >= FEW);
             if (together && executor.plan().combines()) {
                 // they may be sent at once, so the earlier ones go first
                 flush();

@@ -17,14 +17,14 @@ import java.util.stream.Stream;
 
 /**
  * Brings executions of the same statement together, so that they can be combined. An execution overtakes another only if neither can notice.
- * Statements whose {@link Footprint}s overlap form a group that keeps the order of events, and the groups run one after the other.
+ * Statements whose {@link StatementFootprint}s overlap form a group that keeps the order of events, and the groups run one after the other.
  */
 final class StatementGroups {
     /** By their positions in the configuration. */
     private final List<StatementExecutor> statements;
 
     private final List<Dependency> dependencies = new ArrayList<>();
-    private final List<Reference> references = new ArrayList<>();
+    private final List<ForeignKeyDependency> references = new ArrayList<>();
 
     /** Two statements whose executions keep their order. */
     private record Dependency(StatementExecutor one, StatementExecutor other, String reason) {}
@@ -45,11 +45,11 @@ final class StatementGroups {
                 return Optional.of(each + " may read or change any table");
             }
         }
-        Footprint first = footprint(earlier);
-        Footprint second = footprint(later);
+        StatementFootprint first = footprint(earlier);
+        StatementFootprint second = footprint(later);
         boolean connected = !first.referencesTo(second).isEmpty();
         for (TargetTable.ForeignKey key : second.referencesTo(first)) {
-            Optional<Reference> reference = Reference.of(earlier, later, key);
+            Optional<ForeignKeyDependency> reference = ForeignKeyDependency.of(earlier, later, key);
             reference.ifPresent(references::add);
             connected |= reference.isEmpty();
         }
@@ -58,7 +58,7 @@ final class StatementGroups {
                 : first.sharedWith(second).map(shared -> "both use " + shared);
     }
 
-    private static Footprint footprint(StatementExecutor statement) {
+    private static StatementFootprint footprint(StatementExecutor statement) {
         return statement.plan().footprint().orElseThrow();
     }
 
@@ -81,7 +81,7 @@ final class StatementGroups {
         dependencies.stream()
                 .filter(each -> used.test(each.one()) && used.test(each.other()))
                 .forEach(each -> join(groups, each.one(), each.other()));
-        List<Reference> active = references.stream()
+        List<ForeignKeyDependency> active = references.stream()
                 .filter(each -> used.test(each.parent()) && used.test(each.child()))
                 .toList();
         active.stream()
@@ -89,7 +89,7 @@ final class StatementGroups {
                 .forEach(each -> join(groups, each.parent(), each.child()));
         // each join may move another child before its parent
         for (int pass = 0; pass < active.size(); pass++) {
-            for (Reference each : active) {
+            for (ForeignKeyDependency each : active) {
                 if (groups[each.child().position()] < groups[each.parent().position()]) {
                     join(groups, each.parent(), each.child());
                 }

@@ -22,10 +22,10 @@ final class StatementPlan {
     private final Connection connection;
     private final StatementConfig config;
     private final List<String> limits = new ArrayList<>();
-    private final Optional<Footprint> footprint;
+    private final Optional<StatementFootprint> footprint;
     private Optional<RowKey> independentKey = Optional.empty();
     private Optional<RowKey> conflictKey = Optional.empty();
-    private Optional<TextCopy> copy = Optional.empty();
+    private Optional<CopyInsert> copy = Optional.empty();
     private Optional<UnnestInsert> arrays = Optional.empty();
     private Optional<Sums> sums = Optional.empty();
 
@@ -46,7 +46,7 @@ final class StatementPlan {
         this.config = config;
         this.footprint = attempt(
                 "Its executions can't be combined",
-                () -> Footprint.of(
+                () -> StatementFootprint.of(
                         connection,
                         TableStatement.of(config.sql()),
                         types.stream().map(PostgresType::named).toList()));
@@ -55,7 +55,7 @@ final class StatementPlan {
         }
     }
 
-    private void plan(Footprint known, StatementText text) throws SQLException {
+    private void plan(StatementFootprint known, StatementText text) throws SQLException {
         independentKey = attempt("", () -> RowKey.ofIndependentRows(known));
         if (IncrementAggregator.adds(known.statement())) {
             sums = attempt("Its amounts can't be summed", () -> planSums(known, text));
@@ -84,7 +84,7 @@ final class StatementPlan {
         }
     }
 
-    private Sums planSums(Footprint known, StatementText text) throws SQLException, NotCombinableException {
+    private Sums planSums(StatementFootprint known, StatementText text) throws SQLException, NotCombinableException {
         RowKey key = RowKey.ofIndependentRows(known);
         refuseIf(
                 key.parts().isEmpty()
@@ -96,7 +96,8 @@ final class StatementPlan {
                 aggregator, summed, known.inserts() ? attempt("", () -> planArrays(known, summed)) : Optional.empty());
     }
 
-    private UnnestInsert planArrays(Footprint known, StatementText text) throws SQLException, NotCombinableException {
+    private UnnestInsert planArrays(StatementFootprint known, StatementText text)
+            throws SQLException, NotCombinableException {
         if (known.statement().upserts()) {
             refuseIf(known.changesKey(), "it may change a unique key");
             conflictKey = Optional.of(RowKey.ofInserted(known, known.conflictKey()));
@@ -104,7 +105,7 @@ final class StatementPlan {
         return UnnestInsert.of(connection, text);
     }
 
-    private TextCopy planCopy(Footprint known) throws SQLException, NotCombinableException {
+    private CopyInsert planCopy(StatementFootprint known) throws SQLException, NotCombinableException {
         for (Map.Entry<String, Expression> value : known.inserted().entrySet()) {
             refuseIf(
                     value.getValue().bareParameter().isEmpty(),
@@ -115,11 +116,11 @@ final class StatementPlan {
                 known.table().decoded() && known.table().partitioned(),
                 "logical decoding would see the rows sorted by partition");
         refuseIf(hasOnConflict() && !known.sources().isEmpty(), "it has ON CONFLICT");
-        return TextCopy.of(
+        return CopyInsert.of(
                         connection,
                         known.statement().table(),
                         List.copyOf(known.inserted().keySet()),
-                        maySort() ? KeyOrder.of(known) : Optional.empty())
+                        maySort() ? InsertKeyOrder.of(known) : Optional.empty())
                 .orElseThrow(() -> new NotCombinableException("a column is an interval with fields"));
     }
 
@@ -135,7 +136,7 @@ final class StatementPlan {
         return !config.sorts() && footprint.filter(known -> !known.showsOrder()).isPresent();
     }
 
-    Optional<Footprint> footprint() {
+    Optional<StatementFootprint> footprint() {
         return footprint;
     }
 
@@ -149,7 +150,7 @@ final class StatementPlan {
         return conflictKey;
     }
 
-    Optional<TextCopy> copy() {
+    Optional<CopyInsert> copy() {
         return copy;
     }
 

@@ -3,7 +3,7 @@ package io.effectivelyonce.jdbc.postgres.table;
 import static io.effectivelyonce.database.IdentifierSyntax.POSTGRES;
 
 import io.effectivelyonce.database.Sql;
-import io.effectivelyonce.jdbc.postgres.statement.KeyForm;
+import io.effectivelyonce.jdbc.postgres.statement.CanonicalKeyFormat;
 import io.effectivelyonce.jdbc.postgres.statement.SqlFragments;
 import io.effectivelyonce.jdbc.table.EncodedChange;
 import io.effectivelyonce.jdbc.table.RowWrite;
@@ -96,7 +96,8 @@ final class KeyComparison {
             TableDefinition.ColumnShape column =
                     row.definition().column(row.keyNames().get(i));
             if (!column.deterministic()
-                    || !KeyForm.of(column.type().name()).isCanonical(row.key().get(i))) {
+                    || !CanonicalKeyFormat.of(column.type().name())
+                            .isCanonical(row.key().get(i))) {
                 return false;
             }
         }

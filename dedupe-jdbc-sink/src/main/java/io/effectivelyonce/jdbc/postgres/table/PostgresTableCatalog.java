@@ -8,10 +8,10 @@ import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
 import io.effectivelyonce.jdbc.postgres.statement.CatalogVersion;
-import io.effectivelyonce.jdbc.postgres.statement.LoopCheck;
 import io.effectivelyonce.jdbc.postgres.statement.RowOrder;
-import io.effectivelyonce.jdbc.postgres.statement.SharingProof;
-import io.effectivelyonce.jdbc.sharing.SharedState;
+import io.effectivelyonce.jdbc.postgres.statement.ServerLoopCheck;
+import io.effectivelyonce.jdbc.postgres.statement.SharedTransactionProof;
+import io.effectivelyonce.jdbc.sharing.BatchRestriction;
 import io.effectivelyonce.jdbc.sharing.TransactionPerEvent;
 import io.effectivelyonce.jdbc.table.TableCatalog;
 import io.effectivelyonce.jdbc.table.TableDefinition;
@@ -85,17 +85,17 @@ final class PostgresTableCatalog implements TableCatalog {
     }
 
     @Override
-    public List<SharedState> sharedState(TableName table, TableConfig config) throws SQLException {
+    public List<BatchRestriction> batchRestriction(TableName table, TableConfig config) throws SQLException {
         if (config.transactionPerEvent() != TransactionPerEvent.AUTO) {
             return List.of();
         }
         if (config.replica()) {
             PostgresTriggersAndCascades.trySwitchingOff(connection);
         }
-        Optional<String> obstacle = SharingProof.obstacle(connection, table, config);
+        Optional<String> obstacle = SharedTransactionProof.obstacle(connection, table, config);
         return obstacle.isEmpty()
                 ? List.of()
-                : List.of(LoopCheck.separately(connection, obstacle.get(), storesOffsets));
+                : List.of(ServerLoopCheck.separateCommits(connection, obstacle.get(), storesOffsets));
     }
 
     @Override

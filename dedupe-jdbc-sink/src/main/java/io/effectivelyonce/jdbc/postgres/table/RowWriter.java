@@ -2,8 +2,8 @@ package io.effectivelyonce.jdbc.postgres.table;
 
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.Sql;
+import io.effectivelyonce.jdbc.postgres.statement.CopyInsert;
 import io.effectivelyonce.jdbc.postgres.statement.SqlFragments;
-import io.effectivelyonce.jdbc.postgres.statement.TextCopy;
 import io.effectivelyonce.jdbc.statement.DistinctKeyBatches;
 import io.effectivelyonce.jdbc.statement.KeySort;
 import io.effectivelyonce.jdbc.table.RowWrite;
@@ -32,7 +32,7 @@ final class RowWriter {
     /** For each table, the COPY statement for the columns that were last inserted into it. */
     private final Map<String, Copy> copies = new HashMap<>();
 
-    private record Copy(Form form, Optional<TextCopy> statement) {}
+    private record Copy(Form form, Optional<CopyInsert> statement) {}
 
     /** The name of the table that is being written, for error messages. */
     private String target = "no table";
@@ -147,10 +147,10 @@ final class RowWriter {
         copies.clear();
     }
 
-    private Optional<TextCopy> copy(Form form) throws SQLException {
+    private Optional<CopyInsert> copy(Form form) throws SQLException {
         String table = form.definition().sql();
         if (!copies.containsKey(table) || !copies.get(table).form().equals(form)) {
-            copies.put(table, new Copy(form, TextCopy.of(connection, table, form.columns())));
+            copies.put(table, new Copy(form, CopyInsert.of(connection, table, form.columns())));
         }
         return copies.get(table).statement();
     }
@@ -168,7 +168,7 @@ final class RowWriter {
         boolean mayCopy = first.kind() == Kind.INSERT && !(table.decoded() && table.partitioned());
         // The statement is built even if COPY is used, because the builder remembers which columns were written.
         String text = sql.of(first);
-        Optional<TextCopy> copy = mayCopy && writes.size() >= TextCopy.FEW ? copy(first.form()) : Optional.empty();
+        Optional<CopyInsert> copy = mayCopy && writes.size() >= CopyInsert.FEW ? copy(first.form()) : Optional.empty();
         if (copy.isPresent()) {
             copy.get().run(writes);
             return;

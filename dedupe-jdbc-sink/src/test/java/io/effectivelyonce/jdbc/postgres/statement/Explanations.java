@@ -16,7 +16,7 @@ final class Explanations {
     static List<StatementExplanation> of(PostgresExtension postgres, JdbcSinkProperties setup) {
         JdbcSinkConfig config = JdbcSinkConfig.of(setup.config());
         try (Connection connection = postgres.connection()) {
-            return PreparedStatements.describe(connection, config).explain(config.runOrder());
+            return PostgresStatements.describe(connection, config).explain(config.runOrder());
         } catch (SQLException | DatabaseException e) {
             throw new IllegalStateException(e);
         }

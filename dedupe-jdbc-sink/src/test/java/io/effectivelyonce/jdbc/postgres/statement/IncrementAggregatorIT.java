@@ -42,7 +42,7 @@ class IncrementAggregatorIT {
     private static IncrementAggregator sums(String table) throws SQLException, NotCombinableException {
         postgres.run(table);
         try (Connection connection = postgres.connection()) {
-            Footprint footprint = Footprint.of(
+            StatementFootprint footprint = StatementFootprint.of(
                     connection,
                     TableStatement.of(parse(ADDING)),
                     Stream.of("text", "int4", "numeric")

@@ -166,7 +166,7 @@ class MultiRowInsertIT {
     void aCopyForManyHasTheSameResultAsOneStatementForEach(@ForAll boolean partitioned) {
         Random random = new Random(7);
         List<SinkRecord> log = new ArrayList<>();
-        for (int i = 0; i < 3 * TextCopy.FEW; i++) {
+        for (int i = 0; i < 3 * CopyInsert.FEW; i++) {
             Map<String, Object> value = value(random, NEVER);
             value.put("id", i);
             value.put("parent", i % 3);
@@ -178,7 +178,7 @@ class MultiRowInsertIT {
         End together = write("", partitioned, log);
         assertThat(postgres.server().log()).content().contains("COPY held (");
         assertThat(together).isEqualTo(write(ONE_BY_ONE, partitioned, log));
-        assertThat(together.rows()).hasSize(3 * TextCopy.FEW);
+        assertThat(together.rows()).hasSize(3 * CopyInsert.FEW);
         assertThat(together.deadLetters()).hasSize(1);
     }
 

@@ -110,7 +110,7 @@ class MultiRowInsertTableIT {
         try (SinkTaskHarness task = JdbcSinkProperties.oneStatement(postgres)
                 .set("statements.one.sql", "INSERT INTO t (id, span) VALUES (:id, :span)")
                 .start()) {
-            task.write(IntStream.range(0, 2 * TextCopy.FEW)
+            task.write(IntStream.range(0, 2 * CopyInsert.FEW)
                     .mapToObj(i -> SinkRecords.event(i, SinkRecords.id(i), "Spanned", Map.of("id", i, "span", "90")))
                     .toList());
             assertThat(task.deadLetters()).isEmpty();
@@ -132,7 +132,7 @@ class MultiRowInsertTableIT {
             })
     void manyRowsAreSortedByARandomKeyOnlyIfThatHasNoEffect(boolean ofKey, String columns) {
         postgres.run("CREATE TABLE t (" + columns + ")");
-        int many = 2 * TextCopy.FEW;
+        int many = 2 * CopyInsert.FEW;
         try (SinkTaskHarness task = JdbcSinkProperties.oneStatement(postgres)
                 .set("statements.one.sql", "INSERT INTO t (id, n) VALUES (:event.id, :n)")
                 .start()) {

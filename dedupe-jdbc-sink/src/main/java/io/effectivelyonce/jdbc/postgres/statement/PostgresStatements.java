@@ -9,7 +9,7 @@ import io.effectivelyonce.jdbc.config.BatchOrder;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
-import io.effectivelyonce.jdbc.sharing.SharedState;
+import io.effectivelyonce.jdbc.sharing.BatchRestriction;
 import io.effectivelyonce.jdbc.sharing.TransactionPerEvent;
 import io.effectivelyonce.jdbc.sql.Expression;
 import io.effectivelyonce.jdbc.sql.NotCombinableException;
@@ -34,7 +34,7 @@ import java.util.stream.Collectors;
 import org.postgresql.PGStatement;
 
 /** The configured statements on one connection, each described by the server. */
-public final class PreparedStatements implements Statements {
+public final class PostgresStatements implements Statements {
     /** The tables whose names occur in a statement. */
     private static final String TABLES = """
             SELECT oid::regclass::text FROM pg_class WHERE relname = ANY (?::text[]::name[]) AND relkind IN ('r', 'p', 'v', 'f')
@@ -69,11 +69,11 @@ public final class PreparedStatements implements Statements {
     /** Whether a single event pays a round trip to compare the version, because outdated types might cause no error. */
     private final boolean checksSingleEvents;
 
-    private final Optional<SharedState> shared;
+    private final Optional<BatchRestriction> shared;
     private Optional<ServerLoop> loop = Optional.empty();
     private Optional<String> withoutLoop = Optional.empty();
 
-    private PreparedStatements(Connection connection, JdbcSinkConfig config) throws DatabaseException {
+    private PostgresStatements(Connection connection, JdbcSinkConfig config) throws DatabaseException {
         this.connection = connection;
         String doing = "looking at the tables of the statements";
         try {
@@ -91,7 +91,7 @@ public final class PreparedStatements implements Statements {
                     || (!version.functions().isEmpty()
                             && Catalog.isTrue(
                                     connection, NAMES_ROUTINE, Catalog.array(connection, version.functions())));
-            Optional<String> obstacle = SharingProof.obstacle(connection, config.statements());
+            Optional<String> obstacle = SharedTransactionProof.obstacle(connection, config.statements());
             doing = "preparing the loop of statements";
             prepareLoop(obstacle.isPresent());
             this.shared = config.transactionPerEvent().forStatements(needs(obstacle, config));
@@ -106,8 +106,8 @@ public final class PreparedStatements implements Statements {
      *
      * @throws DatabaseException if a statement is invalid or the server fails
      */
-    public static PreparedStatements describe(Connection connection, JdbcSinkConfig config) throws DatabaseException {
-        return new PreparedStatements(connection, config);
+    public static PostgresStatements describe(Connection connection, JdbcSinkConfig config) throws DatabaseException {
+        return new PostgresStatements(connection, config);
     }
 
     private CatalogVersion readVersion(List<StatementConfig> statements) throws SQLException {
@@ -140,7 +140,7 @@ public final class PreparedStatements implements Statements {
     private void prepareLoop(boolean runsOtherCode) throws SQLException {
         try {
             if (runsOtherCode) {
-                LoopCheck.refuseIfNoticed(connection);
+                ServerLoopCheck.refuseIfCodeCouldNotice(connection);
             }
             if (!byPosition.isEmpty()) {
                 loop = Optional.of(ServerLoop.of(connection, byPosition));
@@ -150,18 +150,19 @@ public final class PreparedStatements implements Statements {
         }
     }
 
-    private List<SharedState> needs(Optional<String> obstacle, JdbcSinkConfig config) throws SQLException {
+    private List<BatchRestriction> needs(Optional<String> obstacle, JdbcSinkConfig config) throws SQLException {
         if (obstacle.isPresent() && config.transactionPerEvent() == TransactionPerEvent.AUTO) {
             return List.of(
                     withoutLoop.isPresent()
-                            ? LoopCheck.withoutLoop(obstacle.get(), withoutLoop.get())
-                            : LoopCheck.separately(
+                            ? ServerLoopCheck.withoutLoop(obstacle.get(), withoutLoop.get())
+                            : ServerLoopCheck.separateCommits(
                                     connection, obstacle.get(), config.offsets().isPresent()));
         }
         // Whoever demands a shared transaction has not given up the order of these statements.
         return byPosition.stream()
                 .filter(each -> each.mentions(Set.of("currval", "lastval")))
-                .map(each -> new SharedState(SharedState.Need.EVENT_ORDER, each + " uses currval() or lastval()"))
+                .map(each ->
+                        new BatchRestriction(BatchRestriction.Need.EVENT_ORDER, each + " uses currval() or lastval()"))
                 .toList();
     }
 
@@ -175,7 +176,7 @@ public final class PreparedStatements implements Statements {
     }
 
     @Override
-    public Optional<SharedState> sharedState() {
+    public Optional<BatchRestriction> batchRestriction() {
         return shared;
     }
 

@@ -37,22 +37,22 @@ import org.slf4j.LoggerFactory;
  * <p>In a copy, a wait that lasts stops blocking what it may be waiting for: the row gives up its old unique values, and its partition
  * is {@linkplain ReadAhead read ahead}.
  */
-final class ReferenceWait {
-    private static final Logger LOG = LoggerFactory.getLogger(ReferenceWait.class);
+final class RowDependencyWait {
+    private static final Logger LOG = LoggerFactory.getLogger(RowDependencyWait.class);
     private static final Duration LONGEST_PAUSE = Duration.ofMillis(500);
 
     /** Despite progress, a wait ends after this multiple of its limit, because it holds back the offset of its partition. */
     private static final int LONGEST_WAIT = 60;
 
     /** A wait counts as lasting after its limit divided by this. Most end sooner, when the other row's partition catches up. */
-    private static final int LASTING_DIVISOR = 10;
+    private static final int LONG_WAIT_DIVISOR = 10;
 
     private final JdbcSinkConfig config;
     private final InstantSource clock;
     private final SessionProvider sessions;
     private final Backoff backoff;
     private final WaitingRecords records;
-    private final Duration lasting;
+    private final Duration longWait;
     private final ReadAhead readAhead;
 
     /** By row, the last record that this retry found in a lasting wait for a unique value. */
@@ -68,15 +68,15 @@ final class ReferenceWait {
     private Instant backlogProgress = Instant.EPOCH;
     private Optional<String> storedOffsets = Optional.empty();
 
-    ReferenceWait(WriterContext task, SessionProvider sessions) {
+    RowDependencyWait(WriterContext task, SessionProvider sessions) {
         this.config = task.config();
         this.clock = task.scheduler();
         this.sessions = sessions;
         this.backoff = new Backoff(
                 config.retry().first(), LONGEST_PAUSE, task.scheduler().random());
         this.records = new WaitingRecords(clock);
-        this.lasting = config.referenceWait().dividedBy(LASTING_DIVISOR);
-        this.readAhead = new ReadAhead(lasting, records, task);
+        this.longWait = config.referenceWait().dividedBy(LONG_WAIT_DIVISOR);
+        this.readAhead = new ReadAhead(longWait, records, task);
         this.warning = new RepeatedWarning(clock);
     }
 
@@ -170,7 +170,7 @@ final class ReferenceWait {
     private void keep(PendingRecord<JdbcEvent> record, WaitReason reason) {
         records.add(record);
         if (reason.uniqueValue()
-                && later(records.since(record), lastOutage).plus(lasting).isBefore(clock.instant())) {
+                && later(records.since(record), lastOutage).plus(longWait).isBefore(clock.instant())) {
             record.event()
                     .row()
                     .filter(RowChange::replacesEarlierChanges)

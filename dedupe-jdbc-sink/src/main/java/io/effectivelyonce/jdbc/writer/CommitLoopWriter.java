@@ -27,13 +27,13 @@ import java.util.Optional;
  * <p>The loop never judges a record. If a message fails, the next one has no events. It finds out which records were committed, and makes
  * them durable. The record after those is then written alone by the {@link TransactionWriter}, which shows whether it is invalid.
  */
-final class LoopWriter {
+final class CommitLoopWriter {
     private static final int MOST_RECORDS = 2_000;
     private static final int FEWEST_RECORDS = 16;
 
     private final TransactionWriter transactions;
     private final NewEventFilter newEvents;
-    private final Optional<LoopProgress> progress;
+    private final Optional<CommitLoopProgress> progress;
 
     /** The records of a message that has failed, each with the result that it has if the message committed it. */
     private final IdentityHashMap<PendingRecord<JdbcEvent>, WriteResult<JdbcEvent>> unconfirmed =
@@ -46,22 +46,22 @@ final class LoopWriter {
     private int messageSize = MOST_RECORDS;
 
     /** @param writer the writer's number in its task */
-    LoopWriter(TransactionWriter transactions, WriterContext task, int writer) {
+    CommitLoopWriter(TransactionWriter transactions, WriterContext task, int writer) {
         this.transactions = transactions;
         this.newEvents = transactions.newEvents();
         this.progress = newEvents.claimsEvents()
                 ? Optional.empty()
-                : Optional.of(new LoopProgress(writer, task.scheduler().random()));
+                : Optional.of(new CommitLoopProgress(writer, task.scheduler().random()));
     }
 
     /** Whether the record has to be the only one in an ordinary transaction. */
-    boolean goesAlone(PendingRecord<JdbcEvent> record) {
+    boolean needsOrdinaryTransaction(PendingRecord<JdbcEvent> record) {
         return record == alone;
     }
 
     /** How many of the first records go into the next message; none if they are for an ordinary transaction. */
-    int accepts(WriteSession session, List<PendingRecord<JdbcEvent>> records) {
-        if (records.isEmpty() || goesAlone(records.get(0))) {
+    int recordsForNextMessage(WriteSession session, List<PendingRecord<JdbcEvent>> records) {
+        if (records.isEmpty() || needsOrdinaryTransaction(records.get(0))) {
             return 0;
         }
         if (unconfirmed.containsKey(records.get(0))) {
@@ -86,11 +86,11 @@ final class LoopWriter {
             sent = result instanceof Committed;
             return result;
         } catch (DatabaseException e) {
-            return isNobodysFault(e) || records.size() > 1
+            return isConflictOrOutage(e) || records.size() > 1
                     ? FailurePolicy.classify(e, true, false)
-                    : leaveAlone(records.get(0));
+                    : useOrdinaryTransaction(records.get(0));
         } catch (RecordException e) {
-            return records.size() > 1 ? new RecordFailed(e) : leaveAlone(records.get(0));
+            return records.size() > 1 ? new RecordFailed(e) : useOrdinaryTransaction(records.get(0));
         } finally {
             // An abandoned loop is cancelled, or the next message would wait for an event that hangs. That message
             // flushes by itself.
@@ -98,11 +98,11 @@ final class LoopWriter {
         }
     }
 
-    private static boolean isNobodysFault(DatabaseException error) {
+    private static boolean isConflictOrOutage(DatabaseException error) {
         return error.kind() == Kind.CONFLICT || error.kind() == Kind.ENVIRONMENT;
     }
 
-    private Repeat leaveAlone(PendingRecord<JdbcEvent> record) {
+    private Repeat useOrdinaryTransaction(PendingRecord<JdbcEvent> record) {
         unconfirmed.clear();
         alone = record;
         return new Repeat("the record is written without the loop");
@@ -200,16 +200,16 @@ final class LoopWriter {
                 records.forEach(
                         record -> unconfirmed.put(record, message.results().get(record)));
             }
-            if (isNobodysFault(e)) {
+            if (isConflictOrOutage(e)) {
                 return FailurePolicy.classify(e, true, false);
             }
-            return afterFailure ? leaveAlone(records.get(0)) : new Repeat(e.getMessage());
+            return afterFailure ? useOrdinaryTransaction(records.get(0)) : new Repeat(e.getMessage());
         }
         int confirmed =
                 (int) Arrays.stream(needed).filter(each -> each <= commits).count();
         records.subList(0, confirmed).forEach(unconfirmed::remove);
         if (confirmed < records.size() && (afterFailure || commits == 0)) {
-            leaveAlone(records.get(confirmed));
+            useOrdinaryTransaction(records.get(confirmed));
         }
         messageSize = Math.min(
                 MOST_RECORDS,

@@ -22,7 +22,7 @@ import org.postgresql.copy.CopyManager;
  * type, like a bound parameter. The two differ only for an interval that is declared with fields, where COPY reads a bare number in the unit
  * of the smallest field.
  */
-public final class TextCopy {
+public final class CopyInsert {
     /** Fewer rows than this aren't worth the additional round trip. */
     public static final int FEW = 50;
 
@@ -35,9 +35,9 @@ public final class TextCopy {
 
     private final CopyManager manager;
     private final String sql;
-    private final Optional<KeyOrder> order;
+    private final Optional<InsertKeyOrder> order;
 
-    private TextCopy(CopyManager manager, String sql, Optional<KeyOrder> order) {
+    private CopyInsert(CopyManager manager, String sql, Optional<InsertKeyOrder> order) {
         this.manager = manager;
         this.sql = sql;
         this.order = order;
@@ -48,17 +48,19 @@ public final class TextCopy {
      *
      * @param table the name in SQL of a table that has none of the obstacles of {@code RowOrder}
      */
-    public static Optional<TextCopy> of(Connection connection, String table, List<String> columns) throws SQLException {
+    public static Optional<CopyInsert> of(Connection connection, String table, List<String> columns)
+            throws SQLException {
         return of(connection, table, columns, Optional.empty());
     }
 
-    static Optional<TextCopy> of(Connection connection, String table, List<String> columns, Optional<KeyOrder> order)
+    static Optional<CopyInsert> of(
+            Connection connection, String table, List<String> columns, Optional<InsertKeyOrder> order)
             throws SQLException {
         if (!Catalog.isTrue(connection, NO_RESTRICTED_INTERVAL, table)) {
             return Optional.empty();
         }
         String names = SqlFragments.listed(columns.size(), i -> POSTGRES.quoted(columns.get(i)));
-        return Optional.of(new TextCopy(
+        return Optional.of(new CopyInsert(
                 connection.unwrap(PGConnection.class).getCopyAPI(),
                 "COPY " + table + " (" + names + ") FROM STDIN",
                 order));

@@ -6,11 +6,11 @@ import java.util.Set;
 import org.apache.kafka.connect.data.Struct;
 
 /** The unions of the Avro and Protobuf converters: structs with a field for each branch, of which only the one in use is not null. */
-public final class Unions {
+public final class UnionStructs {
     private static final Set<String> NAMES =
             Set.of("io.confluent.connect.avro.Union", "io.confluent.connect.protobuf.Union");
 
-    private Unions() {}
+    private UnionStructs() {}
 
     /** The branch that is in use; empty if the struct isn't a union. */
     public static Optional<SelectedValue> branch(Struct struct) {

@@ -11,11 +11,12 @@ import java.util.Set;
  * A foreign key from the rows that one statement inserts to those that another inserts, as from the lines of an order to the order. The
  * parents of a batch may be inserted before all children, unless a child comes before its parent: one by one, that child would be refused.
  */
-record Reference(StatementExecutor parent, RowKey parentKey, StatementExecutor child, RowKey childKey) {
+record ForeignKeyDependency(StatementExecutor parent, RowKey parentKey, StatementExecutor child, RowKey childKey) {
     /** The reference; empty if the arguments of the statements don't show which rows belong together. */
-    static Optional<Reference> of(StatementExecutor parent, StatementExecutor child, TargetTable.ForeignKey key) {
-        Footprint parents = parent.plan().footprint().orElseThrow();
-        Footprint children = child.plan().footprint().orElseThrow();
+    static Optional<ForeignKeyDependency> of(
+            StatementExecutor parent, StatementExecutor child, TargetTable.ForeignKey key) {
+        StatementFootprint parents = parent.plan().footprint().orElseThrow();
+        StatementFootprint children = child.plan().footprint().orElseThrow();
         // after a conflict on another key, the parent would not exist
         if ((parent.plan().hasOnConflict() && !parents.hasOneKey())
                 || key.columns().stream().anyMatch(children::changes)) {
@@ -27,7 +28,7 @@ record Reference(StatementExecutor parent, RowKey parentKey, StatementExecutor c
             return parentKey.separatesRows()
                             && parentKey.parts().size() == key.columns().size()
                             && parentKey.forms().equals(childKey.forms())
-                    ? Optional.of(new Reference(parent, parentKey, child, childKey))
+                    ? Optional.of(new ForeignKeyDependency(parent, parentKey, child, childKey))
                     : Optional.empty();
         } catch (NotCombinableException e) {
             return Optional.empty();

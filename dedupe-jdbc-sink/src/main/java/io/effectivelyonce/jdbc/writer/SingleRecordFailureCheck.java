@@ -15,18 +15,18 @@ import java.util.Set;
  * Checks whether a record that failed alone really caused the server's data error. It didn't if the statement or the table has been
  * altered in the meantime, or if the record has no value for the column of the error.
  */
-final class LoneRecordCheck {
+final class SingleRecordFailureCheck {
 
     private final DatabaseKind kind;
     /** The tables, columns and constraints that refused a row in table mode just after the table was altered. */
     private final Set<String> refusingSinceAltered = new HashSet<>();
 
-    LoneRecordCheck(DatabaseKind kind) {
+    SingleRecordFailureCheck(DatabaseKind kind) {
         this.kind = kind;
     }
 
     /** Returns the failure, or its actual cause. Rolls back the transaction. */
-    DatabaseException judge(WriteSession session, JdbcEvent event, DatabaseException failure) {
+    DatabaseException actualCause(WriteSession session, JdbcEvent event, DatabaseException failure) {
         if (failure.kind() != Kind.RECORD || !session.rollback()) {
             return failure;
         }

@@ -3,7 +3,7 @@ package io.effectivelyonce.jdbc.postgres.statement;
 import java.util.regex.Pattern;
 
 /** The canonical texts of a family of types. */
-public enum KeyForm {
+public enum CanonicalKeyFormat {
     INTEGER("0|-?[1-9][0-9]*"),
     UUID("[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}"),
     DATE("[0-9]{4}-[0-9]{2}-[0-9]{2}"),
@@ -14,11 +14,11 @@ public enum KeyForm {
 
     private final Pattern canonical;
 
-    KeyForm(String canonical) {
+    CanonicalKeyFormat(String canonical) {
         this.canonical = Pattern.compile(canonical);
     }
 
-    public static KeyForm of(String type) {
+    public static CanonicalKeyFormat of(String type) {
         return switch (type) {
             case "int2", "int4", "int8" -> INTEGER;
             case "uuid" -> UUID;

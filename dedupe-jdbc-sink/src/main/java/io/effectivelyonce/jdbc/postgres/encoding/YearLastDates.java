@@ -7,12 +7,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Dates that end with the year. The server reads their first number as the month, unless its DateStyle says otherwise. */
-final class LocalDateText {
+final class YearLastDates {
     private static final Pattern YEAR_LAST =
             Pattern.compile(" *(\\d\\d?)([./-]) ?(\\d\\d?)\\2 ?(\\d{4}|\\d\\d)(?!\\d)");
     private static final int MONTHS = 12;
 
-    private LocalDateText() {}
+    private YearLastDates() {}
 
     /**
      * The text, with a date such as 15.07.2025 in ISO 8601.

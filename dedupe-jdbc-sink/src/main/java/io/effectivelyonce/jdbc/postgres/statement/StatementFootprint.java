@@ -25,7 +25,7 @@ import java.util.Set;
  * @param inserted the values of an INSERT by column, in the statement's order
  * @param sources the sequences that it takes values from, and the clock
  */
-record Footprint(
+record StatementFootprint(
         TableStatement statement,
         TargetTable table,
         List<PostgresType> types,
@@ -34,7 +34,7 @@ record Footprint(
     static final Set<String> SYSTEM_COLUMNS = Set.of("ctid", "xmin", "xmax", "cmin", "cmax");
 
     /** Finds the footprint in the catalog. */
-    static Footprint of(Connection connection, TableStatement statement, List<PostgresType> types)
+    static StatementFootprint of(Connection connection, TableStatement statement, List<PostgresType> types)
             throws SQLException, NotCombinableException {
         TargetTable table = new TargetTableReader(connection, statement.table()).read();
         Map<String, Expression> inserted =
@@ -45,7 +45,7 @@ record Footprint(
                         names.contains("default") || !(inserted.isEmpty() || inserted.containsKey(column.name())))
                 .map(PostgresTableDescription.Column::defaultValue)
                 .toList();
-        Footprint footprint = new Footprint(
+        StatementFootprint footprint = new StatementFootprint(
                 statement, table, types, inserted, CalledFunctions.check(connection, statement, table, defaults));
         Set<String> columns = table.columns().keySet();
         refuseIf(
@@ -111,7 +111,7 @@ record Footprint(
     }
 
     /** The foreign keys by which this statement may need a row that the other one inserts. */
-    List<TargetTable.ForeignKey> referencesTo(Footprint other) {
+    List<TargetTable.ForeignKey> referencesTo(StatementFootprint other) {
         return table.foreignKeys().stream()
                 .filter(key -> other.inserts() && key.parent() == other.table.root())
                 .filter(key -> inserts() || key.columns().stream().anyMatch(this::changes))
@@ -119,7 +119,7 @@ record Footprint(
     }
 
     /** The table or source that both statements change. */
-    Optional<String> sharedWith(Footprint other) {
+    Optional<String> sharedWith(StatementFootprint other) {
         if (table.root() == other.table.root()) {
             return Optional.of("table " + statement.table());
         }

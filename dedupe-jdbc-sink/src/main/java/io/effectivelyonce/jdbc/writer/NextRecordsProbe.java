@@ -2,7 +2,7 @@ package io.effectivelyonce.jdbc.writer;
 
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.statement.StatementRun;
-import io.effectivelyonce.jdbc.writer.FailurePolicy.Followers;
+import io.effectivelyonce.jdbc.writer.FailurePolicy.NextRecords;
 import io.effectivelyonce.jdbc.writer.TransactionResult.Committed;
 import io.effectivelyonce.jdbc.writer.TransactionResult.Misconfigured;
 import io.effectivelyonce.jdbc.writer.TransactionResult.RecordOrTable;
@@ -18,23 +18,23 @@ import java.util.stream.Stream;
  * Finds out whether records after a failed one could be written. Each is tried in a transaction that is rolled back, so it doesn't overtake
  * the failed one, and a crash leaves nothing behind.
  */
-final class FollowerTrial {
+final class NextRecordsProbe {
     private static final int MAX_RECORDS = 5;
 
-    private FollowerTrial() {}
+    private NextRecordsProbe() {}
 
     /**
      * Tries the next few records that use the same table or statements.
      *
      * @param following the records after the failed one, in order
      * @param orOthers whether to try other records if none uses them
-     * @param rehearse writes a record and rolls it back
+     * @param dryRun writes a record and rolls it back
      */
-    static Followers of(
+    static NextRecords of(
             PendingRecord<JdbcEvent> failed,
             Stream<PendingRecord<JdbcEvent>> following,
             boolean orOthers,
-            Function<PendingRecord<JdbcEvent>, TransactionResult> rehearse) {
+            Function<PendingRecord<JdbcEvent>, TransactionResult> dryRun) {
         List<PendingRecord<JdbcEvent>> all = following
                 .filter(record -> record.assignment().isActive())
                 // a copy of the failed event would fail too, and seem to blame the table
@@ -50,13 +50,13 @@ final class FollowerTrial {
         int written = 0;
         int refused = 0;
         for (PendingRecord<JdbcEvent> record : next) {
-            TransactionResult result = rehearse.apply(record);
+            TransactionResult result = dryRun.apply(record);
             if (result instanceof Repeat) {
                 // the session is new, and had yet to read the table
-                result = rehearse.apply(record);
+                result = dryRun.apply(record);
             }
             if (result instanceof Unavailable) {
-                return Followers.NONE;
+                return NextRecords.NONE;
             }
             // a duplicate proves nothing, and neither does a record that is invalid itself
             if (result instanceof Committed done
@@ -67,9 +67,9 @@ final class FollowerTrial {
             }
         }
         if (written > refused) {
-            return Followers.WRITTEN;
+            return NextRecords.WRITTEN;
         }
-        return refused > 0 ? Followers.REFUSED : Followers.NONE;
+        return refused > 0 ? NextRecords.REFUSED : NextRecords.NONE;
     }
 
     /** A table that refuses every new row still takes deletions. */

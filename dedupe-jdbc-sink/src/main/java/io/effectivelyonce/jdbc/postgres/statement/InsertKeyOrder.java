@@ -10,13 +10,13 @@ import java.util.Set;
  * Sorts rows that are inserted together by the table's key. Random keys are spread over the index, but adjacent keys share pages,
  * which is a fifth less work for the server.
  *
- * <p>Used only if the order of insertion leaves no trace ({@link Footprint#showsOrder}).
+ * <p>Used only if the order of insertion leaves no trace ({@link StatementFootprint#showsOrder}).
  *
  * @param place the position of the key among the columns, from 0
  */
-record KeyOrder(int place) {
+record InsertKeyOrder(int place) {
     /** The order by the first column of a unique key whose text has the same order as its values, if there is one. */
-    static Optional<KeyOrder> of(Footprint footprint) {
+    static Optional<InsertKeyOrder> of(StatementFootprint footprint) {
         List<String> columns = List.copyOf(footprint.inserted().keySet());
         return footprint.table().keys().stream()
                 .flatMap(key -> key.stream().limit(1))
@@ -24,7 +24,7 @@ record KeyOrder(int place) {
                 .filter(name -> Set.of("uuid", "text", "varchar")
                         .contains(footprint.table().columns().get(name).type().builtInName()))
                 .findFirst()
-                .map(name -> new KeyOrder(columns.indexOf(name)));
+                .map(name -> new InsertKeyOrder(columns.indexOf(name)));
     }
 
     /** The rows in this order. Only their keys are encoded for that, because the server is waiting. */

@@ -5,7 +5,7 @@ package io.effectivelyonce.jdbc.sharing;
  *
  * @param reason says what and where, as a clause
  */
-public record SharedState(Need need, String reason) {
+public record BatchRestriction(Need need, String reason) {
 
     /** What the events need for the result that they have one by one. Each includes those after it. */
     public enum Need {

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** COPY stores all rows, in the right order and with the current types of their columns. */
-class TextCopyIT {
+class CopyInsertIT {
     @RegisterExtension
     static final PostgresExtension postgres = new PostgresExtension();
 
@@ -34,7 +34,7 @@ class TextCopyIT {
                         i -> () -> List.of(Integer.toString(9_999 - i), "x".repeat(5_000), i == 300 ? "NaN" : "1"))
                 .toList();
         try (Connection connection = postgres.connection()) {
-            TextCopy.of(connection, "t", List.of("a", "body", "n"), Optional.of(new KeyOrder(0)))
+            CopyInsert.of(connection, "t", List.of("a", "body", "n"), Optional.of(new InsertKeyOrder(0)))
                     .orElseThrow()
                     .run(backwards);
         }
@@ -50,7 +50,7 @@ class TextCopyIT {
         try (Connection connection = postgres.connection();
                 Statement role = connection.createStatement()) {
             role.execute("SET ROLE blind");
-            TextCopy.of(connection, "t", List.of("a"))
+            CopyInsert.of(connection, "t", List.of("a"))
                     .orElseThrow()
                     .run(List.of(() -> List.of("1"), () -> List.of("2")));
         }

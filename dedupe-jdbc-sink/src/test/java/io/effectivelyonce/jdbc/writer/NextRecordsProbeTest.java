@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
-import io.effectivelyonce.jdbc.writer.FailurePolicy.Followers;
+import io.effectivelyonce.jdbc.writer.FailurePolicy.NextRecords;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.RecordConverter;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class FollowerTrialTest {
+class NextRecordsProbeTest {
     private final JdbcRecordConverter converter = new JdbcRecordConverter(JdbcSinkConfig.of(Map.of(
             "name",
             "rows",
@@ -56,38 +56,38 @@ class FollowerTrialTest {
         "APPLIED APPLIED UNAVAILABLE,     NONE",
         "CONFLICT APPLIED DUPLICATE DUPLICATE, WRITTEN"
     })
-    void theTableIsRightOnlyIfItTakesMoreFollowersThanItRefuses(String results, Followers expected) {
+    void theTableIsRightOnlyIfItTakesMoreOfTheNextRecordsThanItRefuses(String results, NextRecords expected) {
         Iterator<String> next = List.of(results.split(" ", -1)).iterator();
 
-        Followers followers = FollowerTrial.of(
+        NextRecords nextRecords = NextRecordsProbe.of(
                 record("orders", 0),
                 Stream.of(record("orders", 1), record("orders", 2), record("orders", 3)),
                 false,
                 record -> result(record, next.next()));
 
-        assertThat(followers).isEqualTo(expected);
+        assertThat(nextRecords).isEqualTo(expected);
     }
 
     @Test
     void recordsOfOtherTablesAndCopiesOfTheEventAreNotTried() {
-        Followers followers = FollowerTrial.of(
+        NextRecords nextRecords = NextRecordsProbe.of(
                 record("orders", 0),
                 Stream.of(record("lines", 1), record("orders", 0)),
                 false,
                 record -> result(record, "APPLIED"));
 
-        assertThat(followers).isEqualTo(Followers.NONE);
+        assertThat(nextRecords).isEqualTo(NextRecords.NONE);
     }
 
     @ParameterizedTest
     @CsvSource({"lines, WRITTEN", "orders, REFUSED"})
-    void recordsOfOtherTablesCountOnlyIfTheTableHasNone(String last, Followers expected) {
-        Followers followers = FollowerTrial.of(
+    void recordsOfOtherTablesCountOnlyIfTheTableHasNone(String last, NextRecords expected) {
+        NextRecords nextRecords = NextRecordsProbe.of(
                 record("orders", 0),
                 Stream.of(record("lines", 1), record("lines", 2), record(last, 3)),
                 true,
                 record -> result(record, record.record().topic().equals("lines") ? "APPLIED" : "RECORD_OR_TABLE"));
 
-        assertThat(followers).isEqualTo(expected);
+        assertThat(nextRecords).isEqualTo(expected);
     }
 }

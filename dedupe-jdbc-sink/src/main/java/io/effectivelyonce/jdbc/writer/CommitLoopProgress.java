@@ -17,7 +17,7 @@ import org.apache.kafka.common.TopicPartition;
  * message gives its rows a random number, and each event raises the row of its partition in its own transaction. An event only commits if
  * it finds the number that the previous one left, so a loop that was abandoned can't overtake a later one.
  */
-final class LoopProgress {
+final class CommitLoopProgress {
     /** The numbers of one message differ only in this many low bits. They rise by two, because an odd number ends the loop. */
     private static final int BITS = 12;
 
@@ -25,7 +25,7 @@ final class LoopProgress {
     private final RandomGenerator random;
     private final IdentityHashMap<PendingRecord<JdbcEvent>, CommitLoop.Progress> steps = new IdentityHashMap<>();
 
-    LoopProgress(int writer, RandomGenerator random) {
+    CommitLoopProgress(int writer, RandomGenerator random) {
         this.writer = writer;
         this.random = random;
     }

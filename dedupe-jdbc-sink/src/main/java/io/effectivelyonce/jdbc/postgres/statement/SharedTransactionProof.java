@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
  *
  * <p>Deferred keys need no proof. A batch checks them after each statement, and if that fails it is divided until its event is alone.
  */
-public final class SharingProof {
+public final class SharedTransactionProof {
     private static final Set<String> TRANSACTION_TIME = Set.of("now", "transaction_timestamp");
     private static final Set<String> TIME_KEYWORDS =
             Set.of("current_timestamp", "localtimestamp", "current_date", "current_time", "localtime");
@@ -120,13 +120,13 @@ public final class SharingProof {
 
     private final Set<String> lookedAt = new HashSet<>();
 
-    private SharingProof(Connection connection) {
+    private SharedTransactionProof(Connection connection) {
         this.connection = connection;
     }
 
     /** Why the events of these statements may not share a transaction, as a clause; empty if they may. */
     static Optional<String> obstacle(Connection connection, List<StatementConfig> statements) throws SQLException {
-        SharingProof proof = new SharingProof(connection);
+        SharedTransactionProof proof = new SharedTransactionProof(connection);
         for (StatementConfig statement : statements) {
             try {
                 proof.add(TableStatement.of(statement.sql()));
@@ -140,7 +140,7 @@ public final class SharingProof {
     /** The same for table mode. Its keys need no proof: records give the one that names a row, and a conflict in another divides the batch. */
     public static Optional<String> obstacle(Connection connection, TableName table, TableConfig config)
             throws SQLException {
-        SharingProof proof = new SharingProof(connection);
+        SharedTransactionProof proof = new SharedTransactionProof(connection);
         Array changed = config.keyed() ? null : Catalog.array(connection, List.of());
         try {
             for (Column column : proof.plainTable(table.sql(), config.deletes().isPresent(), changed)) {
@@ -191,7 +191,7 @@ public final class SharingProof {
                 read.addAll(expression.names());
             }
         }
-        refuseIf(!Collections.disjoint(read, Footprint.SYSTEM_COLUMNS), "it reads a system column");
+        refuseIf(!Collections.disjoint(read, StatementFootprint.SYSTEM_COLUMNS), "it reads a system column");
         boolean readsRow = read.contains(statement.alias()) || read.contains("excluded");
         boolean handlesConflicts =
                 statement.insert().filter(row -> !row.onConflict().isEmpty()).isPresent();

@@ -7,8 +7,8 @@ import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.config.OffsetOptions;
-import io.effectivelyonce.jdbc.sharing.SharedState;
-import io.effectivelyonce.jdbc.sharing.SharedState.Need;
+import io.effectivelyonce.jdbc.sharing.BatchRestriction;
+import io.effectivelyonce.jdbc.sharing.BatchRestriction.Need;
 import io.effectivelyonce.jdbc.sql.NotCombinableException;
 import io.effectivelyonce.postgres.Catalog;
 import java.sql.Connection;
@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Finds out whether events that may not share a transaction can be committed by a loop on the server. */
-public final class LoopCheck {
+public final class ServerLoopCheck {
     /** These functions describe the client's statement, which is the whole loop. */
     static final Set<String> OF_CLIENT_STATEMENT = Set.of("statement_timestamp", "current_query");
 
@@ -36,10 +36,10 @@ public final class LoopCheck {
             WHERE strpos(lower(source), name) > 0 OR strpos(source, concat(':funcid ', ('pg_catalog.' || name)::regproc::oid, ' ')) > 0
             ORDER BY class, id, name LIMIT 1""";
 
-    private LoopCheck() {}
+    private ServerLoopCheck() {}
 
     /** Refuses a loop if any code of the database could tell it from a client's own statements. */
-    static void refuseIfNoticed(Connection connection) throws SQLException, NotCombinableException {
+    static void refuseIfCodeCouldNotice(Connection connection) throws SQLException, NotCombinableException {
         Optional<String> use = Catalog.uncompiled(
                         connection,
                         USER_OF_CLIENT_STATEMENT,
@@ -69,22 +69,22 @@ public final class LoopCheck {
      * @param reason why they may not
      * @param storesOffsets whether there is an offsets table, whose write makes the events of a message durable
      */
-    public static SharedState separately(Connection connection, String reason, boolean storesOffsets)
+    public static BatchRestriction separateCommits(Connection connection, String reason, boolean storesOffsets)
             throws SQLException {
         try {
             refuseIf(!storesOffsets, OffsetOptions.MODE + " is none");
-            refuseIfNoticed(connection);
+            refuseIfCodeCouldNotice(connection);
             String begin = connection.getAutoCommit() ? "BEGIN; " : "";
             refuseIfFails(
                     () -> Sql.execute(connection, begin + "COMMIT; DO $$ BEGIN COMMIT AND CHAIN; END $$; SELECT 1"));
-            return new SharedState(Need.OWN_COMMIT, reason);
+            return new BatchRestriction(Need.OWN_COMMIT, reason);
         } catch (NotCombinableException e) {
             return withoutLoop(reason, e.getMessage());
         }
     }
 
-    static SharedState withoutLoop(String reason, String obstacle) {
-        return new SharedState(
+    static BatchRestriction withoutLoop(String reason, String obstacle) {
+        return new BatchRestriction(
                 Need.OWN_TRANSACTION, reason + ". A loop on the server would be faster, but " + obstacle);
     }
 }

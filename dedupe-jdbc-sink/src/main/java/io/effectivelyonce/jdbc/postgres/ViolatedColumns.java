@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Compares the columns that refused an event with those to which its row or its statements give a value. */
-record RefusingColumns(Optional<RowChange> change, List<StatementRun> runs) {
+record ViolatedColumns(Optional<RowChange> change, List<StatementRun> runs) {
     /** Returns the columns of a constraint, or the named column, each with its position in the table that a statement names. */
     private static final String REFUSING = """
             SELECT coalesce((SELECT relname FROM pg_class WHERE oid = pg_partition_root(attrelid)), relname), attname,
@@ -25,7 +25,7 @@ record RefusingColumns(Optional<RowChange> change, List<StatementRun> runs) {
                 FROM pg_index JOIN pg_class AS i ON i.oid = indexrelid
                 WHERE indrelid = attrelid AND i.relname = ?))""";
 
-    boolean getNoValue(Connection connection, DatabaseException failure) throws SQLException {
+    boolean getNoValueFromEvent(Connection connection, DatabaseException failure) throws SQLException {
         boolean ofKey = failure.reason() == FailureCause.DUPLICATE_KEY;
         if (failure.table().isEmpty() || !(ofKey || failure.reason() == FailureCause.MISSING_VALUE)) {
             return false;

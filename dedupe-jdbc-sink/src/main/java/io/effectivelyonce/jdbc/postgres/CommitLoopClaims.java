@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The statements with which each transaction of the server's loop begins: the event's claim, or without claims its progress. */
-final class LoopClaims {
+final class CommitLoopClaims {
     private final Optional<ClaimsConfig> claims;
     private final String consumer;
     private final LoopStatement statement;
@@ -23,11 +23,11 @@ final class LoopClaims {
     /** As in any transaction, the retention cutoff is read after the claim. */
     private final Optional<LoopStatement> cutoffCheck;
 
-    LoopClaims(JdbcSinkConfig config) {
+    CommitLoopClaims(JdbcSinkConfig config) {
         OffsetsConfig offsets = config.offsets().orElseThrow();
         this.claims = config.claims();
         this.consumer = offsets.consumer();
-        this.statement = claims.map(LoopClaims::claim).orElseGet(() -> progress(offsets));
+        this.statement = claims.map(CommitLoopClaims::claim).orElseGet(() -> progress(offsets));
         this.cutoffCheck = claims.filter(any -> config.tooOld() != TooOldBehavior.APPLY)
                 .flatMap(known -> new PostgresClaimsTable(known).cutoffQuery(variable(0)))
                 .map(query -> LoopStatement.own(
