@@ -4,16 +4,16 @@ import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import java.util.function.Consumer;
 
-/** The type of a column or a parameter in some database. */
+/** Represents the type of a column or a parameter in one kind of database. */
 public interface ColumnType {
-    /** Its name in the server's catalog, without length or precision. */
+    /** Returns the type's name in the server's catalog, without length or precision. */
     String name();
 
     /**
-     * The text that stands for a value of this type; null for null.
+     * Returns the text that represents a value in this type, or null for a null value.
      *
      * @param decodesJson whether logical types within JSON are decoded
-     * @param warnings is told if what is stored may differ from the value
+     * @param warnings receives a warning if the stored value may differ from the record's value
      * @throws RecordException if the type can't represent the value
      */
     String encode(SelectedValue value, boolean decodesJson, Consumer<String> warnings);

@@ -12,7 +12,10 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.data.Struct;
 
-/** Gives values the forms that they have in a JSON column. Debezium's types, except for decimals, stay what they consist of. */
+/**
+ * Converts record values to the text for a JSON column. By default, Debezium's logical types other than decimals keep their raw numbers or
+ * strings.
+ */
 public final class JsonEncoder {
     private static final ValueFormat FORMAT = new ValueFormat(true, false, UnavailableValue.NONE);
     private static final ValueFormat DECODED = new ValueFormat(true, false, UnavailableValue.NONE, false, true);
@@ -23,7 +26,7 @@ public final class JsonEncoder {
         return ConnectJsonWriter.text(schema, value, FORMAT, JsonEncoder::form);
     }
 
-    /** With all logical types decoded, as in a request. */
+    /** Returns the JSON with all logical types decoded, as the HTTP sink writes them in a request. */
     public static String decoded(Schema schema, Object value) {
         return ConnectJsonWriter.text(schema, value, DECODED, DECODED::form);
     }

@@ -9,20 +9,23 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Encodes the values of columns or parameters, and names them in errors and warnings. Thread-safe. */
+/** Encodes values, and adds the name of their column or parameter to errors and warnings. This class is thread-safe. */
 public final class NamedValueEncoder {
     private static final Logger LOG = LoggerFactory.getLogger(NamedValueEncoder.class);
 
     private final boolean decodesJson;
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
-    /** With {@code decodesJson}, logical types within JSON are written as the other sinks write them. */
+    /**
+     * @param decodesJson whether logical types within JSON values, such as Debezium's timestamps, are decoded as the other sinks decode
+     *     them
+     */
     public NamedValueEncoder(boolean decodesJson) {
         this.decodesJson = decodesJson;
     }
 
     /**
-     * The text to bind; null for null.
+     * Returns the text to bind, or null for a null value.
      *
      * @throws RecordException if the type can't represent the value
      */

@@ -19,7 +19,7 @@ public final class NumberText {
 
     private NumberText() {}
 
-    /** The digits of a number. Warns if a converter may have lost some. */
+    /** Returns the digits of a number, and warns once if the converter may have lost digits. */
     public static String exact(Schema schema, Number number) {
         String text = number.toString();
         if (schema == null && number instanceof Double real) {
@@ -35,7 +35,7 @@ public final class NumberText {
         return text;
     }
 
-    /** The number for a column of text. */
+    /** Returns the number without an exponent, for a text column. */
     public static String asText(Schema schema, Number number) {
         return plain(exact(schema, number), number);
     }
@@ -44,7 +44,10 @@ public final class NumberText {
         return text.indexOf('E') < 0 ? text : ConnectValues.plain((BigDecimal) withoutExponent(number));
     }
 
-    /** A decimal for a floating-point number that Java writes with an exponent. The last zero in 5.0E-4 is Java's, not the producer's. */
+    /**
+     * Converts a floating-point number that Java would print with an exponent to a decimal. Trailing zeros are stripped, because the zero
+     * in 5.0E-4 comes from Java and not from the producer.
+     */
     static Number withoutExponent(Number number) {
         if (!(number instanceof Double || number instanceof Float)) {
             return number;

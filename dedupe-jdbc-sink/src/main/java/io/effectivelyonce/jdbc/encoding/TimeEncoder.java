@@ -26,7 +26,9 @@ public final class TimeEncoder {
 
     private TimeEncoder() {}
 
-    /** The text of a date, time or interval in any of its forms. One of Connect's dates without a schema is a timestamp. */
+    /**
+     * Returns the text of a date, time or interval of any logical type. A {@code java.util.Date} without a schema counts as a timestamp.
+     */
     public static String of(Schema schema, Object value) {
         return switch (LogicalType.of(schema)) {
             case DATE -> date(TimeValues.date(schema, value));
@@ -50,7 +52,10 @@ public final class TimeEncoder {
         return date.equals(LocalDate.MIN) ? "-infinity" : day(date) + era(date);
     }
 
-    /** Includes the offset of UTC. A column without time zone ignores it; others would apply the session's zone without it. */
+    /**
+     * Formats an instant with the offset of UTC. A column without time zone ignores the offset, and a column with time zone would otherwise
+     * apply the session's zone.
+     */
     public static String moment(Instant instant) {
         if (!instant.isBefore(YEAR_1) && instant.isBefore(YEAR_10000)) {
             return instant.toString();
@@ -63,12 +68,12 @@ public final class TimeEncoder {
         return day(date) + ' ' + utc.toLocalTime() + "+00" + era(date);
     }
 
-    /** A time of day. The end of the day is 24:00:00, not 00:00:00. */
+    /** Formats a time of day. The end of the day is 24:00:00, not 00:00:00. */
     static String timeOfDay(long nanos) {
         return nanos == DAY ? "24:00:00" : LocalTime.ofNanoOfDay(nanos).toString();
     }
 
-    /** A length of time, which may be negative and longer than a day. */
+    /** Formats a duration, which may be negative or longer than a day. */
     public static String duration(Schema schema, Object value) {
         long count = TimeValues.count(schema, value);
         int digits = (int) Math.log10((double) TimeValues.unit(schema).convert(Duration.ofSeconds(1)));

@@ -5,14 +5,17 @@ import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.connect.data.Struct;
 
-/** The unions of the Avro and Protobuf converters: structs with a field for each branch, of which only the one in use is not null. */
+/**
+ * Reads the unions of the Avro and Protobuf converters. A union is a struct with a field for each branch, and only the branch in use is not
+ * null.
+ */
 public final class UnionStructs {
     private static final Set<String> NAMES =
             Set.of("io.confluent.connect.avro.Union", "io.confluent.connect.protobuf.Union");
 
     private UnionStructs() {}
 
-    /** The branch that is in use; empty if the struct isn't a union. */
+    /** Returns the value of the branch in use, or empty if the struct isn't a union. */
     public static Optional<SelectedValue> branch(Struct struct) {
         if (!NAMES.contains(String.valueOf(struct.schema().name()))) {
             return Optional.empty();

@@ -1,2 +1,2 @@
-/** The forms of record values that all databases share. */
+/** Converts record values to text, in the ways that all databases share. */
 package io.effectivelyonce.jdbc.encoding;

@@ -14,13 +14,18 @@ import io.effectivelyonce.sink.replay.TooOldBehavior;
 import java.util.List;
 import java.util.Optional;
 
-/** The statements with which each transaction of the server's loop begins: the event's claim, or without claims its progress. */
+/**
+ * Builds the statements with which each transaction of the server's commit loop begins. They claim the event, or record the loop's progress
+ * if the sink has no claims.
+ */
 final class CommitLoopClaims {
     private final Optional<ClaimsConfig> claims;
     private final String consumer;
     private final LoopStatement statement;
 
-    /** As in any transaction, the retention cutoff is read after the claim. */
+    /**
+     * Stops the loop if the event is older than the retention cutoff. As in an ordinary transaction, the cutoff is read after the claim.
+     */
     private final Optional<LoopStatement> cutoffCheck;
 
     CommitLoopClaims(JdbcSinkConfig config) {
@@ -34,7 +39,10 @@ final class CommitLoopClaims {
                         "PERFORM WHERE ((" + query + ")::date > " + day(1) + ") IS NOT TRUE", 2, ExpectedRows.ONE));
     }
 
-    /** The event was found to be new. If another task has claimed it since, the message fails. */
+    /**
+     * Returns the INSERT of a claim. The event was new when the message was prepared, so the message fails if another task has claimed the
+     * event since.
+     */
     private static LoopStatement claim(ClaimsConfig claims) {
         boolean dated = claims.retention().isPresent();
         return LoopStatement.own(

@@ -32,17 +32,20 @@ import org.apache.kafka.common.TopicPartition;
 import org.postgresql.PGStatement;
 
 /**
- * Commits events one by one in a DO block. One message carries everything, so that it reaches one server even behind a pooler:
+ * Commits events one by one in a DO block. One message carries all the following steps, so that they reach the same server connection even
+ * behind a pooler:
  *
  * <ol>
- *   <li>The open transaction binds the input to a setting of the session, and commits. A block can only commit outside of a transaction.
- *   <li>The block reads that setting and clears it, so that a pooler's next client doesn't find it.
- *   <li>For each event it applies the sink's settings, claims, writes and commits with {@code synchronous_commit} off.
- *   <li>It writes the offsets. The end of the message commits them in the usual way, which flushes the log up to there and waits for a
- *       synchronous standby. An offset that doesn't rise still locks its row, and that is a write too.
+ *   <li>The open transaction binds the block's input to a setting of the session, and commits, because a block can't commit inside a
+ *       client's transaction.
+ *   <li>The block reads that setting and clears it, so that a pooler's next client doesn't find the input.
+ *   <li>For each event, the block applies the sink's settings, claims the event, writes it and commits with {@code synchronous_commit} off.
+ *   <li>The block writes the offsets. The end of the message commits them in the usual way, which flushes the write-ahead log with all
+ *       earlier commits and waits for a synchronous standby. Even an offset that doesn't rise locks its row, and that lock causes the flush
+ *       too.
  * </ol>
  *
- * <p>The block catches no errors. That would put each event into a subtransaction, which its triggers could notice.
+ * <p>The block catches no errors, because that would put each event into a subtransaction, which triggers could notice.
  */
 final class PostgresCommitLoop implements CommitLoop {
     /** The input begins with the number of events, the consumer and four arrays for the offsets. The label "commit" ends an event. */
@@ -74,7 +77,7 @@ final class PostgresCommitLoop implements CommitLoop {
                 PERFORM set_config('effectively_once.loop', "loop commits"::text, true);
             END""";
 
-    /** A row gets the lowest of its bounds that still holds. */
+    /** Selects the offsets to store. Each partition gets the offset of its first record that the loop has not reached. */
     private static final String OFFSETS = """
             SELECT "loop input"[2], topic, partition, min(next_offset)
             FROM unnest("loop input"[3]::text[], "loop input"[4]::int[], "loop input"[5]::bigint[], "loop input"[6]::int[])
@@ -83,7 +86,10 @@ final class PostgresCommitLoop implements CommitLoop {
 
     private static final String TIMEOUT = "statement_timeout";
 
-    /** The branches are tried one after the other. Records without a schema may each need another statement. */
+    /**
+     * Limits the distinct statements in one block, because the block tries its branches one after the other. Records without a schema may
+     * each need a different statement.
+     */
     private static final int MOST_BRANCHES = 100;
 
     private final Connection connection;
@@ -144,11 +150,12 @@ final class PostgresCommitLoop implements CommitLoop {
                 total++;
             }
         } catch (RecordException invalid) {
-            // the message ends before this event, and the error is found again when it is written alone
+            // The message ends before this event. The error occurs again when the event is written alone, and is
+            // reported then.
         }
         try (PreparedStatement message = connection.prepareStatement(sql(labels))) {
-            // the driver would divide the message before a statement that it has prepared and whose result has no known
-            // size
+            // With a statement prepared on the server whose result size is unknown, the driver would split the message
+            // in two.
             message.unwrap(PGStatement.class).setPrepareThreshold(0);
             message.setFetchSize(ConnectionFactory.ALL_ROWS);
             message.setString(
@@ -191,7 +198,10 @@ final class PostgresCommitLoop implements CommitLoop {
         return head.append(',');
     }
 
-    /** The server reads the statement timeout when the block begins. If the session has none, it gets the sink's until then. */
+    /**
+     * Returns the SQL of the message. The server reads {@code statement_timeout} only when the block begins, so a session without a timeout
+     * gets the sink's timeout until then, and the block resets it.
+     */
     private String sql(Map<LoopStatement, Integer> labels) {
         Map<String, String> ofOffsets = begin.localSettings();
         Map<String, String> ofEvents = new LinkedHashMap<>(ofOffsets);

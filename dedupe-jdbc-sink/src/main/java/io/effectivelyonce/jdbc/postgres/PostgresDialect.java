@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.postgresql.PGConnection;
 
-/** PostgreSQL, and databases that use its protocol. */
+/** Connects the sink to PostgreSQL, and to databases that use its protocol. */
 public final class PostgresDialect implements Dialect {
     private final JdbcSinkConfig config;
     private final Optional<SharedConsumerCheck> sharedConsumer;

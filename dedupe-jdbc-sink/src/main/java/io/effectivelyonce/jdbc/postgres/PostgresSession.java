@@ -37,17 +37,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A connection to PostgreSQL.
+ * Wraps a writer's connection to PostgreSQL, with the statements that are prepared on it.
  *
- * <p>Nothing is set on the session itself, because a transaction pooler shares it with other clients. The isolation level and
+ * <p>Nothing is set on the session itself, because a transaction pooler shares the session with other clients. The isolation level and
  * timeouts are set inside each transaction, in the message of its first statement.
  */
 final class PostgresSession extends JdbcSession {
     private static final Logger LOG = LoggerFactory.getLogger(PostgresSession.class);
 
     /**
-     * Table mode finds rows by their keys. The server keeps the plan of a foreign key's check, and one that was made for a table that was still
-     * empty would read the whole table for each row.
+     * Table mode finds rows by their keys, so it turns sequential scans off. The server caches the plan of a foreign key's check, and a
+     * plan that was made while the table was empty would scan the whole table for each row.
      */
     private static final Map<String, String> BY_INDEX = Map.of("enable_seqscan", "off");
 
@@ -60,7 +60,7 @@ final class PostgresSession extends JdbcSession {
     private final Optional<PostgresTriggersAndCascades> copyRules;
     private final Optional<CommitLoop> loop;
 
-    /** Unlike the connection, it can still cancel after the socket has been closed. */
+    /** The driver's executor can cancel a statement even after the socket has been closed, which the connection can't. */
     private final QueryExecutor executor;
 
     PostgresSession(
@@ -138,7 +138,7 @@ final class PostgresSession extends JdbcSession {
                 sharedConsumer.get().warning(connection).ifPresent(LOG::warn);
             }
         } catch (SQLException e) {
-            // nothing depends on the warning; if the connection is broken, the next statement fails
+            // Nothing depends on the warning. If the connection is broken, the next statement fails.
         } finally {
             rollback();
         }
@@ -194,7 +194,7 @@ final class PostgresSession extends JdbcSession {
             try {
                 executor.sendQueryCancel();
             } catch (SQLException e) {
-                // the server's own time limit ends the statement
+                // The server's statement timeout ends the statement instead.
             }
         };
         TaskThread.factory("dedupe-jdbc-sink-abort").newThread(cancel).start();

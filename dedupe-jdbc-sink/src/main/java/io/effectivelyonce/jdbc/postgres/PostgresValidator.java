@@ -22,11 +22,11 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Checks the statements, or table mode, against the database. */
+/** Validates the configured statements, or the options of table mode, against the database. */
 final class PostgresValidator {
     private static final Logger LOG = LoggerFactory.getLogger(PostgresValidator.class);
 
-    /** Errors that only planning a statement shows, whatever its parameters are, and their remedies. */
+    /** Maps the errors that appear only when a statement is planned, whatever its arguments are, to their remedies. */
     private static final Map<FailureCause, String> PLANNED = Map.of(
             FailureCause.NO_PRIVILEGE, "grant it to the role",
             FailureCause.NO_CONFLICT_KEY, "create the unique index, or name the columns of an existing one");
@@ -65,7 +65,10 @@ final class PostgresValidator {
         });
     }
 
-    /** Such a parameter may be intended, so it is only a warning. Without it, the cause would be hard to find when values are refused. */
+    /**
+     * Warns of a parameter that PostgreSQL takes for an integer only because of the arithmetic around it. That may be intended, so it is
+     * not an error, but without the warning it would be hard to find out why fractions are refused.
+     */
     private static void warnOfIntegerParameters(Connection connection, StatementConfig statement) throws SQLException {
         Set<Integer> suspects = IntegerArithmetic.in(statement.sql());
         if (suspects.isEmpty()) {
@@ -89,8 +92,8 @@ final class PostgresValidator {
     }
 
     /**
-     * Describing a statement checks neither privileges nor the index of a conflict target, but EXPLAIN does. Its other errors are ignored,
-     * because they may be caused by the parameters, which are all NULL.
+     * Returns the problem that EXPLAIN finds. Describing a statement checks neither privileges nor the index of a conflict target, but
+     * EXPLAIN does. Other errors of EXPLAIN are ignored, because they may be caused by the parameters, which are all NULL.
      */
     private static Optional<String> planned(Connection connection, StatementConfig statement) throws SQLException {
         if (statement.sql().verb().equals("CALL")) {

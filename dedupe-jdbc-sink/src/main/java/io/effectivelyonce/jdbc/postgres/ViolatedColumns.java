@@ -11,9 +11,14 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 
-/** Compares the columns that refused an event with those to which its row or its statements give a value. */
+/**
+ * Finds the columns of a violated NOT NULL or unique constraint, and checks whether the event gives a value to any of them. If it gives
+ * none, the table's defaults have caused the error, and the record is not at fault.
+ */
 record ViolatedColumns(Optional<RowChange> change, List<StatementRun> runs) {
-    /** Returns the columns of a constraint, or the named column, each with its position in the table that a statement names. */
+    /**
+     * Returns the columns of a unique constraint, or the column with the given name, each with its table and its position in that table.
+     */
     private static final String REFUSING = """
             SELECT coalesce((SELECT relname FROM pg_class WHERE oid = pg_partition_root(attrelid)), relname), attname,
                    (SELECT count(*) FROM pg_attribute AS before WHERE before.attrelid = refusing.attrelid
@@ -30,7 +35,8 @@ record ViolatedColumns(Optional<RowChange> change, List<StatementRun> runs) {
         if (failure.table().isEmpty() || !(ofKey || failure.reason() == FailureCause.MISSING_VALUE)) {
             return false;
         }
-        // also if the column has been dropped, as by a reverted migration; the record is retried in that case
+        // The result is also true if the column has been dropped since, as by a reverted migration. The record is then
+        // retried.
         return !Sql.query(
                         connection,
                         REFUSING,

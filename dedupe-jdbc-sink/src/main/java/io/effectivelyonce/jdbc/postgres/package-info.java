@@ -1,2 +1,2 @@
-/** The dialect of PostgreSQL. */
+/** Implements the sink's dialect, sessions and commit loop for PostgreSQL. */
 package io.effectivelyonce.jdbc.postgres;

@@ -1,21 +1,28 @@
 package io.effectivelyonce.jdbc.sharing;
 
 /**
- * Something by which events would notice that they are written together.
+ * Restricts how events are batched, because a statement, a trigger or a constraint could behave differently if events were written
+ * together.
  *
- * @param reason says what and where, as a clause
+ * @param reason a clause for the log that names the cause, such as a trigger and its table
  */
 public record BatchRestriction(Need need, String reason) {
 
-    /** What the events need for the result that they have one by one. Each includes those after it. */
+    /**
+     * Tells how far events must be kept apart to get the same result as one by one. Each constant includes the restrictions of the later
+     * constants.
+     */
     public enum Need {
-        /** A transaction that the sink begins and commits, and whose flush it waits for. */
+        /** Each event gets a transaction that the sink begins and commits, and the sink waits for the flush of each. */
         OWN_TRANSACTION,
-        /** A transaction that a loop on the server commits. The sink waits for one flush for many events. */
+        /** Each event gets a transaction that a loop on the server commits, and the sink waits for one flush for many events. */
         OWN_COMMIT,
-        /** No statement has the rows of several executions. */
+        /** Events share a transaction, but several executions are never combined into one SQL statement. */
         OWN_STATEMENTS,
-        /** Each execution follows the one that it follows in its event, and finds the session as that left it. */
+        /**
+         * Events share a transaction, but their statements are not reordered, because a statement depends on session state that the
+         * previous statement left.
+         */
         EVENT_ORDER
     }
 
@@ -23,12 +30,12 @@ public record BatchRestriction(Need need, String reason) {
         return need == Need.OWN_TRANSACTION;
     }
 
-    /** Whether the events can still be in one transaction. */
+    /** Returns whether the events can still share one transaction. */
     public boolean sharesTransaction() {
         return need != Need.OWN_TRANSACTION && need != Need.OWN_COMMIT;
     }
 
-    /** What the sink does about it and why, as a sentence. */
+    /** Returns a sentence for the log that says how the sink writes events, and why. */
     @Override
     public String toString() {
         return switch (need) {

@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** When an event gets a transaction of its own. */
+/** Lists the values of the option that says when an event gets a transaction of its own. */
 public enum TransactionPerEvent {
     AUTO,
     ALWAYS,
@@ -15,7 +15,7 @@ public enum TransactionPerEvent {
 
     static final BatchRestriction CONFIGURED = new BatchRestriction(Need.OWN_TRANSACTION, "the configuration says so");
 
-    /** The finding that decides how the events of statements, or of a table, are written. */
+    /** Returns the strictest of the restrictions found that applies under this setting, or empty if events may be batched freely. */
     public Optional<BatchRestriction> forStatements(List<BatchRestriction> found) {
         return this == ALWAYS
                 ? Optional.of(CONFIGURED)
@@ -24,7 +24,7 @@ public enum TransactionPerEvent {
                         .min(Comparator.comparing(BatchRestriction::need));
     }
 
-    /** Says in one line how events are committed, and why. */
+    /** Returns one line for the log that says how events are committed, and why. */
     public String explain(Optional<BatchRestriction> decided) {
         return decided.map(BatchRestriction::toString)
                 .orElse("Events share a transaction, because "

@@ -8,7 +8,10 @@ import java.sql.Statement;
 public final class AffectedRows {
     private AffectedRows() {}
 
-    /** Reads the current result, which has {@code rows} or a count. */
+    /**
+     * Returns the number of rows in the statement's current result, which is a result set if {@code rows} is true, and an update count
+     * otherwise.
+     */
     public static int of(Statement statement, boolean rows) throws SQLException {
         if (!rows) {
             return statement.getUpdateCount();

@@ -15,9 +15,9 @@ public final class DistinctKeyBatches {
     private DistinctKeyBatches() {}
 
     /**
-     * Divides the rows.
+     * Divides the rows into as few batches as possible. Rows with different keys may change their order.
      *
-     * @param key the key of a row; null if no other row can have the same
+     * @param key gives the key of a row, or null if the row can't conflict with another row
      */
     public static <R> List<List<R>> of(List<R> rows, Function<R, Object> key) {
         List<List<R>> batches = new ArrayList<>();
@@ -34,9 +34,10 @@ public final class DistinctKeyBatches {
     }
 
     /**
-     * Divides the rows without changing their order: a batch ends before a key that it already has, and before a row unlike its first.
+     * Divides the rows without changing their order. A batch ends before a row whose key it already has, and before a row that is not
+     * {@code alike} the batch's first row.
      *
-     * @param key the key of a row; null if it may be repeated
+     * @param key gives the key of a row, or null if the row can't conflict with another row
      */
     public static <R> List<List<R>> inOrder(List<R> rows, BiPredicate<R, R> alike, Function<R, Object> key) {
         List<List<R>> batches = new ArrayList<>();

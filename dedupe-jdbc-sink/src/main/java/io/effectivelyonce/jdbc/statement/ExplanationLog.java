@@ -8,7 +8,10 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs how events are committed and each statement is sent when a task first connects, and again if that changes. The writers of a task share one. */
+/**
+ * Logs how events are committed and how each statement is sent, when a task first connects and again whenever that changes. The writers of
+ * a task share one instance.
+ */
 public final class ExplanationLog {
     private static final Logger LOG = LoggerFactory.getLogger(ExplanationLog.class);
 
@@ -17,7 +20,7 @@ public final class ExplanationLog {
     public synchronized void update(Statements statements, JdbcSinkConfig config) {
         Optional<BatchRestriction> shared = statements.batchRestriction();
         List<String> lines = new ArrayList<>();
-        // table mode says it for each table
+        // Table mode logs this line separately for each table.
         if (config.table().isEmpty()) {
             lines.add(config.transactionPerEvent().explain(shared));
         }

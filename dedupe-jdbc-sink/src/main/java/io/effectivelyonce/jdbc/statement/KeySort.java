@@ -6,20 +6,23 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Sorts rows by the text of their keys. The server waits meanwhile, so most comparisons don't have to load the texts from memory. */
+/**
+ * Sorts rows by the text of their keys. The server is idle during the sort, so the sort is made fast: most comparisons use a numeric prefix
+ * of the key, and don't load the text from memory.
+ */
 public final class KeySort {
     private static final int PREFIX = Long.SIZE / Character.SIZE;
 
     private KeySort() {}
 
-    /** @param prefix the first characters of the key */
+    /** @param prefix the first characters of the key, packed into a number */
     private record Keyed<R>(long prefix, String key, R row) {
         int compare(Keyed<R> other) {
             return prefix == other.prefix ? key.compareTo(other.key) : Long.compareUnsigned(prefix, other.prefix);
         }
     }
 
-    /** The rows in the order of their keys. Rows with equal keys keep their order; null counts as the empty text. */
+    /** Returns the rows in the order of their keys. Rows with equal keys keep their order, and a null key counts as the empty text. */
     public static <R> List<R> sorted(List<R> rows, Function<R, String> key) {
         return rows.stream()
                 .map(row -> {

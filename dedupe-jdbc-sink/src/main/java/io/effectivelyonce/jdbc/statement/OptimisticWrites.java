@@ -8,11 +8,11 @@ import java.sql.SQLException;
 
 /**
  * Decides when to try a faster write that fails if an assumption is wrong, such as COPY for upserts whose rows may all be new. After a
- * failure the transaction is repeated in the usual way. That costs time, and perhaps a line in the server's log, so only a backlog is
- * tried, and more rarely after each failure.
+ * failure, the transaction is repeated in the usual way. That costs time and may add an error to the server's log, so the faster write is
+ * tried only during a backlog, and more rarely after each failure.
  */
 public final class OptimisticWrites {
-    /** Smaller batches show that the sink keeps up anyway. */
+    /** A batch of this size indicates a backlog. With smaller batches, the sink keeps up without the faster write. */
     public static final int BACKLOG = 1_000;
 
     private static final int PAUSE_FACTOR = 64;
@@ -21,24 +21,27 @@ public final class OptimisticWrites {
     private final int backlog;
     private int pause = 1;
 
-    /** The first batch is written in the usual way, which shows that the server accepts its statement. */
+    /** The first batch is written in the usual way, which shows that the server accepts the configured statement. */
     private int batchesToSkip = 1;
 
     public OptimisticWrites() {
         this(BACKLOG);
     }
 
-    /** Tries batches of at least this many rows. */
+    /** Creates an instance that tries the faster write for batches of at least this many rows. */
     public OptimisticWrites(int backlog) {
         this.backlog = backlog;
     }
 
-    /** A write that throws if its assumption is wrong. */
+    /** Performs the faster write, and throws if its assumption is wrong. */
     public interface Attempt {
         void run() throws SQLException, DatabaseException;
     }
 
-    /** Whether the next batch is to be tried. */
+    /**
+     * Returns whether to try the faster write for a batch with this many rows. Each large batch that is skipped counts towards the next
+     * try.
+     */
     public boolean isDue(int rows) {
         if (rows >= backlog && batchesToSkip > 0) {
             batchesToSkip--;
@@ -48,7 +51,7 @@ public final class OptimisticWrites {
     }
 
     /**
-     * Runs the attempt.
+     * Runs the faster write, and adjusts how many batches are skipped before the next try.
      *
      * @throws DatabaseException a conflict, if the assumption was wrong
      */

@@ -2,13 +2,16 @@ package io.effectivelyonce.jdbc.statement;
 
 import java.util.List;
 
-/** The row that one execution of a statement writes. */
+/** Provides the values of the row that one execution of an INSERT writes. */
 @FunctionalInterface
 public interface RowToInsert {
-    /** The text of each parameter, encoded on each call, so that a caller that sends it at once finds it in the CPU cache. */
+    /**
+     * Returns the text of each parameter. The values are encoded on each call, so that they are still in the CPU cache when the caller
+     * sends them.
+     */
     List<String> textValues();
 
-    /** The text of one parameter; null for null. */
+    /** Returns the text of one parameter, or null for SQL NULL. */
     default String textValue(int index) {
         return textValues().get(index);
     }

@@ -4,11 +4,14 @@ import io.effectivelyonce.jdbc.config.BatchOrder;
 import java.util.Comparator;
 import java.util.List;
 
-/** The order in which executions are sent. */
+/** Orders the statement executions of a batch, as the options {@code batch.order} and {@code order.by} demand. */
 public final class RunOrder {
     private RunOrder() {}
 
-    /** The executions in the order in which they are sent. Every sort is stable, so equal ones stay in event order. */
+    /**
+     * Returns the executions in the order in which they are sent. Every sort is stable, so executions with equal keys stay in the order of
+     * their events.
+     */
     public static List<StatementRun> arranged(BatchOrder order, List<StatementRun> inEventOrder) {
         if (order == BatchOrder.STATEMENT) {
             return inEventOrder.stream()
@@ -24,7 +27,7 @@ public final class RunOrder {
                 .toList();
     }
 
-    /** Cuts the executions wherever the statement changes. */
+    /** Splits the list into sublists of consecutive executions of the same statement. */
     public static List<List<StatementRun>> adjacent(List<StatementRun> runs) {
         return DistinctKeyBatches.inOrder(
                 runs,

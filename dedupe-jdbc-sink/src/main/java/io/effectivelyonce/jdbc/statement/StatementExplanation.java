@@ -6,14 +6,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * How the executions of a statement in a batch are sent, for the log and for tools.
+ * Describes how the executions of a statement in a batch are sent, for the log and for the CLI.
  *
  * @param statement the statement's name
- * @param summed whether the amounts that it adds to a row are summed first
- * @param limits what keeps it from a faster way, each a sentence
+ * @param summed whether the amounts that the statement adds to a row are summed first
+ * @param limits sentences that say why the statement can't be sent in a faster way
  */
 public record StatementExplanation(String statement, Method method, boolean summed, List<String> limits) {
-    /** The ways to send executions, the fastest first. */
+    /** Lists the ways to send executions, from the fastest to the slowest. */
     public enum Method {
         COPY("as one COPY for many rows"),
         COPY_OR_ARRAYS("as one statement with arrays for many rows, or as COPY while a backlog has only new rows"),
@@ -28,7 +28,7 @@ public record StatementExplanation(String statement, Method method, boolean summ
         }
     }
 
-    /** The explanation for a statement whose executions nothing may combine. */
+    /** Returns the explanation that applies when a restriction forbids combining any executions. */
     public StatementExplanation separated(BatchRestriction shared) {
         return new StatementExplanation(statement, Method.ROW_BY_ROW, false, List.of(shared.toString()));
     }
@@ -41,7 +41,7 @@ public record StatementExplanation(String statement, Method method, boolean summ
                 Stream.concat(limits.stream(), moreLimits.stream()).toList());
     }
 
-    /** The explanation as one line. */
+    /** Returns the explanation as one line. */
     @Override
     public String toString() {
         return "Statement '" + statement + "' is sent " + method.text

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * One execution of a statement.
+ * Describes one execution of a configured statement, with the arguments from one record.
  *
  * @param arguments the values to bind, in the order of the statement's parameters
  * @param sortKey the key by which executions of the same statement are sorted
- * @param preEncoded the row that it inserts, once that has been encoded in advance
+ * @param preEncoded holds the row that the execution inserts, if the task's thread has encoded it in advance
  */
 public record StatementRun(
         StatementConfig statement,
@@ -24,6 +24,9 @@ public record StatementRun(
         this(statement, arguments, sortKey, new AtomicReference<>());
     }
 
-    /** A row in binary format. It is valid only for its encoder, because the next connection may find other types. */
+    /**
+     * Holds a row that was encoded in advance. The bytes are valid only for the same encoder, because the next connection may find other
+     * column types.
+     */
     public record PreEncodedRow(Object encoder, ByteBuffer bytes) {}
 }

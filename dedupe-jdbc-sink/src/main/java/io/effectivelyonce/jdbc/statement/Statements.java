@@ -6,34 +6,38 @@ import io.effectivelyonce.jdbc.sharing.BatchRestriction;
 import java.util.List;
 import java.util.Optional;
 
-/** The configured statements on one connection, each accepted by the server. */
+/** Runs the configured statements on one connection. The server has already accepted the SQL of each statement. */
 public interface Statements {
     /**
      * Runs executions in the current transaction.
      *
-     * @param alone whether they belong to one event; each is then sent as it was configured, which shows the one that failed
+     * @param alone whether the executions belong to a single event. Each is then sent exactly as it was configured, so that an error names
+     *     the statement that failed.
      */
     void run(List<StatementRun> inEventOrder, BatchOrder order, boolean alone) throws DatabaseException;
 
-    /** Encodes the row that an execution inserts, if that saves {@link #run} time, and returns the bytes that this takes. Any thread may call it. */
+    /**
+     * Encodes in advance the row that an execution inserts, if that saves {@link #run} time, as on MySQL, and returns the size of the
+     * encoded row in bytes. Any thread may call this method.
+     */
     default int preEncode(StatementRun run) {
         return 0;
     }
 
-    /** What keeps events from being written together; empty if nothing is known to. */
+    /** Returns the restriction on writing events together, or empty if none was found. */
     default Optional<BatchRestriction> batchRestriction() {
         return Optional.empty();
     }
 
-    /** Whether the tables are still those for which the statements were planned. */
+    /** Returns whether the tables are unaltered since the statements were planned. */
     boolean isCurrent() throws DatabaseException;
 
-    /** Whether the parameters of these executions now have other types. Must be called between transactions. */
+    /** Returns whether the server now gives other types to the parameters of these executions. It must be called between transactions. */
     boolean altered(List<StatementRun> runs) throws DatabaseException;
 
-    /** How each statement is sent, and what keeps it from a faster way. */
+    /** Returns how each statement is sent, and why it can't be sent in a faster way. */
     List<StatementExplanation> explain(BatchOrder order);
 
-    /** What is bound to each parameter of an execution, as text; null for null. */
+    /** Returns the text that is bound to each parameter of an execution, with null for SQL NULL. */
     List<String> arguments(StatementRun run);
 }

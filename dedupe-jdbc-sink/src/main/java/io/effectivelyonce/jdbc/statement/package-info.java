@@ -1,2 +1,2 @@
-/** Executions of the configured statements, and their order. */
+/** Holds the code that all databases share for ordering and combining executions of the configured statements. */
 package io.effectivelyonce.jdbc.statement;

@@ -3,19 +3,19 @@ package io.effectivelyonce.jdbc.writer;
 import java.time.Duration;
 
 /**
- * Recognises a backlog by the polls that deliver it, since Connect doesn't tell a task its lag: full polls follow each other without a
+ * Detects whether the task has a backlog, because Connect doesn't tell a task its lag. In a backlog, full polls follow each other without a
  * pause. A task that keeps up gets small polls, or large ones with pauses between them. Times are nanoseconds of a monotonic clock.
  */
 final class BacklogDetector {
-    /** Most of the 500 records that a consumer's poll returns by default. */
+    /** A poll counts as full if it has most of the 500 records that a consumer returns by default. */
     private static final int FULL_POLL = 400;
 
-    /** A shorter run of polls may be one transaction of the source. */
+    /** Fewer records than this may be one large transaction of the source, and not a backlog. */
     private static final int FEWEST_RECORDS = 2_000;
 
     private static final long LONGEST_PAUSE = Duration.ofMillis(250).toNanos();
 
-    /** The next poll is expected within this many times the average distance of the polls so far. */
+    /** The next poll is expected within this many times the average interval between the polls so far. */
     private static final int MOST_INTERVALS = 3;
 
     private long records;
@@ -24,7 +24,7 @@ final class BacklogDetector {
     private long latest;
     private boolean latestWasFull;
 
-    /** The rest of a fetch makes a small poll in a backlog too, so only a second small one ends it. */
+    /** Records a poll. The last records of a fetch make a small poll even in a backlog, so only a second small poll ends the backlog. */
     void polled(int size, long now) {
         boolean full = size >= FULL_POLL;
         if (polls == 0 || now - latest > LONGEST_PAUSE || !(full || latestWasFull)) {
@@ -38,7 +38,7 @@ final class BacklogDetector {
         latestWasFull = full;
     }
 
-    /** How much longer it is worth waiting for the next poll; zero if there is no backlog. */
+    /** Returns how much longer the writer should wait for the next poll, or zero if the task has no backlog. */
     Duration untilNextPoll(long now) {
         if (records < FEWEST_RECORDS) {
             return Duration.ZERO;

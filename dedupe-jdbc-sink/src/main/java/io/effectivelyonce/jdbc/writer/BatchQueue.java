@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Records that wait to be written, in the order of delivery. The writer takes all of them at once, up to the size of a batch: the
- * longer the database is busy, the larger the next batch. During a backlog it also waits for the batch to fill, because large batches
- * cost the server less and the latency of a backlog is that of its end.
+ * Holds the records that wait for one writer, in the order of delivery. The writer takes all waiting records at once, up to the size of a
+ * batch, so the longer the database is busy, the larger the next batch is. During a backlog the writer also waits for the batch to fill,
+ * because large batches cost the server less, and the last record of the backlog is then written sooner.
  */
 final class BatchQueue {
     private final int batchSize;
@@ -41,9 +41,9 @@ final class BatchQueue {
     }
 
     /**
-     * Waits for the next batch. Returns an empty one if other work is due earlier, or if the queue has been closed.
+     * Waits for the next batch. Returns an empty batch if the writer has other work first, or if the queue has been closed.
      *
-     * @param nextWrite the time until the writer has work without new records; called again after each {@link #wakeUp()}
+     * @param nextWrite gives the time until the writer has work that needs no new records; it is called again after each {@link #wakeUp()}
      */
     List<PendingRecord<JdbcEvent>> take(Supplier<Duration> nextWrite) throws InterruptedException {
         while (scheduler.await(this, () -> closed || woken || !waiting.isEmpty(), nextWrite.get())) {
@@ -78,17 +78,17 @@ final class BatchQueue {
         return batch;
     }
 
-    /** Whether the latest batch was full, so that records arrive faster than they are written. */
+    /** Returns whether the latest batch was full, which means that records arrive faster than they are written. */
     synchronized boolean hasBacklog() {
         return backlog;
     }
 
-    /** A copy of the waiting records. */
+    /** Returns a copy of the waiting records. */
     synchronized List<PendingRecord<JdbcEvent>> waiting() {
         return List.copyOf(waiting);
     }
 
-    /** Makes the writer check again when offsets are due. */
+    /** Wakes the writer, so that it checks again when it has to store offsets. */
     synchronized void wakeUp() {
         woken = true;
         notifyAll();
@@ -97,7 +97,7 @@ final class BatchQueue {
     /** Drops the records of revoked partitions. */
     synchronized void dropRevoked() {
         waiting.removeIf(record -> !record.assignment().isActive());
-        // their transaction would also have stored the offsets of other partitions
+        // The transaction of the dropped records would also have stored the offsets of other partitions.
         wakeUp();
     }
 
@@ -111,7 +111,7 @@ final class BatchQueue {
         return closed;
     }
 
-    /** Waits until the assignment has ended, or the queue is closed. */
+    /** Blocks the writer until the task has lost the partition or the queue is closed. */
     void pauseWhileActive(PartitionAssignment assignment) throws InterruptedException {
         boolean over = false;
         while (!over) {
@@ -119,7 +119,7 @@ final class BatchQueue {
         }
     }
 
-    /** Waits for this time, or until the queue is closed. */
+    /** Blocks the writer for this time, or until the queue is closed. */
     void pause(Duration length) throws InterruptedException {
         scheduler.await(this, () -> closed, length);
     }

@@ -29,14 +29,14 @@ import java.util.stream.Stream;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /**
- * The loop of a writer's thread. It writes each batch until every record has a result or waits for another row:
+ * Runs the main loop of a writer's thread. It writes each batch until every record has a result or waits for the change of another row:
  *
  * <ol>
- *   <li>{@link #run} takes the next work: a batch, offsets alone, or the records that wait.
- *   <li>{@link #writeParts} writes what remains of it, in order.
- *   <li>{@link #attempt} makes one transaction of the next records, or one message of the server's loop.
- *   <li>{@link #committed} reports its results.
- *   <li>{@link #recover} does what {@link FailurePolicy} says if it has failed.
+ *   <li>{@link #run} takes the next work: a new batch, offsets without records, or a retry of the waiting records.
+ *   <li>{@link #writeParts} writes the remaining parts of that work in order.
+ *   <li>{@link #attempt} writes the next records in one transaction, or in one message to the server's commit loop.
+ *   <li>{@link #committed} reports the results of a successful attempt.
+ *   <li>{@link #recover} carries out the action that {@link FailurePolicy} chooses after a failed attempt.
  * </ol>
  */
 final class BatchWriter {
@@ -53,13 +53,13 @@ final class BatchWriter {
     private final Outage outage;
     private volatile WaitCause waitCause = WaitCause.OTHER;
 
-    /** What remains of the batch. Records of different parts never share a transaction. */
+    /** Holds the records of the batch that are not yet written. Records of different parts never share a transaction. */
     private final Deque<List<PendingRecord<JdbcEvent>>> parts = new ArrayDeque<>();
 
     private boolean hasWritten;
     private int pauses;
 
-    /** A record that failed while the records after it could be written. */
+    /** This record failed although the records after it could be written. If it fails again, it is rejected. */
     private PendingRecord<JdbcEvent> suspect;
 
     /** @param index the writer's number in its task; writer 0 stores the offsets */
@@ -78,7 +78,7 @@ final class BatchWriter {
         task.metrics().waiting().add(references::since, () -> WaitCause.RECORD);
     }
 
-    /** The records that wait for another row. Any thread may ask. */
+    /** Returns the records that wait for the change of another row. Any thread may call this method. */
     List<PendingRecord<JdbcEvent>> heldUp() {
         return references.heldUp();
     }
@@ -106,7 +106,7 @@ final class BatchWriter {
         return !queue.closed();
     }
 
-    /** The time until there is something to write, unless records arrive earlier. */
+    /** Returns the time until offsets or waiting records have to be written, unless new records arrive earlier. */
     private Duration untilWork() {
         Duration forOffsets = untilOffsets();
         return references
@@ -119,7 +119,7 @@ final class BatchWriter {
         return index == 0 && offsets.isPresent() ? offsets.get().due() : NEVER;
     }
 
-    /** Writes offsets that have advanced without records, or checks unchanged ones. */
+    /** Stores offsets that have advanced without a write, or checks that the database still has the stored offsets. */
     private void writeOffsets() throws InterruptedException {
         if (!hasOffsetsToWrite()) {
             outage.reset();
@@ -157,7 +157,7 @@ final class BatchWriter {
         return assigned;
     }
 
-    /** @param part empty if only offsets are due */
+    /** @param part the records to write; empty if only offsets are due */
     private void attempt(List<PendingRecord<JdbcEvent>> part) throws InterruptedException {
         WriteSession session;
         try {
@@ -178,7 +178,7 @@ final class BatchWriter {
                 offsets.map(store -> index == 0 ? store.updatesFor(records) : store.markersFor(records, index));
         TransactionResult result = write(session, records, updates, inLoop > 0);
         if (result instanceof Committed committed) {
-            // the loop may have stopped before the last record
+            // The server's loop may have stopped before the last record.
             List<PendingRecord<JdbcEvent>> written =
                     part.subList(0, committed.results().size());
             putBack(part.subList(written.size(), part.size()));
@@ -194,7 +194,7 @@ final class BatchWriter {
         }
     }
 
-    /** Writes a transaction, from whose end the limit learns how much the server can take. */
+    /** Writes the records, and reports success or a timeout to the in-flight limit, which adapts the batch size to the server's speed. */
     private TransactionResult write(
             WriteSession session,
             List<PendingRecord<JdbcEvent>> records,
@@ -213,7 +213,7 @@ final class BatchWriter {
         }
     }
 
-    /** How many of the first records may share a transaction, or a message of the server's loop. */
+    /** Returns how many of the leading records may share a transaction, or a message to the server's commit loop. */
     private int countSharingTransaction(WriteSession session, List<PendingRecord<JdbcEvent>> part) {
         for (int i = 0; i < part.size(); i++) {
             JdbcEvent event = part.get(i).event();
@@ -283,8 +283,8 @@ final class BatchWriter {
                 .withResponseUpTo(task.config().errorLength());
         task.results().put(List.of(new WriteResult.Rejected<>(record, error)));
         if (task.tolerance().stopsAt(error)) {
-            // Later records would overtake this one. The task fails at it, unless it loses the partition first and goes
-            // on.
+            // The writer waits, because later records would overtake the rejected one. The task fails at this record,
+            // unless it loses the partition first.
             queue.pauseWhileActive(record.assignment());
         }
     }
@@ -301,7 +301,7 @@ final class BatchWriter {
     }
 
     private NextRecords probeNextRecords(PendingRecord<JdbcEvent> failed, Refusal failure) {
-        // a new session reads the tables again, because they may have been altered
+        // A new session reads the definitions of the tables again, because a migration may have altered them.
         sessions.drop();
         boolean tolerated = !task.tolerance().stopsAt(FailurePolicy.asInvalid(failure.error()));
         NextRecords nextRecords = NextRecordsProbe.of(
@@ -324,7 +324,7 @@ final class BatchWriter {
 
     private void pause(List<PendingRecord<JdbcEvent>> records, DatabaseException error) throws InterruptedException {
         if (records.isEmpty() && !hasOffsetsToWrite()) {
-            // the offsets only had to be checked, and the next check does that
+            // The stored offsets only had to be checked, and the next periodic check makes up for this one.
             offsets.ifPresent(JdbcOffsetStore::postponeCheck);
             return;
         }

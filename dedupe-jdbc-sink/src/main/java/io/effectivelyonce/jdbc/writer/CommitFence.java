@@ -11,10 +11,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Prevents a COMMIT with records of partitions that were revoked from this task. A rebalance can wait for a COMMIT that had
- * already started.
+ * Prevents a COMMIT with records of partitions that were revoked from this task. A rebalance can wait for a COMMIT that had already
+ * started.
  *
- * <p>Assignments end before the task's thread calls this class, so a transaction that enters later sees that they have ended.
+ * <p>The task's thread marks a partition as revoked before it calls this class, so a transaction that enters afterwards sees the
+ * revocation.
  */
 final class CommitFence {
     private final Scheduler scheduler;
@@ -29,7 +30,7 @@ final class CommitFence {
         this.sessions = sessions;
     }
 
-    /** Whether the transaction with these records may be committed. If so, {@link #exit()} has to follow. */
+    /** Returns whether the transaction with these records may be committed. If it may, the caller must call {@link #exit()} afterwards. */
     synchronized boolean tryEnter(List<PendingRecord<JdbcEvent>> records) {
         if (closed || !records.stream().allMatch(record -> record.assignment().isActive())) {
             return false;
@@ -39,7 +40,10 @@ final class CommitFence {
         return true;
     }
 
-    /** Called after COMMIT has succeeded or failed. Returns whether its result is reliable. */
+    /**
+     * Marks the end of a COMMIT, whether it succeeded or failed. Returns false if the COMMIT was cancelled, because its result is then
+     * unreliable.
+     */
     synchronized boolean exit() {
         boolean reliable = !cancelled;
         committing = Set.of();
@@ -50,7 +54,7 @@ final class CommitFence {
     }
 
     /**
-     * Waits for a COMMIT with records of these partitions. If it hasn't started yet, it never will.
+     * Waits for a running COMMIT with records of these revoked partitions. A COMMIT that hasn't started yet never will.
      *
      * @param cancelsLate whether the COMMIT is cancelled if it takes too long
      */
@@ -71,14 +75,20 @@ final class CommitFence {
         }
     }
 
-    /** If a COMMIT that waits for a standby is cancelled, the server reports success, although a failover would lose the transaction. */
+    /**
+     * Marks a running COMMIT as cancelled. If a COMMIT is cancelled while it waits for a standby, the server reports success, although a
+     * failover would lose the transaction.
+     */
     private synchronized boolean markCancelled(Set<PartitionAssignment> revoked) {
         boolean cancels = !Collections.disjoint(committing, revoked);
         cancelled |= cancels;
         return cancels;
     }
 
-    /** Ends the current transaction, and prevents any further COMMIT. One that has started may still succeed; its records are redelivered. */
+    /**
+     * Ends the current transaction, and prevents any further COMMIT. A COMMIT that has started may still succeed, and its records are then
+     * redelivered.
+     */
     void close() {
         boolean commits;
         synchronized (this) {

@@ -21,11 +21,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Writes records that may not share a transaction through the server's {@link CommitLoop}. A message confirms its first records, as
- * many as the loop has reached, and the others go into the next one.
+ * Writes records that may not share a transaction through the server's {@link CommitLoop}. Each message confirms as many of the leading
+ * records as the loop has reached, and the remaining records go into the next message.
  *
- * <p>The loop never judges a record. If a message fails, the next one has no events. It finds out which records were committed, and makes
- * them durable. The record after those is then written alone by the {@link TransactionWriter}, which shows whether it is invalid.
+ * <p>A failure of the loop never rejects a record. After a failed message, the next message has no events: it only finds out which records
+ * were committed, and makes those commits durable. The first uncommitted record is then written alone by the {@link TransactionWriter},
+ * which shows whether the record is invalid.
  */
 final class CommitLoopWriter {
     private static final int MOST_RECORDS = 2_000;
@@ -35,14 +36,14 @@ final class CommitLoopWriter {
     private final NewEventFilter newEvents;
     private final Optional<CommitLoopProgress> progress;
 
-    /** The records of a message that has failed, each with the result that it has if the message committed it. */
+    /** Holds the records of a failed message, each with the result that applies if the server committed the record before the failure. */
     private final IdentityHashMap<PendingRecord<JdbcEvent>, WriteResult<JdbcEvent>> unconfirmed =
             new IdentityHashMap<>();
 
-    /** The record at which the loop has stopped. */
+    /** The server's loop has stopped at this record, so the record is next written in an ordinary transaction. */
     private PendingRecord<JdbcEvent> alone;
 
-    /** A little more than the last message reached, so that few records are sent in vain. */
+    /** A message has a few more records than the loop reached in the previous message, so that few records have to be sent twice. */
     private int messageSize = MOST_RECORDS;
 
     /** @param writer the writer's number in its task */
@@ -54,12 +55,12 @@ final class CommitLoopWriter {
                 : Optional.of(new CommitLoopProgress(writer, task.scheduler().random()));
     }
 
-    /** Whether the record has to be the only one in an ordinary transaction. */
+    /** Returns whether the record has to be written alone in an ordinary transaction. */
     boolean needsOrdinaryTransaction(PendingRecord<JdbcEvent> record) {
         return record == alone;
     }
 
-    /** How many of the first records go into the next message; none if they are for an ordinary transaction. */
+    /** Returns how many of the leading records go into the next message, or 0 if the records need an ordinary transaction. */
     int recordsForNextMessage(WriteSession session, List<PendingRecord<JdbcEvent>> records) {
         if (records.isEmpty() || needsOrdinaryTransaction(records.get(0))) {
             return 0;
@@ -68,8 +69,8 @@ final class CommitLoopWriter {
             return records.size();
         }
         unconfirmed.clear();
-        // Without claims, a single record takes the loop too, because that stops a loop of the partition's previous
-        // owner.
+        // Without claims, even a single record is sent to the loop, because that stops a loop that the partition's
+        // previous owner may have left running.
         boolean needed = (records.size() > 1 || progress.isPresent())
                 && records.stream()
                         .anyMatch(
@@ -77,7 +78,10 @@ final class CommitLoopWriter {
         return needed ? Math.min(messageSize, records.size()) : 0;
     }
 
-    /** Sends one message. If it is committed, the results are those of the first records, and the offsets are lowered to fit them. */
+    /**
+     * Sends one message. If it succeeds, the result covers only the records that the loop has reached, and the offsets are lowered to match
+     * those records.
+     */
     TransactionResult write(WriteSession session, List<PendingRecord<JdbcEvent>> records, OffsetUpdates offsets) {
         transactions.begin(records);
         boolean sent = false;
@@ -92,8 +96,8 @@ final class CommitLoopWriter {
         } catch (RecordException e) {
             return records.size() > 1 ? new RecordFailed(e) : useOrdinaryTransaction(records.get(0));
         } finally {
-            // An abandoned loop is cancelled, or the next message would wait for an event that hangs. That message
-            // flushes by itself.
+            // A loop whose connection has failed is cancelled, or the next message would wait for an event that hangs.
+            // Cancelling is safe, because the next message flushes the loop's commits.
             transactions.end(session, false, sent);
         }
     }
@@ -110,8 +114,8 @@ final class CommitLoopWriter {
 
     /**
      * @param fresh the records that still have to be committed, in order
-     * @param events what the first of those write
-     * @param results of the other records, and of those with an event once it is committed
+     * @param events the writes of the leading fresh records
+     * @param results the results of all records. The result of a fresh record applies only once its event is committed.
      */
     private record Message(
             List<PendingRecord<JdbcEvent>> fresh,
@@ -131,7 +135,8 @@ final class CommitLoopWriter {
             offsets.mayStopEarly();
             TransactionWriter.requireVisibleLoss(message.results().values(), Optional.of(offsets));
         } else {
-            // the failed message has passed that check, and may have raised the offsets above its own records since
+            // The failed message has already passed the check that its loss would be visible, and may since have raised
+            // the offsets beyond its own records.
             findCommitted(loop, message);
         }
         return message;
@@ -139,7 +144,7 @@ final class CommitLoopWriter {
 
     private void addEvents(WriteSession session, Message message) throws DatabaseException {
         if (!session.statements().isCurrent()) {
-            // the next session plans the statements again
+            // The next session plans the statements again.
             session.close();
             throw DatabaseException.conflict("a table of the statements has been altered");
         }
@@ -166,7 +171,10 @@ final class CommitLoopWriter {
         }
     }
 
-    /** Gives the records that the failed message has committed the results that it had for them. They aren't duplicates. */
+    /**
+     * Finds the records that the failed message has committed, and gives them their original results, so that they aren't counted as
+     * duplicates.
+     */
     private void findCommitted(CommitLoop loop, Message message) throws DatabaseException {
         if (progress.isPresent()) {
             for (PendingRecord<JdbcEvent> record : progress.get().stop(loop, message.fresh())) {
@@ -221,14 +229,14 @@ final class CommitLoopWriter {
                 .map(message.results()::get)
                 .toList();
         newEvents.committed(results, Optional.of(offsets));
-        // without claims, another event with the same version can't be distinguished from a redelivery
+        // Without claims, another event with the same version can't be distinguished from a redelivery.
         long ties = message.fresh().subList(0, progress.isEmpty() ? commits : 0).stream()
                 .filter(record -> hasOutcome(message.results().get(record), Outcome.DUPLICATE))
                 .count();
         return new Committed(results, (int) ties);
     }
 
-    /** For each record, how many events the loop must commit until that record and all before it have their results. */
+    /** Returns, for each record, how many events the loop must commit before that record and all earlier records have their results. */
     private static int[] commitsNeeded(List<PendingRecord<JdbcEvent>> records, List<PendingRecord<JdbcEvent>> fresh) {
         int[] needed = new int[records.size()];
         int commits = 0;

@@ -15,11 +15,15 @@ import io.effectivelyonce.sink.limit.InFlightLimit;
 import java.time.Duration;
 
 /**
- * What happens after any failure. A table of codes for each database gives the {@link FailureCause}, {@link #classify} says whose fault it
- * is, and {@link #after} chooses what {@link BatchWriter} does. They have no state and no effects.
+ * Decides what a writer does after a failure. Each database has a table that maps error codes to a {@link FailureCause}. {@link #classify}
+ * then decides whether a record, the configuration or the server is at fault, and {@link #after} chooses the action of {@link BatchWriter}.
+ * Both methods are pure functions.
  */
 final class FailurePolicy {
-    /** After this many pauses in a row, the batch itself may be the cause, as if it keeps meeting a deadlock or a locked row. */
+    /**
+     * After this many pauses in a row, the batch is split, because the batch itself may be the cause: it may keep meeting a deadlock or a
+     * locked row.
+     */
     private static final int PAUSES_BEFORE_SPLIT = 3;
 
     private static final Duration WAIT_FOR_SIMILAR_RECORDS = Duration.ofMinutes(2);
@@ -27,13 +31,21 @@ final class FailurePolicy {
     enum Action {
         /** Write the same records again at once. */
         REPEAT,
-        /** Write each half in its own transaction, the earlier one first. An invalid record is alone in the end, and the order is kept. */
+        /**
+         * Write each half of the records in its own transaction, the earlier half first. This isolates an invalid record and keeps the
+         * order.
+         */
         SPLIT,
-        /** Report the one record as invalid. It leaves no claim. */
+        /** Report the single record as invalid. Its event is not claimed, so it can be sent again. */
         REJECT,
-        /** Set aside the records that wait for a row, and write the others. If none may wait, ask again. */
+        /**
+         * Set aside the records that wait for another row, and write the remaining records. If no record may wait, choose another action.
+         */
         KEEP,
-        /** Try the next records and undo them. Then ask again. {@link #triesOthers} says which. */
+        /**
+         * Try the next records in transactions that are rolled back, and then choose an action with that result. {@link #triesOthers} says
+         * which records are tried.
+         */
         PROBE_NEXT_RECORDS,
         /** Wait, and write the same records again. */
         PAUSE,
@@ -42,25 +54,25 @@ final class FailurePolicy {
         FAIL
     }
 
-    /** What is known of the records that follow the failed one and use the same table or statements. */
+    /** Tells whether the database accepts the records that follow the failed record and use the same table or statements. */
     enum NextRecords {
         NOT_TRIED,
-        /** They could be written after this failure. */
+        /** The next records could be written after this failure. */
         WRITTEN,
-        /** They could be written before this failure. */
+        /** The next records could be written, and the failed record has failed again since. */
         WRITTEN_BEFORE,
         REFUSED,
-        /** There are none, or they prove nothing. */
+        /** No further records have arrived, or their results prove nothing. */
         NONE
     }
 
     /**
-     * What the writer knows besides the failure.
+     * Holds the circumstances of a failure that influence the action.
      *
-     * @param records how many the transaction had; none if it had only offsets or never began
+     * @param records how many records the transaction had; 0 if it had only offsets or never began
      * @param worked whether the same operation has worked before, so that the configuration can't have been wrong
      * @param pauses how often the writer has paused since its last commit or split
-     * @param mayWait false once it is known that none of the records may wait for a row
+     * @param mayWait false once it is known that none of the records may wait for another row
      */
     record History(int records, boolean worked, int pauses, boolean mayWait, NextRecords nextRecords) {
         History withoutWaiting() {
@@ -75,10 +87,11 @@ final class FailurePolicy {
     private FailurePolicy() {}
 
     /**
-     * Whose fault an error is.
+     * Decides whether an error was caused by a record, the configuration or the server.
      *
-     * @param sentRecords whether the transaction had records, without which none can be the cause
-     * @param replacesRows whether records update their own rows, so that a duplicate key is one of another row, which may give it up
+     * @param sentRecords whether the transaction had records; otherwise no record can be the cause
+     * @param replacesRows whether records update existing rows. A duplicate key is then a unique value of another row, and a later record
+     *     may change that row.
      */
     static Failure classify(DatabaseException error, boolean sentRecords, boolean replacesRows) {
         if (!sentRecords && (error.kind() == Kind.RECORD || error.kind() == Kind.UNDECIDED)) {
@@ -95,7 +108,7 @@ final class FailurePolicy {
         };
     }
 
-    /** The error with which a record is rejected that the database has refused. */
+    /** Returns the error with which the task rejects a record that the database has refused. */
     static RecordException asInvalid(DatabaseException error) {
         return new RecordException(error.getMessage() + "; repair the record, the table, or the rows it refers to")
                 .withReason(error.sqlState())
@@ -120,13 +133,16 @@ final class FailurePolicy {
             if (!mayBeTemporary(misconfigured.error(), history)) {
                 return Action.FAIL;
             }
-            // the records before the one that meets the cause are written
+            // Splitting lets the writer commit the records before the first one that the misconfiguration affects.
             return alone ? Action.PAUSE : Action.SPLIT;
         }
         return alone || history.pauses() + 1 < PAUSES_BEFORE_SPLIT ? Action.PAUSE : Action.PAUSE_AND_SPLIT;
     }
 
-    /** A slow server gets less work. Its time limit may also show as a lost connection: that of a proxy, or the driver's. */
+    /**
+     * Lowers the limit of records in flight after a timeout, so that a slow server gets less work. A lost connection may be a timeout too,
+     * of a proxy or of the driver.
+     */
     static void lowerLimit(Unavailable failure, InFlightLimit.Work work) {
         if (failure.error().reason() == FailureCause.STATEMENT_TIMEOUT) {
             work.timedOut();
@@ -138,7 +154,8 @@ final class FailurePolicy {
     private static Action byNextRecords(DatabaseException error, History history) {
         return switch (history.nextRecords()) {
             case NOT_TRIED -> Action.PROBE_NEXT_RECORDS;
-            // the cause may have been removed just before they were tried
+            // The record gets one more attempt, because the cause may have been removed just before the next records
+            // were tried.
             case WRITTEN -> Action.REPEAT;
             case WRITTEN_BEFORE -> Action.REJECT;
             case REFUSED -> mayBeTemporary(error, history) ? Action.PAUSE : Action.FAIL;
@@ -147,14 +164,15 @@ final class FailurePolicy {
     }
 
     /**
-     * Whether records of other tables or statements count as followers, if none of the same has come. They prove less, but without them one
-     * record of a rare kind could hold up the rest for ever. If a rejection would stop the task, waiting is better.
+     * Returns whether records of other tables or statements are tried when no record of the same table or statements has arrived. They
+     * prove less, but without them one invalid record of a rare kind could block its partition forever. If a rejection would stop the task,
+     * the writer keeps waiting instead.
      */
     static boolean triesOthers(Duration waited, boolean toleratesErrors) {
         return toleratesErrors && waited.compareTo(WAIT_FOR_SIMILAR_RECORDS) >= 0;
     }
 
-    /** Whether the configuration may be right, so that waiting can help. */
+    /** Returns whether the configuration may be correct after all, so that the error can go away while the writer waits. */
     private static boolean mayBeTemporary(DatabaseException error, History history) {
         return history.worked() || error.reason().isMendedInDatabase() || error.reason() == FailureCause.UNKNOWN;
     }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The event of a record, with everything that it writes to the database.
+ * Holds the event of one record, with everything that the event writes to the database.
  *
  * @param id the event id; always present if events are claimed
  * @param time the time that the event contains; always present if claims contain the day of their event
@@ -21,17 +21,17 @@ import java.util.Optional;
 public record JdbcEvent(
         Optional<EventId> id, Optional<Instant> time, List<StatementRun> runs, Optional<RowChange> row) {
 
-    /** The UTC day on which the event happened. */
+    /** Returns the UTC day on which the event happened. */
     public Optional<LocalDate> day() {
         return time.map(at -> LocalDate.ofInstant(at, ZoneOffset.UTC));
     }
 
-    /** Adds the event's name before the message of an error. */
+    /** Returns the error with the event's id before its message. */
     RecordException named(RecordException error) {
         return error.withContext(name());
     }
 
-    /** Identifies the event in messages, without any of its values. */
+    /** Returns a name for the event in messages. The name contains none of the event's values. */
     String name() {
         return id.map(known -> "event " + known.text()).orElse("event without id");
     }

@@ -33,38 +33,41 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
- * Passes records to the threads that write them. Each thread has its own queue and connection and writes one transaction at a time,
- * while the task's thread converts the records of the next. A record's key determines its thread, so events with the same key keep
+ * Passes records to the threads that write them. Each thread has its own queue and connection and writes one transaction at a time, while
+ * the task's thread converts the records for the next transaction. A record's key determines its thread, so events with the same key keep
  * their order.
  */
 public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
-    /** Leaves room for the poll that reaches the limit, within the 64 MB that a task may hold. */
+    /** A task may hold 64 MB of records. This limit is lower, to leave room for the poll that exceeds it. */
     private static final long BYTES_HELD = 56L << 20;
 
-    /** Only records up to this size get rows encoded in advance, and only until those take a quarter of it: BYTES_HELD doesn't count them. */
+    /**
+     * Rows are encoded in advance only for records up to this many bytes, and only until the rows of a record take a quarter of this size,
+     * because {@link #BYTES_HELD} doesn't count encoded rows.
+     */
     private static final int SMALL = 4096;
 
     private final JdbcSinkConfig config;
     private final Optional<JdbcOffsetStore<JdbcEvent>> offsets;
     private final Optional<ClaimsCleanerThread> cleaner;
 
-    /** One for each thread, in the same order. */
+    /** Has one queue for each writer, in the order of {@link #writers}. */
     private final List<BatchQueue> queues = new ArrayList<>();
 
     private final List<Writer> writers = new ArrayList<>();
 
-    /** The statements of each writer's latest connection. */
+    /** Maps each writer's queue to the statements of that writer's latest connection. */
     private final Map<BatchQueue, Statements> statements = new ConcurrentHashMap<>();
 
-    /** What the task's thread uses of a writer. */
+    /** Holds the parts of a writer that the task's thread calls. */
     private record Writer(
             BatchWriter batches, CommitFence fence, SlowTransactionMonitor monitor, Scheduler.Started thread) {}
 
     /**
      * Creates the writers and starts their threads. A writer connects when it has something to write.
      *
-     * @param sources makes one for each writer
-     * @param task the name of the task, for its threads
+     * @param sources creates the source of database sessions for each writer
+     * @param task the name of the task, which becomes part of the threads' names
      */
     public JdbcSinkWriter(
             JdbcSinkConfig config,
@@ -121,7 +124,7 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
         }
     }
 
-    /** How much the task may hold for these writers. */
+    /** Returns how many records and bytes the task may hold before it pauses its partitions. */
     public Limits limits() {
         return Limits.of(BatchOptions.BATCHES_HELD * config.batchSize() * config.writers(), BYTES_HELD);
     }
@@ -141,7 +144,10 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
         byQueue.forEach(this::add);
     }
 
-    /** While a writer is behind, this thread encodes its rows. That takes half the time here, where the values are in the CPU cache. */
+    /**
+     * Queues the records. While the writer has a backlog, the task's thread also encodes their rows, which takes half as long here because
+     * the values are still in the CPU cache.
+     */
     private void add(BatchQueue queue, List<PendingRecord<JdbcEvent>> records) {
         Statements current = statements.get(queue);
         if (current != null && queue.hasBacklog()) {
@@ -174,9 +180,10 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
     }
 
     /**
-     * Drops the waiting records of these partitions, and waits for a COMMIT that has started. With neither claims nor versions, the COMMIT
-     * is cancelled if it takes too long, because its events could be written after those of the next owner. Otherwise it never is: a COMMIT
-     * that waits for a standby would become visible without it, and the next owner would skip events that a failover can still lose.
+     * Drops the queued records of these partitions, and waits for a COMMIT that has started. If the sink has neither claims nor versions, a
+     * COMMIT that takes too long is cancelled, because its events could be written after those of the partition's next owner. Otherwise a
+     * COMMIT is never cancelled: a transaction that waits for a standby would become visible without being replicated, and the next owner
+     * would skip events that a failover can still lose.
      */
     @Override
     public void revoke(Set<PartitionAssignment> revoked, Duration atMost) {

@@ -11,7 +11,7 @@ import org.apache.kafka.connect.data.Struct;
 final class KeyPartitioner {
     private KeyPartitioner() {}
 
-    /** The index of the writer, from 0. It is the same for equal keys. */
+    /** Returns the index of the writer, counted from 0. Equal keys get the same writer. */
     static int writerFor(Object key, int writers) {
         int hash = hash(key);
         return Math.floorMod(hash ^ hash >>> 16, writers);

@@ -33,7 +33,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 
-/** Begins the transactions of one writer, and separates new events from duplicates and from those that are too old. */
+/** Begins the transactions of one writer, and separates new events from duplicates and from events that are too old to be deduplicated. */
 final class NewEventFilter {
     private final DatabaseKind kind;
     private final Optional<EventClaimer> claimer;
@@ -44,7 +44,10 @@ final class NewEventFilter {
     private final TooOldRecords tooOld;
     private final RecreatedTopicCheck recreatedTopics;
 
-    /** The records of this transaction that are too old, and why. They are reported at the commit, since it may be repeated. */
+    /**
+     * Holds the records of this transaction that are too old, each with the reason. They are reported only after the commit, because the
+     * transaction may be repeated.
+     */
     private final Map<PendingRecord<JdbcEvent>, String> unreported = new LinkedHashMap<>();
 
     NewEventFilter(WriterContext task, TooOldRecords tooOld, RecreatedTopicCheck recreatedTopics) {
@@ -93,7 +96,7 @@ final class NewEventFilter {
         return claimer.isEmpty() ? records : newEvents(records, claimed, beforeClaims, results);
     }
 
-    /** Stores and reads where the consumer began. Returns whether anything was read. */
+    /** Stores and reads the offsets at which this consumer began to read each partition. Returns whether any of those offsets was read. */
     private boolean refreshStarts(
             PartitionStarts.Rows rows, OffsetUpdates offsets, List<PendingRecord<JdbcEvent>> records)
             throws DatabaseException {
@@ -107,7 +110,7 @@ final class NewEventFilter {
         }
     }
 
-    /** To be called with the results that are committed. */
+    /** Reports too old records and signs of a recreated topic. The writer calls this method after each commit. */
     void committed(List<WriteResult<JdbcEvent>> results, Optional<OffsetUpdates> offsets) {
         starts.ifPresent(PartitionStarts::committed);
         if (!unreported.isEmpty()) {
@@ -119,7 +122,10 @@ final class NewEventFilter {
         offsets.ifPresent(stored -> recreatedTopics.afterCommit(results, stored, starts.orElseThrow()));
     }
 
-    /** The ids of the records that lie before the claims of their partition, each with the offset at which those begin. */
+    /**
+     * Returns the ids of the records that lie before the offset at which this consumer began to claim events in their partition, each with
+     * that offset.
+     */
     private Map<EventId, Long> beforeClaims(List<PendingRecord<JdbcEvent>> records) {
         if (claimer.isEmpty() || starts.isEmpty() || !starts.get().hasLateClaims()) {
             return Map.of();
@@ -172,7 +178,7 @@ final class NewEventFilter {
             }
         }
         if (claimed.unmatched() > 0) {
-            // for each of them, a new event was mistaken for a duplicate
+            // For each id that the table has changed, a new event was mistaken for a duplicate.
             throw DatabaseException.configuration("the claims table changes ids: it returned " + claimed.unmatched()
                     + " that no record has; remove what changes them, such as a trigger");
         }
@@ -190,7 +196,9 @@ final class NewEventFilter {
                 .or(() -> event.day().flatMap(claimer.orElseThrow()::whyTooOld));
     }
 
-    /** The other records are still written, unless the task has to stop at this one. */
+    /**
+     * Returns the result of a record that is too old. The rest of the batch is still written, unless the task has to stop at this record.
+     */
     private WriteResult<JdbcEvent> notApplied(PendingRecord<JdbcEvent> record, String reason) {
         unreported.put(record, reason);
         Optional<RecordException> error = tooOld.error(reason);

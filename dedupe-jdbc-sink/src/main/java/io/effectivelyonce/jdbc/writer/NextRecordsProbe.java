@@ -15,8 +15,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds out whether records after a failed one could be written. Each is tried in a transaction that is rolled back, so it doesn't overtake
- * the failed one, and a crash leaves nothing behind.
+ * Finds out whether the records after a failed record could be written, which tells an invalid record from a table that refuses all
+ * records. Each record is tried in a transaction that is rolled back, so it doesn't overtake the failed record, and a crash leaves nothing
+ * behind.
  */
 final class NextRecordsProbe {
     private static final int MAX_RECORDS = 5;
@@ -24,10 +25,10 @@ final class NextRecordsProbe {
     private NextRecordsProbe() {}
 
     /**
-     * Tries the next few records that use the same table or statements.
+     * Tries the next few records that use the same table or statements as the failed record.
      *
      * @param following the records after the failed one, in order
-     * @param orOthers whether to try other records if none uses them
+     * @param orOthers whether to try records of other tables or statements if there is no such record
      * @param dryRun writes a record and rolls it back
      */
     static NextRecords of(
@@ -37,7 +38,7 @@ final class NextRecordsProbe {
             Function<PendingRecord<JdbcEvent>, TransactionResult> dryRun) {
         List<PendingRecord<JdbcEvent>> all = following
                 .filter(record -> record.assignment().isActive())
-                // a copy of the failed event would fail too, and seem to blame the table
+                // A duplicate of the failed event would fail too, and make the table look faulty.
                 .filter(record -> record.event().id().isEmpty()
                         || !record.event().id().equals(failed.event().id()))
                 .toList();
@@ -52,13 +53,13 @@ final class NextRecordsProbe {
         for (PendingRecord<JdbcEvent> record : next) {
             TransactionResult result = dryRun.apply(record);
             if (result instanceof Repeat) {
-                // the session is new, and had yet to read the table
+                // The session is new, and the first attempt has only read the table's definition.
                 result = dryRun.apply(record);
             }
             if (result instanceof Unavailable) {
                 return NextRecords.NONE;
             }
-            // a duplicate proves nothing, and neither does a record that is invalid itself
+            // A duplicate proves nothing about the table, and neither does a record that is itself invalid.
             if (result instanceof Committed done
                     && TransactionWriter.isApplied(done.results().get(0))) {
                 written++;
@@ -72,7 +73,7 @@ final class NextRecordsProbe {
         return refused > 0 ? NextRecords.REFUSED : NextRecords.NONE;
     }
 
-    /** A table that refuses every new row still takes deletions. */
+    /** A successful deletion proves little, because a table that refuses every new row still accepts deletions. */
     private static boolean isDeletion(JdbcEvent event) {
         return event.row().filter(RowChange::deletion).isPresent();
     }

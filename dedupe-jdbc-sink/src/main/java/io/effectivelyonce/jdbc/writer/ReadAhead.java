@@ -19,10 +19,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads on in a partition that its waiting rows have paused, because what they wait for may follow. The rows are dropped from memory, and
- * the partition is read again afterwards; versions make that harmless. The first row stays pending, so no offset passes it.
+ * Reads further in a partition that was paused because too many of its records wait for other rows. The changes that they wait for may come
+ * later in the same partition. The waiting records are dropped from memory, and the partition is read again afterwards, which versions make
+ * harmless. The first waiting record stays pending, so the committed offset doesn't pass it.
  *
- * <p>Pause and pass take turns and have the same length. It doubles after a pass in vain, so in the end a pause outlasts the rows' wait.
+ * <p>The task alternates between waiting and scanning ahead, each for the same interval. The interval doubles after a scan without
+ * progress, so that it eventually exceeds the timeout of the waiting records.
  */
 final class ReadAhead {
     private static final Logger LOG = LoggerFactory.getLogger(ReadAhead.class);
@@ -64,7 +66,7 @@ final class ReadAhead {
         this.clock = task.scheduler();
     }
 
-    /** The records that hold back the offsets of the partitions which are read ahead. */
+    /** Returns the first waiting record of each partition that is being read ahead. These records hold back the offsets. */
     Stream<PendingRecord<JdbcEvent>> held() {
         return scans.values().stream().map(scan -> scan.first);
     }
@@ -73,7 +75,10 @@ final class ReadAhead {
         return scans.values().stream().map(scan -> scan.waitingSince);
     }
 
-    /** Returns the new records that may overtake dropped ones. Any other could need their values, so it is dropped too. */
+    /**
+     * Returns the new records that may overtake dropped records, because they replace a whole row. Any other record could need the values
+     * of a dropped record, so it is dropped too.
+     */
     List<PendingRecord<JdbcEvent>> admit(List<PendingRecord<JdbcEvent>> batch) {
         if (scans.isEmpty()) {
             return batch;
@@ -93,7 +98,10 @@ final class ReadAhead {
         return admitted.get(true);
     }
 
-    /** Begins, continues and ends passes. Called when no waiting record could be written. Returns whether it made room. */
+    /**
+     * Begins, continues and ends the scans of the paused partitions, after a retry has written no waiting record. Returns whether records
+     * were dropped, which makes room for new ones.
+     */
     boolean advance() {
         scans.keySet().removeIf(assignment -> !assignment.isActive());
         boolean madeRoom = false;
@@ -154,7 +162,10 @@ final class ReadAhead {
                 .put(records.stream().map(WriteResult.Dropped<JdbcEvent>::new).toList());
     }
 
-    /** The pass is kept until the task has rewound, because records may still arrive. */
+    /**
+     * Ends a scan and asks the task to rewind the partition. The scan stays registered until the rewind, because more records may arrive
+     * before it.
+     */
     private void end(Scan scan) {
         scan.ended = true;
         finished.compute(scan.first.assignment().partition(), (partition, last) -> {

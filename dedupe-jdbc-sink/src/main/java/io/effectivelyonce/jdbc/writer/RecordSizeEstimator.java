@@ -10,7 +10,7 @@ import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.header.Header;
 import org.apache.kafka.connect.sink.SinkRecord;
 
-/** Estimates the memory that a record takes until it has its outcome. */
+/** Estimates the memory that a record occupies while it waits to be written. */
 final class RecordSizeEstimator {
     private static final int RECORD = 400;
     private static final long VALUE = 32;
@@ -19,7 +19,7 @@ final class RecordSizeEstimator {
     private RecordSizeEstimator() {}
 
     /**
-     * The size in bytes of a record and its converted event.
+     * Returns the size in bytes of a record and its converted event.
      *
      * @param runs the statements to execute; their arguments are the record's own values, so only another reference to each is counted
      */

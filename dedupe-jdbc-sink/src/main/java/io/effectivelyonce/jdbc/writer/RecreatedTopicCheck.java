@@ -18,7 +18,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Looks for a recreated topic, if ids or versions consist of offsets. Thread-safe. */
+/**
+ * Detects a topic that was deleted and created again. That matters if event ids or versions are made of offsets, because the new topic uses
+ * the same offsets again. This class is thread-safe.
+ */
 final class RecreatedTopicCheck {
     private final boolean needed;
     private final boolean offsetsAreVersions;
@@ -33,7 +36,7 @@ final class RecreatedTopicCheck {
                 .map(guard -> ", set the column " + guard.column()
                         + " to null in all rows, remove the rows of their table from " + guard.table());
         boolean idsAreOffsets = config.claims().isPresent() && config.eventId().isOfCoordinates();
-        // the offsets of a dead letter queue are in no id or version
+        // A re-drive needs no check, because the offsets of the dead letter queue are not part of any id or version.
         this.needed = (idsAreOffsets || clearVersions.isPresent()) && !config.redrives();
         this.offsetsAreVersions = clearVersions.isPresent();
         this.hasOneTable =
@@ -45,7 +48,7 @@ final class RecreatedTopicCheck {
         return needed;
     }
 
-    /** Stops the task at a record that proves it. */
+    /** Stops the task if one of the records proves that its topic was recreated. */
     void beforeWriting(List<PendingRecord<JdbcEvent>> records, PartitionStarts starts) {
         if (needed) {
             for (PendingRecord<JdbcEvent> record : records) {
@@ -57,7 +60,10 @@ final class RecreatedTopicCheck {
         }
     }
 
-    /** Topics whose names differ only before the last dot may have one table, by the name format or a transform. */
+    /**
+     * Warns if several topics may write to one table, because their offsets can't be compared as versions. Topics whose names differ only
+     * before the last dot may share a table through the table name format or a transform.
+     */
     private void warnOfOtherTopics(PendingRecord<JdbcEvent> record, PartitionStarts starts) {
         String own = lastPart(record.record().originalTopic());
         List<String> topics = starts.topics()
@@ -72,7 +78,7 @@ final class RecreatedTopicCheck {
         return topic.substring(topic.lastIndexOf('.') + 1);
     }
 
-    /** Warns of duplicates and stale events that seem to be new. */
+    /** Warns if a record that was skipped as a duplicate or as stale looks like a new event of a recreated topic. */
     void afterCommit(List<WriteResult<JdbcEvent>> results, OffsetUpdates offsets, PartitionStarts starts) {
         if (!needed) {
             return;

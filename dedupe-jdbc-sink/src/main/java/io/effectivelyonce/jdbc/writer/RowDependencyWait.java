@@ -28,23 +28,28 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides how long a record waits for another row: one that it refers to, that still refers to its row, or that still has its unique
- * value. Kafka keeps no order between rows, so that row's change may still come.
+ * Decides how long a record that violates a constraint waits for the change of another row. The other row may be a missing parent, a child
+ * that still refers to the record's row, or a row that still has the record's unique value. Kafka keeps no order between different keys, so
+ * the record that changes the other row may still arrive.
  *
- * <p>The time starts again with progress. For a record that waits alone, that is anything which a task of the connector writes. For one
- * that blocks its partition, it is only this task's backlog, so that steady traffic doesn't prolong the block.
+ * <p>The timeout starts again whenever there is progress. If later records may overtake the waiting record, any write by a task of the
+ * connector is progress. If the waiting record blocks its partition, only writes from this task's backlog count, so that steady traffic
+ * doesn't prolong the block.
  *
- * <p>In a copy, a wait that lasts stops blocking what it may be waiting for: the row gives up its old unique values, and its partition
- * is {@linkplain ReadAhead read ahead}.
+ * <p>If the tables are a copy of another database, a long wait must not block the change that it waits for. So the outdated row is removed,
+ * which frees its unique values, and the partition is {@linkplain ReadAhead read ahead}.
  */
 final class RowDependencyWait {
     private static final Logger LOG = LoggerFactory.getLogger(RowDependencyWait.class);
     private static final Duration LONGEST_PAUSE = Duration.ofMillis(500);
 
-    /** Despite progress, a wait ends after this multiple of its limit, because it holds back the offset of its partition. */
+    /**
+     * Even with progress, a wait ends after this multiple of the timeout, because the waiting record holds back the offset of its
+     * partition.
+     */
     private static final int LONGEST_WAIT = 60;
 
-    /** A wait counts as lasting after its limit divided by this. Most end sooner, when the other row's partition catches up. */
+    /** A wait counts as long after the timeout divided by this number. Most waits end sooner, when the other row's partition catches up. */
     private static final int LONG_WAIT_DIVISOR = 10;
 
     private final JdbcSinkConfig config;
@@ -55,7 +60,7 @@ final class RowDependencyWait {
     private final Duration longWait;
     private final ReadAhead readAhead;
 
-    /** By row, the last record that this retry found in a lasting wait for a unique value. */
+    /** Maps each row to its last record that, in the current retry, has waited long for a unique value. */
     private final Map<List<Object>, PendingRecord<JdbcEvent>> outdated = new HashMap<>();
 
     private final RepeatedWarning warning;
@@ -80,28 +85,31 @@ final class RowDependencyWait {
         this.warning = new RepeatedWarning(clock);
     }
 
-    /** The waiting records. Any thread may ask. */
+    /** Returns the waiting records. Any thread may call this method. */
     List<PendingRecord<JdbcEvent>> heldUp() {
         return heldUp;
     }
 
-    /** When the first of them began to wait, in milliseconds since 1970; 0 if none waits. Any thread may ask. */
+    /**
+     * Returns when the oldest waiting record began to wait, in milliseconds since 1970, or 0 if no record waits. Any thread may call this
+     * method.
+     */
     long since() {
         return since;
     }
 
-    /** Returns the records that are to be written now. */
+    /** Begins a batch, and returns the records to write now. Records of a partition that is being read ahead may be left out. */
     List<PendingRecord<JdbcEvent>> beginBatch(List<PendingRecord<JdbcEvent>> batch) {
         records.beginBatch(batch);
         return readAhead.admit(batch);
     }
 
-    /** Returns the records that don't have to wait behind another. */
+    /** Returns the records that are not queued behind a waiting record of their partition. */
     List<PendingRecord<JdbcEvent>> admit(List<PendingRecord<JdbcEvent>> part) {
         return records.admit(part);
     }
 
-    /** Called after each batch and each retry. */
+    /** Makes the current waiting records visible to other threads. The writer calls this method after each batch and each retry. */
     void publish() {
         heldUp = Stream.concat(records.all().stream(), readAhead.held()).toList();
         since = Stream.concat(records.oldest().stream(), readAhead.waitingSince())
@@ -121,12 +129,14 @@ final class RowDependencyWait {
         }
     }
 
-    /** Called during an outage. The other row can't be written either, so all waits begin again. */
+    /**
+     * Restarts the timeouts of all waiting records during an outage of the database, because the other rows can't be written then either.
+     */
     void restart() {
         lastOutage = clock.instant();
     }
 
-    /** Keeps the records of a failed transaction that are known to wait for another row, and returns the others. */
+    /** Sets aside those records of a failed transaction that are known to wait for another row, and returns the remaining records. */
     List<PendingRecord<JdbcEvent>> keepWaiting(List<PendingRecord<JdbcEvent>> part, DatabaseException error) {
         if (part.size() == 1 && mayWait(part.get(0))) {
             keep(part.get(0), new WaitReason(error.getMessage(), error.reason() == FailureCause.DUPLICATE_KEY));
@@ -188,12 +198,15 @@ final class RowDependencyWait {
         }
     }
 
-    /** The time until the waiting records are tried again, which may have passed; empty if none waits. */
+    /** Returns the time until the waiting records are retried, which is negative if the retry is overdue, or empty if no record waits. */
     Optional<Duration> untilRetry() {
         return heldUp.isEmpty() ? Optional.empty() : Optional.of(Duration.between(clock.instant(), nextRetry));
     }
 
-    /** The transactions of another attempt. The first record of each partition goes alone, because it is the most likely to fail. */
+    /**
+     * Returns the waiting records, divided into the transactions of a retry. The first record of each partition gets a transaction of its
+     * own, because it is the most likely to fail.
+     */
     List<List<PendingRecord<JdbcEvent>>> beginRetry() {
         Optional<String> stored = sessions.current().flatMap(WriteSession::progress);
         if (!stored.equals(storedOffsets)) {
@@ -212,7 +225,10 @@ final class RowDependencyWait {
         return parts;
     }
 
-    /** @param took the pause after an attempt in vain is longer than the attempt, so that new records get most of the time */
+    /**
+     * @param took the duration of the retry. After a retry without success, the writer pauses for longer than that, so that new records get
+     *     most of its time.
+     */
     void endRetry(Duration took) {
         if (records.endRetry() || (isCopy() && (removeOutdatedRows() || readAhead.advance()))) {
             backoff.reset();
@@ -223,7 +239,10 @@ final class RowDependencyWait {
         publish();
     }
 
-    /** Whether the tables are a declared copy, and nothing but a record's version decides whether it is written. */
+    /**
+     * Returns whether the configuration declares the tables a copy of another database, in which only a record's version decides whether
+     * the record is written.
+     */
     private boolean isCopy() {
         return config.claims().isEmpty()
                 && config.statements().isEmpty()

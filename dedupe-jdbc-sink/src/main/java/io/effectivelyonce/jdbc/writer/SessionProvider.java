@@ -9,7 +9,10 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Opens the session of a writer when it is needed, and again after it failed. Only the writer's thread uses it. */
+/**
+ * Opens a writer's database session when it is first needed, and again after the session has failed. Only the writer's thread uses this
+ * class.
+ */
 final class SessionProvider {
     private static final Logger LOG = LoggerFactory.getLogger(SessionProvider.class);
 
@@ -29,7 +32,7 @@ final class SessionProvider {
         this.onOpen = onOpen;
     }
 
-    /** The open session, or a new one. */
+    /** Returns the open session, or opens a new one. */
     WriteSession session() throws DatabaseException {
         if (session == null || session.closed()) {
             session = source.open(connectedBefore.get());
@@ -43,12 +46,12 @@ final class SessionProvider {
         return session;
     }
 
-    /** The session, if one is open. */
+    /** Returns the current session without opening one. */
     Optional<WriteSession> current() {
         return Optional.ofNullable(session);
     }
 
-    /** Whether a session was opened before, which shows that the configuration of the connection is correct. */
+    /** Returns whether a session was opened before, which shows that the connection options are correct. */
     boolean hasConnected() {
         return connectedBefore.get();
     }

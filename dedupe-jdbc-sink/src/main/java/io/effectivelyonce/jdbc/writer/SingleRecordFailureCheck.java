@@ -12,13 +12,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Checks whether a record that failed alone really caused the server's data error. It didn't if the statement or the table has been
- * altered in the meantime, or if the record has no value for the column of the error.
+ * Checks whether a record that failed in a transaction of its own really caused the server's data error. The record is not at fault if a
+ * migration has altered the table or the statement's parameter types in the meantime, or if the error concerns a column to which the record
+ * gives no value.
  */
 final class SingleRecordFailureCheck {
 
     private final DatabaseKind kind;
-    /** The tables, columns and constraints that refused a row in table mode just after the table was altered. */
+    /** Holds the tables, columns and constraints that refused a row in table mode just after the table was altered. */
     private final Set<String> refusingSinceAltered = new HashSet<>();
 
     SingleRecordFailureCheck(DatabaseKind kind) {
@@ -48,8 +49,8 @@ final class SingleRecordFailureCheck {
     }
 
     /**
-     * Whether the row has no value for the column of the error, although other records have one. If none has, a migration has probably
-     * added the column, and every record is refused.
+     * Returns whether the row lacks a value for the column of the error, although other records had one. If no record had one, a migration
+     * has probably added the column, and the table refuses every record.
      */
     private boolean lacksValueOfOthers(WriteSession session, JdbcEvent event, DatabaseException failure) {
         return event.row().isPresent()
@@ -64,7 +65,10 @@ final class SingleRecordFailureCheck {
         return failure.table() + " " + failure.column() + " " + failure.constraint();
     }
 
-    /** Returns an error if the event's statements or table have been altered, or if that can't be found out. Must be called between transactions. */
+    /**
+     * Returns an error if the event's statements or table have been altered, or if the check itself fails. It must be called between
+     * transactions.
+     */
     static Optional<DatabaseException> altered(WriteSession session, JdbcEvent event) {
         try {
             if (event.row().isPresent()) {

@@ -11,15 +11,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Warns of a transaction that takes the database very long. The writer's thread can't do that while it waits, so it reports when a
- * transaction begins and ends, and the task's thread checks.
+ * Logs a warning when the database takes very long for a transaction. The writer's thread is blocked during that time, so it only reports
+ * when a transaction begins and ends, and the task's thread checks the duration.
  */
 final class SlowTransactionMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(SlowTransactionMonitor.class);
 
     static final Duration SLOW = Duration.ofSeconds(30);
 
-    /** A transaction in progress. */
     private record InProgress(long since, Optional<PendingRecord<JdbcEvent>> first) {}
 
     private final InstantSource clock;
@@ -39,18 +38,18 @@ final class SlowTransactionMonitor {
         inProgress = null;
     }
 
-    /** The beginning of a transaction that takes too long, in milliseconds since 1970; 0 if none does. */
+    /** Returns when the current transaction began, in milliseconds since 1970, or 0 if no transaction is taking too long. */
     long slowSince() {
         InProgress now = inProgress;
         return now == null || clock.millis() - now.since() < SLOW.toMillis() ? 0 : now.since();
     }
 
-    /** Logs a warning if one is due. Called by the task's thread. */
+    /** Logs a warning if one is due. The task's thread calls this method. */
     void logIfSlow() {
         dueWarning().ifPresent(LOG::warn);
     }
 
-    /** The warning to log now, if one is due. */
+    /** Returns the warning to log now, if one is due. */
     Optional<String> dueWarning() {
         InProgress now = inProgress;
         if (now == null || slowSince() == 0) {

@@ -13,11 +13,11 @@ import java.util.Optional;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.sink.SinkRecord;
 
-/** Selects the values that a statement binds. */
+/** Selects from a record the values for the parameters of a statement. */
 final class StatementArguments {
     private StatementArguments() {}
 
-    /** The values in the order of the statement's parameters. */
+    /** Returns the values in the order of the statement's parameters. */
     static List<SelectedValue> of(
             StatementConfig statement, SinkRecord record, SelectedValue item, Optional<EventId> id) {
         List<SelectedValue> arguments =

@@ -5,12 +5,12 @@ import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.WriteResult;
 import java.util.List;
 
-/** How a transaction has ended. {@link FailurePolicy} decides what follows a failure. */
+/** Tells how a transaction has ended. {@link FailurePolicy} decides what the writer does after a failure. */
 sealed interface TransactionResult {
     /**
-     * The database has confirmed it.
+     * The database has confirmed the commit.
      *
-     * @param results one for each record
+     * @param results one result for each record
      * @param versionTies how many events had a new id and the version that their row already had
      */
     record Committed(List<WriteResult<JdbcEvent>> results, int versionTies) implements TransactionResult {}
@@ -18,26 +18,26 @@ sealed interface TransactionResult {
     /** The transaction was rolled back, or the result of its COMMIT is unknown. */
     sealed interface Failure extends TransactionResult {}
 
-    /** Nothing is wrong, but the transaction began with outdated knowledge. */
+    /** The transaction was based on outdated information, such as an old table definition, and only has to be repeated. */
     record Repeat(String why) implements Failure {}
 
     /** One of the records is invalid. */
     record RecordFailed(RecordException error) implements Failure {}
 
-    /** A failure that may pass with time. */
+    /** The database has refused the transaction, and may accept it later. */
     sealed interface Refusal extends Failure {
         DatabaseException error();
     }
 
-    /** One of the records needs the change of another row, which may still come. */
+    /** A constraint refuses one of the records until another row is changed, and the record with that change may still arrive. */
     record WaitsForRow(DatabaseException error) implements Refusal {}
 
-    /** Either one of the records is invalid, or the table refuses all. */
+    /** Either one of the records is invalid, or the table refuses all records. */
     record RecordOrTable(DatabaseException error) implements Refusal {}
 
     /** The server is down, full or locked. */
     record Unavailable(DatabaseException error) implements Refusal {}
 
-    /** The configuration and the database don't fit each other. */
+    /** The connector's configuration doesn't match the database. */
     record Misconfigured(DatabaseException error) implements Refusal {}
 }

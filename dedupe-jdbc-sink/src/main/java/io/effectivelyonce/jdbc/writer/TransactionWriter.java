@@ -25,8 +25,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Writes records in one transaction: first all claims, sorted; then the statements of the new events, in order; then COMMIT. Either
- * everything is written or nothing. Exceptions end here: the caller gets a {@link TransactionResult}.
+ * Writes records in one transaction: first the claims of all events, sorted; then the statements of the new events, in order; then COMMIT.
+ * Either everything is written or nothing. The caller gets failures as a {@link TransactionResult}, and not as exceptions.
  */
 final class TransactionWriter {
     private final NewEventFilter newEvents;
@@ -51,7 +51,7 @@ final class TransactionWriter {
     }
 
     /**
-     * Writes the records; there may be none if only offsets have advanced.
+     * Writes the records. The list is empty if only offsets have advanced.
      *
      * @param offsets the offsets to store; empty if there is no offsets table
      */
@@ -81,16 +81,16 @@ final class TransactionWriter {
         return newEvents;
     }
 
-    /** Called before the first statement for these records; {@link #end} has to follow. */
+    /** Starts the timing of a transaction with these records. The caller must call {@link #end} afterwards. */
     void begin(List<PendingRecord<JdbcEvent>> records) {
         monitor.begun(records);
     }
 
-    /** Rolls back what is not committed. */
+    /** Ends the transaction. It is rolled back unless it was committed, and the session is closed if the rollback fails. */
     void end(WriteSession session, boolean committing, boolean committed) {
         if (!committed && !session.rollback()) {
             if (!committing) {
-                // the server would go on with it, and the retry would wait for its locks
+                // Otherwise the server would keep running the statement, and the retry would wait for its locks.
                 session.cancelAbandoned();
             }
             session.close();
@@ -98,7 +98,7 @@ final class TransactionWriter {
         monitor.ended();
     }
 
-    /** How the transaction of a record would end. It is always rolled back. */
+    /** Writes a record and rolls the transaction back, to find out whether the database would accept the record. */
     TransactionResult dryRun(WriteSession session, PendingRecord<JdbcEvent> record, Optional<OffsetUpdates> offsets) {
         try {
             return apply(session, List.of(record), offsets);
@@ -111,7 +111,7 @@ final class TransactionWriter {
         }
     }
 
-    /** Everything but COMMIT. */
+    /** Claims the events and writes the new ones, but doesn't commit. */
     private Committed apply(
             WriteSession session, List<PendingRecord<JdbcEvent>> records, Optional<OffsetUpdates> offsets)
             throws DatabaseException {
@@ -128,19 +128,22 @@ final class TransactionWriter {
             Outcome outcome = record.event().row().isPresent() ? next.next() : Outcome.APPLIED;
             results.add(new WriteResult.Done<>(record, outcome));
         }
-        // without claims, another event with the same version can't be distinguished from a redelivery
+        // Without claims, another event with the same version can't be distinguished from a redelivery.
         return new Committed(
                 results, newEvents.claimsEvents() ? Collections.frequency(outcomes, Outcome.DUPLICATE) : 0);
     }
 
-    /** The changes of rows of these new events. If their tables aren't ready, it prepares them and throws a conflict. */
+    /**
+     * Returns the row changes of these new events. If a table first has to be read, created or altered, this method does that and throws a
+     * conflict, so that the transaction is repeated.
+     */
     static List<RowChange> preparedChanges(WriteSession session, List<PendingRecord<JdbcEvent>> fresh)
             throws DatabaseException {
         List<RowChange> changes = new ArrayList<>();
         fresh.forEach(record -> record.event().row().ifPresent(changes::add));
         if (!changes.isEmpty() && !session.tables().orElseThrow().isPrepared(changes)) {
-            // Tables and columns are created outside of the transaction, so they stay and other tasks see them at once.
-            // Only new events need them, because duplicates were applied to the table as it was then.
+            // Tables and columns are created outside of the transaction, so that a rollback keeps them and other tasks
+            // see them at once. Only new events need them, because duplicates were applied to the table as it was then.
             session.rollback();
             session.tables().orElseThrow().prepare(changes);
             throw DatabaseException.conflict("the tables had to be read");
@@ -148,7 +151,10 @@ final class TransactionWriter {
         return changes;
     }
 
-    /** The offsets table must show it if a failover loses this transaction. */
+    /**
+     * Throws a conflict unless the transaction changes the offsets table. That change lets the sink notice if a failover loses the
+     * transaction.
+     */
     static void requireVisibleLoss(Collection<WriteResult<JdbcEvent>> results, Optional<OffsetUpdates> offsets)
             throws DatabaseException {
         if (offsets.isPresent()
@@ -167,7 +173,7 @@ final class TransactionWriter {
 
     private void commit(WriteSession session, List<PendingRecord<JdbcEvent>> records, Committed applied)
             throws DatabaseException {
-        // the statements of several events run by plans, which hold only while the tables are unaltered
+        // The statements of several events were combined by plans that are valid only while the tables are unaltered.
         boolean planned = records.size() > 1
                 && appliedRecords(applied.results())
                         .anyMatch(record -> !record.event().runs().isEmpty());
@@ -181,12 +187,12 @@ final class TransactionWriter {
         });
     }
 
-    /** A message that commits, and returns the number of its transactions with events. */
+    /** Sends a message that commits, and returns how many transactions with events it has committed. */
     interface Commit {
         int send() throws DatabaseException;
     }
 
-    /** Sends the message unless a partition of the records was revoked. A rebalance waits for its end. */
+    /** Sends the commit unless a partition of the records was revoked. A rebalance waits until the commit has ended. */
     int fenced(WriteSession session, List<PendingRecord<JdbcEvent>> records, Commit commit) throws DatabaseException {
         if (!fence.tryEnter(records)) {
             throw DatabaseException.conflict("a partition was revoked");
@@ -205,7 +211,7 @@ final class TransactionWriter {
         return commits;
     }
 
-    /** The server's error, unless a migration or the table has caused it and not a record. */
+    /** Returns the server's error, or another error if the real cause is a migration or the table, and not a record. */
     private DatabaseException actualCause(
             WriteSession session, List<PendingRecord<JdbcEvent>> records, DatabaseException error) {
         if (error.kind() == Kind.CONFLICT || records.isEmpty()) {
@@ -219,15 +225,18 @@ final class TransactionWriter {
                 return error;
             }
         } catch (DatabaseException e) {
-            // the first failure says more
+            // The original error is more informative than the failure of this check.
             return error;
         }
-        // the next session plans the statements again
+        // The next session plans the statements again.
         session.close();
         return DatabaseException.conflict("a table of the statements has been altered");
     }
 
-    /** A row may have been encoded for a table that has been altered since. */
+    /**
+     * Blames the record only if its table is unchanged, because the row may have been encoded for column types that a migration has
+     * replaced.
+     */
     private Failure unlessAltered(WriteSession session, JdbcEvent event, RecordException error) {
         Optional<DatabaseException> altered = event.row().isPresent() && session.rollback()
                 ? SingleRecordFailureCheck.altered(session, event)

@@ -16,19 +16,23 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The records that wait for another row. A whole row with a version waits alone, because what it waits for may come later in its own
- * partition. Any other record keeps its order, so the rest of its partition waits behind it.
+ * Holds the records that wait for the change of another row. Later records may overtake a record that has a whole row and a version,
+ * because the awaited change may come later in the same partition. Any other record keeps its order, so the rest of its partition waits
+ * behind it.
  */
 final class WaitingRecords {
     private final InstantSource clock;
     private Map<PendingRecord<JdbcEvent>, Instant> waiting = new LinkedHashMap<>();
 
-    /** The records that are being tried again. */
+    /** Holds the records of the current retry, each with the time at which it began to wait. */
     private Map<PendingRecord<JdbcEvent>, Instant> retried = Map.of();
 
     private final Set<PartitionAssignment> blocked = new HashSet<>();
 
-    /** The newest change of each waiting row. The next one takes from it what its source left out, since the table may not have that yet. */
+    /**
+     * Holds the newest change of each waiting row. If the next change of that row omits a column, it takes the value from here, because the
+     * table may not have the value yet.
+     */
     private final Map<List<Object>, PendingRecord<JdbcEvent>> newest = new HashMap<>();
 
     private List<PendingRecord<JdbcEvent>> batch = List.of();
@@ -74,12 +78,12 @@ final class WaitingRecords {
         }
     }
 
-    /** When the record began to wait; now if it hasn't waited before. */
+    /** Returns when the record began to wait, or the current time if it hasn't waited before. */
     Instant since(PendingRecord<JdbcEvent> record) {
         return retried.getOrDefault(record, waiting.getOrDefault(record, clock.instant()));
     }
 
-    /** Forgets records that wait alone. */
+    /** Removes these records, none of which may block its partition. */
     void remove(List<PendingRecord<JdbcEvent>> records) {
         records.forEach(waiting::remove);
     }
@@ -88,7 +92,7 @@ final class WaitingRecords {
         return retried.containsKey(record);
     }
 
-    /** Keeps the records of blocked partitions, and returns the others. */
+    /** Sets aside the records of partitions that a waiting record blocks, and returns the remaining records. */
     List<PendingRecord<JdbcEvent>> admit(List<PendingRecord<JdbcEvent>> records) {
         if (blocked.isEmpty()) {
             return records;
@@ -99,7 +103,7 @@ final class WaitingRecords {
                 .toList();
     }
 
-    /** Takes out all records for another attempt, in the order of their offsets. */
+    /** Removes all waiting records for a retry, and returns them in the order of their offsets. */
     List<PendingRecord<JdbcEvent>> beginRetry() {
         retried = waiting;
         waiting = new LinkedHashMap<>();
@@ -110,7 +114,7 @@ final class WaitingRecords {
                 .toList();
     }
 
-    /** Returns whether fewer records wait than before the attempt. */
+    /** Ends a retry, and returns whether fewer records wait than before it. */
     boolean endRetry() {
         boolean fewer = waiting.size() < retried.size();
         retried = Map.of();

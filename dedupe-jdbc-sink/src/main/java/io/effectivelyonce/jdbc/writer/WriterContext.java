@@ -9,10 +9,10 @@ import io.effectivelyonce.sink.limit.InFlightLimit;
 import java.util.Optional;
 
 /**
- * What the writers of a task share.
+ * Holds the objects that all writers of a task share.
  *
- * @param offsets the offsets stored in the database; empty if none are
- * @param limit the records of all open transactions; each writer has an equal share
+ * @param offsets the offsets that are stored in the database; empty if the sink stores none there
+ * @param limit limits the number of records in all open transactions; each writer has an equal share
  */
 record WriterContext(
         JdbcSinkConfig config,

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 
-/** The metrics of a task's writers. */
+/** Records the metrics of a task's writers. */
 public final class WriterMetrics {
     private static final Metric RETRIES = Metric.by(
             "cause",
@@ -51,7 +51,7 @@ public final class WriterMetrics {
             "The beginning of the UTC day of the oldest partition of the claims, in milliseconds since 1970; 0 without"
                     + " partitions.");
 
-    /** The metrics of this sink, in addition to those of all sinks. */
+    /** Lists the metrics that this sink has in addition to the metrics of all sinks. */
     static final List<Metric> METRICS =
             BatchMetrics.and(RETRIES, DEADLOCKS, TIES, EVENT_TO_COMMIT_AVG, EVENT_TO_COMMIT_MAX, HORIZON, OLDEST_DAY);
 
@@ -73,7 +73,7 @@ public final class WriterMetrics {
         metrics.show(EVENT_TO_COMMIT_MAX, eventToCommit::max);
     }
 
-    /** Registers the metrics for the first day whose claims are all kept, and for the oldest day with claims. */
+    /** Registers the metrics for the retention cutoff and for the oldest day that still has claims. */
     void showDays(Supplier<Optional<LocalDate>> horizon, Supplier<Optional<LocalDate>> oldest) {
         metrics.show(HORIZON, () -> millis(horizon.get()));
         metrics.show(OLDEST_DAY, () -> millis(oldest.get()));
@@ -88,11 +88,11 @@ public final class WriterMetrics {
         return metrics.waiting();
     }
 
-    /** Called after a transaction was committed. */
+    /** Records a committed transaction. */
     void committed(TransactionResult.Committed committed, Duration took) {
         List<WriteResult<JdbcEvent>> outcomes = committed.results();
         if (outcomes.isEmpty()) {
-            // a transaction with only offsets would make batches look smaller and faster than they are
+            // A transaction with only offsets would make batches look smaller and faster than they are.
             return;
         }
         batches.confirmed(outcomes.size(), took);
@@ -112,7 +112,7 @@ public final class WriterMetrics {
                 .or(() -> Optional.ofNullable(entry.record().timestamp()));
     }
 
-    /** Called when a transaction was rolled back and will be retried. */
+    /** Records a transaction that was rolled back and will be retried. */
     void retried(DatabaseException error) {
         retries.add(error.sqlState().isEmpty() ? "none" : error.sqlState());
         if (error.reason() == FailureCause.DEADLOCK) {

@@ -19,7 +19,7 @@ final class HstoreEncoder {
 
     private HstoreEncoder() {}
 
-    /** @param schema of the map; null if it has none */
+    /** @param schema the schema of the map; null if the map has none */
     static String of(Schema schema, Map<?, ?> map) {
         Schema each = schema == null ? null : schema.valueSchema();
         StringJoiner literal = new StringJoiner(",");

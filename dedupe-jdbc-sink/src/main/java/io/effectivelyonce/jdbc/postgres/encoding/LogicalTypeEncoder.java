@@ -23,7 +23,7 @@ import org.apache.kafka.connect.data.Struct;
  */
 final class LogicalTypeEncoder {
 
-    /** The flag in well-known binary (WKB) that marks the extended form, which contains a spatial reference id (SRID). */
+    /** This flag marks the extended form of well-known binary (WKB), which contains a spatial reference id (SRID). */
     private static final int HAS_SRID = 0x20000000;
 
     /** Bit strings are padded to the length in their schema up to this many bits. */
@@ -31,7 +31,7 @@ final class LogicalTypeEncoder {
 
     private LogicalTypeEncoder() {}
 
-    /** The text to bind; empty if the value needs no special encoding for the type. */
+    /** Returns the text to bind, or empty if the value needs no special encoding for the type. */
     static Optional<String> of(Schema schema, Object value, PostgresType type) {
         if (schema == null || schema.name() == null) {
             return Optional.empty();
@@ -59,11 +59,11 @@ final class LogicalTypeEncoder {
     private static Optional<String> time(LogicalType logical, Schema schema, Object value, PostgresType type) {
         boolean decoded;
         if (value instanceof String text) {
-            // the server reads all strings except dates with a zone, and years with a sign
+            // The server can read these strings itself, except for dates with a zone and years with a sign.
             decoded = (logical == LogicalType.DATE || (logical.isTimestamp() && TimeValues.isUnusual(text)))
                     && type.time();
         } else if (value instanceof Number && logical == LogicalType.TIME && type.interval()) {
-            // a time in MySQL may be negative or longer than a day
+            // A TIME value from MySQL may be negative or longer than a day.
             return Optional.of(TimeEncoder.duration(schema, value));
         } else {
             decoded = value instanceof Number ? !type.number() : !type.json();
@@ -72,8 +72,9 @@ final class LogicalTypeEncoder {
     }
 
     /**
-     * Debezium sends the lowest byte first, and omits the bytes above the highest bit that is set. The server reads the highest bit first.
-     * The length in the schema is that of the source column, which may be unlimited, so the value is padded only up to a limit.
+     * Converts Debezium's bytes to a bit string. Debezium sends the lowest byte first, and omits the bytes above the highest bit that is
+     * set, while the server reads the highest bit first. The length in the schema is that of the source column, which may be unlimited, so
+     * the value is padded only up to a limit.
      */
     private static String bits(byte[] littleEndian, Schema schema) {
         BitSet set = BitSet.valueOf(littleEndian);
@@ -103,7 +104,7 @@ final class LogicalTypeEncoder {
         return logical == LogicalType.GEOMETRY ? geometry(struct, type) : branch(struct, type);
     }
 
-    /** The branch of a union that is in use; empty if the struct isn't a union. */
+    /** Returns the encoded value of a union's branch in use, or empty if the struct isn't a union. */
     private static Optional<String> branch(Struct struct, PostgresType type) {
         return type.json()
                 ? Optional.empty()
@@ -127,7 +128,7 @@ final class LogicalTypeEncoder {
         return "(" + number(struct, "x") + "," + number(struct, "y") + ")";
     }
 
-    /** The server checks that it is one. */
+    /** Returns a coordinate of a geometric struct. The server checks that the coordinate is a number. */
     private static Object number(Struct struct, String field) {
         return part(struct, field, Object.class);
     }

@@ -12,9 +12,9 @@ final class NumberEncoder {
     private NumberEncoder() {}
 
     /**
-     * The text of a number.
+     * Returns the text of a number for this type.
      *
-     * @throws RecordException if the number would mean something else in this type
+     * @throws RecordException if the type is a date, time or interval, for which the number's unit is unknown
      */
     static String of(Schema schema, Number number, PostgresType type) {
         return switch (type.name()) {
@@ -32,7 +32,10 @@ final class NumberEncoder {
         };
     }
 
-    /** Whether it is a date written as eight digits, such as 20261130. As days since 1970 it would be in the year 57000. */
+    /**
+     * Returns whether the number is a date written as eight digits, such as 20261130. Read as days since 1970, that number would be in the
+     * year 57000.
+     */
     private static boolean isCalendarDate(Number number) {
         return (number instanceof Long || number instanceof Integer)
                 && number.longValue() >= 1000_01_01
@@ -46,7 +49,7 @@ final class NumberEncoder {
                 + " or :name * interval '1 microsecond' for a duration");
     }
 
-    /** The server's integer types accept neither a decimal point nor an exponent. */
+    /** Removes a zero fraction or an exponent from a whole number, because the server's integer types accept neither. */
     private static String whole(String text) {
         if (text.indexOf('.') < 0 && text.indexOf('E') < 0) {
             return text;

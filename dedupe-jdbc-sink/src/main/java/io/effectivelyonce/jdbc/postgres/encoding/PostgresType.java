@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The type of a parameter, as the server describes the statement. For a domain it is the base type, which determines how values
+ * Represents the type of a parameter, as the server describes the statement. For a domain it is the base type, which determines how values
  * are encoded.
  *
  * @param name the type's name in the server's catalog; the name of an array type begins with an underscore
@@ -50,7 +50,7 @@ public record PostgresType(String name) implements ColumnType {
     }
 
     /**
-     * The quoted name for use in SQL. Without quotes, a name such as {@code bit} is an SQL keyword with another meaning.
+     * Returns the quoted type name for use in SQL. Without quotes, a name such as {@code bit} is an SQL keyword with another meaning.
      *
      * @param driversName the driver's type name, which is already quoted if it has a schema
      */
@@ -103,7 +103,7 @@ public record PostgresType(String name) implements ColumnType {
         return name.equals("bit") || name.equals("varbit");
     }
 
-    /** A type of the PostGIS extension. */
+    /** Returns whether this is a type of the PostGIS extension. */
     boolean spatial() {
         return name.equals("geometry") || name.equals("geography");
     }

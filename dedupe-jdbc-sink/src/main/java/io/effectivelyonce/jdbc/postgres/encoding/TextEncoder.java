@@ -7,9 +7,7 @@ import java.time.DateTimeException;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 
-/**
- * Encodes strings for types whose input function would misread them. For all other types a string is sent unchanged.
- */
+/** Encodes strings for the PostgreSQL types that would misread them. For all other types, a string is sent unchanged. */
 final class TextEncoder {
     private static final String FIRST_DAY = "1970-01-01T";
 
@@ -18,7 +16,7 @@ final class TextEncoder {
     private TextEncoder() {}
 
     /**
-     * The text to bind.
+     * Returns the text to bind.
      *
      * @throws RecordException if the string is ambiguous
      */
@@ -35,7 +33,7 @@ final class TextEncoder {
         };
     }
 
-    /** These types cut a longer text without a word. */
+    /** Refuses a string that is too long for the types {@code name} and {@code "char"}, which would truncate it without an error. */
     private static String demandLength(String text, int bytes, PostgresType type) {
         if (text.getBytes(StandardCharsets.UTF_8).length > bytes) {
             throw new RecordException("a string is too long for the type \"" + type.name() + "\", which keeps " + bytes
@@ -44,7 +42,10 @@ final class TextEncoder {
         return text;
     }
 
-    /** The server would store base64 characters as they are, not the bytes that they encode. */
+    /**
+     * Refuses a string for a bytea column unless it is in PostgreSQL's escape syntax. The server would store base64 characters as they are,
+     * and not the bytes that they encode.
+     */
     private static String demandBytes(String text) {
         if (text.isEmpty() || text.charAt(0) == '\\') {
             return text;
@@ -55,7 +56,10 @@ final class TextEncoder {
                         + " decode(:name, 'hex')");
     }
 
-    /** The server would ignore an offset. A column without time zone holds UTC, as it does for logical types. */
+    /**
+     * Converts a time with an offset to UTC for a column without time zone, because the server would ignore the offset. Logical types are
+     * stored in UTC there too.
+     */
     private static String withoutOffset(String text, PostgresType type) {
         int time = text.length() > 10 && text.charAt(4) == '-' && text.charAt(7) == '-' ? 11 : 0;
         if (time == 0 && !(text.length() > 5 && text.charAt(2) == ':')) {
@@ -88,7 +92,7 @@ final class TextEncoder {
         return (character >= '0' && character <= '9') || character == ':' || character == '.' || character == ' ';
     }
 
-    /** Whether the rest of the text means UTC. An era such as BC says nothing about the zone. */
+    /** Returns whether the rest of the text needs no conversion, because it means UTC or is not a time zone at all, such as BC or PM. */
     private static boolean isUtc(String text, int from) {
         return switch (text.substring(from)) {
             case "Z", "z", "UTC", "GMT", "+00", "+00:00", "+0000", "BC", "AD", "AM", "PM", "+00 BC", "Z BC" -> true;

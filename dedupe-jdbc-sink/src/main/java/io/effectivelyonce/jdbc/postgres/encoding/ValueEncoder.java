@@ -17,14 +17,14 @@ import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.data.Timestamp;
 
 /**
- * Encodes a value for a PostgreSQL type. Values are sent as text of unspecified type, so the server converts them to the type
- * that it described, and numbers keep every digit.
+ * Encodes a value for a PostgreSQL type. Values are sent as text of unspecified type, so the server converts them to the type that it
+ * expects, and numbers keep every digit.
  */
 public final class ValueEncoder {
     private ValueEncoder() {}
 
     /**
-     * The text to bind; null for null.
+     * Returns the text to bind, or null for a null value.
      *
      * @throws RecordException if the type can't represent the value
      */
@@ -68,7 +68,7 @@ public final class ValueEncoder {
         return value instanceof Date ? TimeEncoder.of(schema, value) : value.toString();
     }
 
-    /** The record's timestamp, which Connect provides in milliseconds, as a time if the column holds times. */
+    /** Converts the record's timestamp, which Connect provides in milliseconds, to a time if the column has a date or timestamp type. */
     public static SelectedValue timestamp(SelectedValue millis, PostgresType type) {
         return type.time() ? SelectedValue.of(Timestamp.SCHEMA, millis.value()) : millis;
     }
@@ -85,7 +85,7 @@ public final class ValueEncoder {
         return "\\x" + HexFormat.of().formatHex(bytes);
     }
 
-    /** Text, or null, as an element of an array literal. */
+    /** Returns the text, or null, quoted as an element of an array literal. */
     public static String element(String text) {
         StringBuilder element = new StringBuilder();
         element(text, element);

@@ -6,7 +6,10 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Dates that end with the year. The server reads their first number as the month, unless its DateStyle says otherwise. */
+/**
+ * Detects dates that end with the year, such as 04/03/2026. They can be ambiguous, because the server reads the first number as the month
+ * unless its DateStyle says otherwise.
+ */
 final class YearLastDates {
     private static final Pattern YEAR_LAST =
             Pattern.compile(" *(\\d\\d?)([./-]) ?(\\d\\d?)\\2 ?(\\d{4}|\\d\\d)(?!\\d)");
@@ -15,9 +18,10 @@ final class YearLastDates {
     private YearLastDates() {}
 
     /**
-     * The text, with a date such as 15.07.2025 in ISO 8601.
+     * Returns the text with a dotted date such as 15.07.2025 rewritten in ISO 8601.
      *
-     * @throws RecordException if a date with dots can be read in two ways: most people who write it so mean the day first
+     * @throws RecordException if a dotted date can be read in two ways, because its authors usually mean the day first and the server would
+     *     not
      */
     static String withoutDots(String text) {
         Matcher date = find(text);
@@ -40,7 +44,10 @@ final class YearLastDates {
                 text.substring(date.end()));
     }
 
-    /** Whether a date with slashes or hyphens, which may well be meant month first, can be read in two ways. */
+    /**
+     * Returns whether the value has a date with slashes or hyphens that can be read in two ways. Such a date is not refused, because it is
+     * often meant month first.
+     */
     static boolean dependsOnDateStyle(Object value, PostgresType type) {
         if (value instanceof String text) {
             Matcher date = mayEndWithYear(text) && type.time() ? find(text) : null;
@@ -53,7 +60,7 @@ final class YearLastDates {
                 && list.stream().anyMatch(element -> dependsOnDateStyle(element, type.element()));
     }
 
-    /** Null if the text doesn't begin with such a date. */
+    /** Returns the match, or null if the text doesn't begin with a date that ends with the year. */
     private static Matcher find(String text) {
         if (!mayEndWithYear(text)) {
             return null;
@@ -62,14 +69,14 @@ final class YearLastDates {
         return date.lookingAt() ? date : null;
     }
 
-    /** Rules out ISO 8601 and most other text without the pattern, because every string is checked. */
+    /** Rules out ISO 8601 and most other text quickly, because running the regular expression on every string would be slow. */
     private static boolean mayEndWithYear(String text) {
         return text.length() > 5
                 && text.charAt(0) <= '9'
                 && (text.charAt(0) == ' ' || text.charAt(1) < '0' || text.charAt(2) < '0');
     }
 
-    /** A year of two digits may also be the first number. */
+    /** Returns whether day and month could be swapped. With a two-digit year, the first number could also be the year. */
     private static boolean isAmbiguous(Matcher date) {
         int first = Integer.parseInt(date.group(1));
         int second = Integer.parseInt(date.group(3));

@@ -12,14 +12,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Encodes the arguments of a statement.
+ * Converts the arguments of a statement's executions to the text that is sent to the server.
  *
  * @param types the types of the parameters, in order, as the server described them
  */
 record ArgumentEncoder(StatementConfig statement, List<PostgresType> types) {
 
     /**
-     * The text of each argument, null for null.
+     * Returns the text of each argument, with null for SQL NULL.
      *
      * @throws RecordException if a value can't be converted to its parameter's type
      */
@@ -31,7 +31,7 @@ record ArgumentEncoder(StatementConfig statement, List<PostgresType> types) {
         return textValues;
     }
 
-    /** The row that an execution writes. It is encoded when it is sent. */
+    /** Returns the row that an execution inserts. Its values are encoded only when the row is sent. */
     RowToInsert row(StatementRun run) {
         return new RowToInsert() {
             @Override

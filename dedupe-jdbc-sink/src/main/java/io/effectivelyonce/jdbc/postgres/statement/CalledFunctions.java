@@ -18,11 +18,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Proves that expressions neither read nor write other rows. They may call only functions of the server and its extensions that are
- * immutable, those behind the server's own operators and casts, and the ones that are named here. Overloads aren't told apart.
+ * Proves that the expressions of a statement neither read nor write other rows. They may call only immutable functions of the server and
+ * its extensions, the functions behind built-in operators and casts, and the functions that this class lists. Functions are matched by
+ * name, so all overloads must be harmless.
  */
 final class CalledFunctions {
-    /** The resource of all functions whose values rise with time. */
+    /** Names the clock as a source of values that reveal the order of executions, like a sequence. */
     private static final String CLOCK = "the clock";
 
     private static final Set<String> RISING =
@@ -30,33 +31,39 @@ final class CalledFunctions {
     private static final Set<String> RANDOM =
             Set.of("random", "gen_random_uuid", "gen_random_bytes", "uuidv4", "uuid_generate_v4");
 
-    /** They depend only on their arguments and on settings, such as the time zone. */
+    /** These functions depend only on their arguments and on settings, such as the time zone. */
     private static final String FORMATTING =
             "array_to_json,array_to_string,concat,concat_ws,convert_from,convert_to,current_database,current_schema,current_setting,"
                     + "date_add,date_part,date_subtract,date_trunc,extract,format,json_build_array,json_build_object,jsonb_build_array,"
                     + "jsonb_build_object,length,make_timestamptz,overlaps,plainto_tsquery,quote_literal,quote_nullable,row_to_json,"
                     + "timestamptz,timezone,to_char,to_date,to_json,to_jsonb,to_number,to_timestamp,to_tsquery,to_tsvector,unaccent";
 
-    /** Executions that share a transaction get the same value from these, whether they are combined or not. */
+    /** These functions give the same value to all executions in a transaction, whether the executions are combined or not. */
     private static final List<String> SAME_IN_TRANSACTION =
             List.of("now", "transaction_timestamp", "age", "txid_current", "pg_current_xact_id");
 
-    /** These two match SQL as the server prints it. */
+    /** This pattern and the next match SQL in the form in which the server prints it. */
     private static final Pattern NEXTVAL = Pattern.compile("nextval\\('((?:[^']|'')+)'::regclass\\)");
 
     private static final Pattern CALL = Pattern.compile("(\\w+)\"?\\(");
 
-    /** True if the function {@code p} is the server's or an extension's. Objects with an OID below 16384 are built in. */
+    /**
+     * This condition is true if the function {@code p} belongs to the server or to an extension. Objects with an OID below 16384 are built
+     * in.
+     */
     private static final String SHIPPED =
             "(p.oid < 16384 OR EXISTS (SELECT FROM pg_depend WHERE classid = 'pg_proc'::regclass AND objid = p.oid AND deptype = 'e'))";
 
-    /** True if the function {@code p} sees neither rows nor anything of its transaction. */
+    /** This condition is true if the function {@code p} depends neither on rows nor on its transaction. */
     static final String HARMLESS =
             """
             (%s AND NOT proretset AND (provolatile = 'i' OR proname = ANY ('{%s,%s,%s}') OR provolatile = 's' AND p.oid < 16384
                 AND p.oid IN (SELECT oprcode::oid FROM pg_operator UNION ALL SELECT castfunc FROM pg_cast)))""".formatted(SHIPPED, FORMATTING, String.join(",", RISING), String.join(",", RANDOM));
 
-    /** An operator or cast can be used without being named, so all of them count. */
+    /**
+     * Selects the reasons why a statement's calls are not known to be harmless. A statement can use a user-defined operator or cast without
+     * naming its function, so all such operators and casts count.
+     */
     private static final String OBSTACLE = """
             SELECT 'it calls function ' || proname FROM pg_proc p
             WHERE proname = ANY (?::text[]::name[]) AND NOT %s AND NOT (p.oid < 16384 AND proname = ANY (?::text[]))
@@ -70,10 +77,10 @@ final class CalledFunctions {
     private CalledFunctions() {}
 
     /**
-     * Checks the expressions of a statement, and those of its table.
+     * Checks the expressions of a statement, and the defaults and checks of its table.
      *
      * @param defaults the SQL of the defaults that the statement uses
-     * @return the sources of values that show the order of executions: sequences and the clock
+     * @return the sources of values that reveal the order of executions: sequences and the clock
      */
     static Set<String> check(Connection connection, TableStatement statement, TargetTable table, List<String> defaults)
             throws SQLException, NotCombinableException {
@@ -95,7 +102,10 @@ final class CalledFunctions {
         CALL.matcher(sql).results().forEach(call -> functions.add(call.group(1)));
     }
 
-    /** A name after a dot that is no column may be a function, which is called with the row. */
+    /**
+     * Returns the names of the functions that the statement may call. In {@code row.name}, a name that is not a column may be a function
+     * that is called with the row.
+     */
     private static Set<String> mayCall(TableStatement statement, Set<String> columns) {
         Set<String> functions = collect(statement, Expression::qualifiedNames);
         functions.removeAll(columns);
@@ -104,9 +114,9 @@ final class CalledFunctions {
     }
 
     /**
-     * Checks the expressions of a statement alone.
+     * Checks the expressions of a statement, without those of its table.
      *
-     * @param known further built-in functions that it may call
+     * @param known further built-in functions that the statement may call
      */
     static void refuseUnknown(Connection connection, TableStatement statement, Set<String> columns, List<String> known)
             throws SQLException, NotCombinableException {
@@ -133,12 +143,12 @@ final class CalledFunctions {
         }
     }
 
-    /** The functions that the text of a statement calls. */
+    /** Returns the functions that the statement's SQL calls. */
     static Set<String> of(TableStatement statement) {
         return collect(statement, Expression::calls);
     }
 
-    /** Whether the text of a statement calls a function that has another value each time. */
+    /** Returns whether the statement's SQL calls a function that returns a different value each time. */
     static boolean vary(TableStatement statement) {
         return of(statement).stream().anyMatch(name -> RISING.contains(name) || RANDOM.contains(name));
     }

@@ -2,14 +2,14 @@ package io.effectivelyonce.jdbc.postgres.statement;
 
 import java.util.regex.Pattern;
 
-/** The canonical texts of a family of types. */
+/** Defines the one canonical way to write each value of a key type. Two different canonical texts are always different keys. */
 public enum CanonicalKeyFormat {
     INTEGER("0|-?[1-9][0-9]*"),
     UUID("[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}"),
     DATE("[0-9]{4}-[0-9]{2}-[0-9]{2}"),
-    /** A column of limited length drops spaces at the end. */
+    /** Text that ends with a space is not canonical, because a column of limited length drops trailing spaces. */
     TEXT("(?s).*+(?<! )"),
-    /** No text is known to be canonical. */
+    /** For all other types, no text is known to be canonical. */
     UNKNOWN("(?!)");
 
     private final Pattern canonical;
@@ -28,7 +28,7 @@ public enum CanonicalKeyFormat {
         };
     }
 
-    /** Whether no other canonical text is the same value. */
+    /** Returns whether the text is canonical, so that no other canonical text means the same value. */
     public boolean isCanonical(String text) {
         return canonical.matcher(text).matches();
     }

@@ -12,16 +12,18 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Notices migrations. It is read before the definitions of tables are, and compared after a transaction has written to them. The
- * transaction's locks then keep migrations away until it ends, so an equal version proves that the definitions were true for its writes.
+ * Detects migrations by a digest of the catalog rows of some tables and functions. The digest is read before the tables' definitions are
+ * read, and compared after a transaction has written to the tables. The transaction's locks then block migrations until it ends, so an
+ * equal digest proves that the definitions were valid for its writes.
  *
- * @param digests by the name of each table in SQL; of the ids of the transactions that wrote its rows in the catalog
- * @param functions the names of functions whose definitions matter too
+ * @param digests for the SQL name of each table, a digest of the ids of the transactions that wrote the table's catalog rows
+ * @param functions the names of the functions whose definitions are part of each digest
  */
 public record CatalogVersion(Map<String, String> digests, List<String> functions) {
     /**
-     * Takes no lock on the tables, unlike pg_partition_tree. A foreign key of another table shows as a trigger, and if it cascades, that table counts too. The arrays are in
-     * subqueries, so that the server keeps one plan.
+     * Computes the digests without locking the tables, which pg_partition_tree would do. A foreign key of another table appears as a
+     * trigger, and if that key cascades, the other table is included. The array parameters are wrapped in subqueries, so that the server
+     * keeps one plan.
      */
     private static final String DIGESTS = """
             SELECT name, (SELECT concat(count(*), ' ', sum(hashtextextended(concat(id, ' ', written), 0))) FROM (
@@ -45,12 +47,12 @@ public record CatalogVersion(Map<String, String> digests, List<String> functions
                 UNION ALL SELECT oid, xmin FROM pg_proc WHERE proname = ANY ((SELECT ?::text[])::name[])) AS entries)
             FROM unnest((SELECT ?::text[])) AS name, to_regclass(name) AS named""".formatted(SharedTransactionProof.CASCADES, RowOrder.SLOTS_OF_ALL_TABLES);
 
-    /** SQL has no conditional COMMIT, so a cast fails for an altered table, and the server skips the rest of the message. */
+    /** SQL has no conditional COMMIT, so this query makes a cast fail for an altered table, and the server then skips the COMMIT. */
     private static final String CHECK_AND_COMMIT =
             "SELECT ('table ' || name || ' was altered, so the sink repeats its transaction')::int FROM (" + DIGESTS
                     + ") AS now (name, digest) WHERE name || ' ' || digest <> ALL ((SELECT ?::text[])::text[]); COMMIT";
 
-    /** Reads the current version. */
+    /** Reads the current version of these tables and functions. */
     public static CatalogVersion read(Connection connection, Set<String> tables, List<String> functions)
             throws SQLException {
         Map<String, String> digests = new HashMap<>();
@@ -65,12 +67,15 @@ public record CatalogVersion(Map<String, String> digests, List<String> functions
         return new CatalogVersion(digests, functions);
     }
 
-    /** Whether nothing has been altered since this version was read. */
+    /** Returns whether nothing has been altered since this version was read. */
     public boolean isCurrent(Connection connection) throws SQLException {
         return equals(read(connection, digests.keySet(), functions));
     }
 
-    /** The message that commits, or fails if this version isn't current. It saves each transaction a round trip. */
+    /**
+     * Returns a statement that commits the transaction, or fails if this version is outdated. Doing both in one message saves each
+     * transaction a round trip.
+     */
     PreparedStatement commitIfCurrent(Connection connection) throws SQLException {
         List<String> expected = digests.entrySet().stream()
                 .map(table -> table.getKey() + " " + table.getValue())

@@ -18,7 +18,10 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends adjacent executions of a statement in the fastest way that its plan and their arguments allow. */
+/**
+ * Sends consecutive executions of one statement in the fastest way that the statement's plan and the arguments allow: as COPY, with arrays
+ * or as sums.
+ */
 final class CombinedExecution {
     private static final Logger LOG = LoggerFactory.getLogger(CombinedExecution.class);
 
@@ -27,7 +30,7 @@ final class CombinedExecution {
     private final StatementPlan plan;
     private final OptimisticWrites optimistic = new OptimisticWrites();
 
-    /** Whether a key has been written in two ways. */
+    /** Is true once records have spelled one key in two ways, such as 1 and 01. The statement is then no longer sent with arrays. */
     private boolean ambiguousKeys;
 
     CombinedExecution(Connection connection, StatementExecutor executor, StatementPlan plan) {
@@ -37,15 +40,16 @@ final class CombinedExecution {
     }
 
     /**
-     * Has the result of the executions one by one, or fails. It may fail although each of them would succeed.
+     * Runs the executions with the same result as one by one, or fails. The combined statement may fail although each execution alone would
+     * succeed.
      *
-     * @return none if they have run; otherwise all, in the order in which they have to run row by row
+     * @return an empty list if the executions have run; otherwise all executions, in the order in which they have to run row by row
      */
     List<List<String>> run(List<? extends RowToInsert> rows) throws SQLException, DatabaseException {
         if (plan.copy().isPresent() && !plan.hasOnConflict() && rows.size() >= CopyInsert.FEW) {
             plan.copy().get().run(rows);
         } else if (plan.copy().isPresent() && optimistic.isDue(rows.size())) {
-            // if COPY succeeds, no row existed, and ON CONFLICT would have had nothing to do
+            // If COPY succeeds, none of the rows existed, so ON CONFLICT would have had no effect.
             optimistic.run(() -> plan.copy().get().run(rows));
         } else {
             return runStatements(rows.stream().map(RowToInsert::textValues).toList());
@@ -56,19 +60,19 @@ final class CombinedExecution {
     private List<List<String>> runStatements(List<List<String>> rows) throws SQLException, DatabaseException {
         Optional<List<List<String>>> sums =
                 plan.sums().flatMap(each -> each.aggregator().aggregate(rows));
-        // the sums have the same keys as the rows, and are far fewer
+        // The keys are checked on the sums, which have the same keys as the rows and are far fewer.
         Optional<RowKey> key = plan.independentKey().filter(known -> mayMove(known, sums.orElse(rows)));
         Optional<List<List<String>>> summed = sums.filter(all -> key.isPresent());
         List<List<String>> executions = summed.orElse(rows);
         if (key.isPresent() && plan.maySort()) {
-            // tasks that lock rows in the same order don't deadlock, and adjacent keys share pages of the index
+            // Tasks that lock rows in the same order don't deadlock, and adjacent keys share pages of the index.
             executions = KeySort.sorted(executions, key.get()::of);
         }
         Optional<UnnestInsert> arrays =
                 summed.isPresent() ? plan.sums().orElseThrow().arrays() : plan.arrays();
         if (arrays.isPresent() && !ambiguousKeys) {
             int affected = runArrays(arrays.get(), batches(executions, key.isPresent()));
-            // each execution affects one row at most
+            // Each execution affects at most one row, so a smaller total means that some execution affected none.
             executor.checkRows(affected == executions.size() ? 1 : 0);
         } else if (summed.isPresent()) {
             runSums(plan.sums().orElseThrow().text(), executions);
@@ -79,13 +83,14 @@ final class CombinedExecution {
     }
 
     /**
-     * Whether executions may overtake those with other keys. An upsert without a condition needs no canonical keys if it takes arrays: its
-     * first statement has each text once, and the server refuses it if two of them are one row.
+     * Returns whether executions may overtake executions with other keys. That usually needs canonical keys. An unconditional upsert with
+     * arrays is the exception: its first SQL statement contains each key text once, and the server refuses that statement if two texts name
+     * the same row.
      */
     private boolean mayMove(RowKey key, List<List<String>> rows) {
         TableStatement statement = plan.footprint().orElseThrow().statement();
         if (statement.insert().isPresent() && !plan.hasOnConflict()) {
-            // nothing is gained
+            // Reordering plain inserts would not make them faster here.
             return false;
         }
         boolean serverChecks = statement.upserts()

@@ -15,12 +15,10 @@ import org.postgresql.copy.CopyIn;
 import org.postgresql.copy.CopyManager;
 
 /**
- * Inserts many rows with one COPY. For the server that is about half the work of an INSERT from arrays, but
- * it needs one more round trip.
+ * Inserts many rows with one COPY. That costs the server about half as much as an INSERT from arrays, but needs one more round trip.
  *
- * <p>Each value is read by the input function of its column's
- * type, like a bound parameter. The two differ only for an interval that is declared with fields, where COPY reads a bare number in the unit
- * of the smallest field.
+ * <p>Each value is read by the input function of its column's type, like a bound parameter. COPY and parameters differ only for an interval
+ * column that is declared with fields, where COPY reads a bare number in the unit of the smallest field, so such tables get no COPY.
  */
 public final class CopyInsert {
     /** Fewer rows than this aren't worth the additional round trip. */
@@ -44,9 +42,9 @@ public final class CopyInsert {
     }
 
     /**
-     * Creates the COPY that keeps the order of rows, if there is one.
+     * Creates a COPY that keeps the order of the rows, or returns empty if the table has an interval column with fields.
      *
-     * @param table the name in SQL of a table that has none of the obstacles of {@code RowOrder}
+     * @param table the SQL name of a table for which the caller has proved that one COPY has the same result as single inserts
      */
     public static Optional<CopyInsert> of(Connection connection, String table, List<String> columns)
             throws SQLException {

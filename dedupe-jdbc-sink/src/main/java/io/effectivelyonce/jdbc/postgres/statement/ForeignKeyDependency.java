@@ -8,16 +8,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A foreign key from the rows that one statement inserts to those that another inserts, as from the lines of an order to the order. The
- * parents of a batch may be inserted before all children, unless a child comes before its parent: one by one, that child would be refused.
+ * Describes a foreign key from the rows that one statement inserts to the rows that another statement inserts, as from order lines to their
+ * order. All parents of a batch may be inserted before all children, unless a child arrived before its parent: written one by one, that
+ * child would be refused.
  */
 record ForeignKeyDependency(StatementExecutor parent, RowKey parentKey, StatementExecutor child, RowKey childKey) {
-    /** The reference; empty if the arguments of the statements don't show which rows belong together. */
+    /** Returns the dependency, or empty if the statements' arguments don't show which child belongs to which parent. */
     static Optional<ForeignKeyDependency> of(
             StatementExecutor parent, StatementExecutor child, TargetTable.ForeignKey key) {
         StatementFootprint parents = parent.plan().footprint().orElseThrow();
         StatementFootprint children = child.plan().footprint().orElseThrow();
-        // after a conflict on another key, the parent would not exist
+        // After a conflict on another unique key, the parent row would not exist.
         if ((parent.plan().hasOnConflict() && !parents.hasOneKey())
                 || key.columns().stream().anyMatch(children::changes)) {
             return Optional.empty();
@@ -35,7 +36,7 @@ record ForeignKeyDependency(StatementExecutor parent, RowKey parentKey, Statemen
         }
     }
 
-    /** Whether it is certain that no child comes before the first execution for its parent. */
+    /** Returns whether it is certain that no child row comes before the first execution that inserts its parent. */
     boolean parentsComeFirst(List<StatementRun> runs) {
         Set<String> inserted = new HashSet<>();
         Set<String> needed = new HashSet<>();

@@ -20,13 +20,14 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Replaces successive executions on a row that differ only in the amounts they add with one that adds the sums.
+ * Replaces successive executions on one row that differ only in the amounts they add with one execution that adds the sums.
  *
- * <p>The result is the same, because nothing reads the intermediate values and sums of integers and decimals are exact. Only amounts with
- * the same sign are summed, so each intermediate value lies between the first and the last. A type or a check that only sets limits would
- * refuse it only if it refuses the last one.
+ * <p>The result is the same, because nothing reads the intermediate values, and sums of integers and decimals are exact. Only amounts with
+ * the same sign are summed, so each intermediate value lies between the first value and the last. A type or a check that only sets limits
+ * would therefore refuse an intermediate value only if it also refuses the last value.
  *
- * <p>A summed execution has one more argument, the number of executions that it replaces. Constant amounts are multiplied by it.
+ * <p>A summed execution has one more argument, which is the number of executions that it replaces. Constant amounts are multiplied by that
+ * number.
  */
 final class IncrementAggregator {
     private static final int ANY_SCALE = 1000;
@@ -35,7 +36,10 @@ final class IncrementAggregator {
     private static final String LIMIT = OPERAND + " [<>]=? " + OPERAND;
     private static final Pattern LIMITS = Pattern.compile("CHECK " + LIMIT + "( AND " + LIMIT + ")*");
 
-    /** An upsert also checks the row that it would insert. Only this limit treats the amounts and their sum alike. */
+    /**
+     * An upsert also checks the row that it would insert, which holds the amount itself. Only the check "not negative" gives the same
+     * result for each amount as for the sum.
+     */
     private static final Pattern NOT_NEGATIVE =
             Pattern.compile("CHECK \\(\\((\\w+|\"\\w+\") >= (0|\\(0\\)::numeric)\\)\\)");
 
@@ -43,7 +47,7 @@ final class IncrementAggregator {
     private final TableStatement statement;
     private final RowKey key;
 
-    /** For each parameter the decimal places that an amount may have; -1 if it is no amount. */
+    /** Holds, for each parameter, the decimal places that an amount may have, or -1 if the parameter is not an amount. */
     private final int[] scales;
 
     private final Set<Token> constants = new HashSet<>();
@@ -76,7 +80,7 @@ final class IncrementAggregator {
         }
     }
 
-    /** Whether the statement adds to a column. */
+    /** Returns whether the statement adds to a column. */
     static boolean adds(TableStatement statement) {
         return statement.assignments().keySet().stream()
                 .anyMatch(column -> statement.increment(column).isPresent());
@@ -88,7 +92,7 @@ final class IncrementAggregator {
                         || statement.assignments().containsKey(name));
     }
 
-    /** Whether a second execution with the same arguments leaves the column as the first one did. */
+    /** Returns whether a second execution with the same arguments leaves the column as the first execution did. */
     private boolean isRepeatable(String column) {
         Expression value = statement.assignments().get(column);
         if (!footprint.inserts()) {
@@ -117,7 +121,10 @@ final class IncrementAggregator {
         }
     }
 
-    /** An upsert has to add what it would insert. The amount is then taken from EXCLUDED, so that only the inserted value is summed. */
+    /**
+     * Returns the amount of an upsert, which must add the same value that it would insert. The update is rewritten to take the amount from
+     * EXCLUDED, so that only the inserted value has to be summed.
+     */
     private Expression insertedAmount(String column, TableStatement.Increment increment) throws NotCombinableException {
         Expression inserted = footprint.inserted().get(column);
         Expression amount = increment.amount();
@@ -125,7 +132,7 @@ final class IncrementAggregator {
                 inserted == null || increment.subtracts() || !(amount.isExcluded(column) || amount.sameAs(inserted)),
                 "it adds another amount to " + column + " than it inserts");
         amount.tokens().forEach(token -> replacements.put(token, ""));
-        // a parameter that repeats the inserted amount differs as that does
+        // A parameter that repeats the inserted amount varies with that amount, and must not prevent a sum.
         amount.tokens().stream().filter(Token::isParameter).forEach(token -> scales[token.parameter()] = ANY_SCALE);
         replacements.put(amount.tokens().get(0), "EXCLUDED." + POSTGRES.quoted(column));
         return inserted;
@@ -146,7 +153,7 @@ final class IncrementAggregator {
         refuseIf(scale < 0, "sums in " + name + " would be rounded");
     }
 
-    /** The decimal places that a type keeps; -1 if its sums aren't exact. */
+    /** Returns the decimal places that a type keeps, or -1 if sums in the type aren't exact. */
     private static int scale(String type, int modifier) {
         if (!type.equals("numeric")) {
             return CanonicalKeyFormat.of(type) == CanonicalKeyFormat.INTEGER ? 0 : -1;
@@ -155,23 +162,28 @@ final class IncrementAggregator {
         return scale <= ANY_SCALE ? scale : -1;
     }
 
-    /** The indexes of the parameters that are neither amounts nor the key. Executions that differ in one of them aren't summed. */
+    /**
+     * Returns the indexes of the parameters that are neither amounts nor the key. Executions that differ in such a parameter aren't summed.
+     */
     IntStream others() {
         return IntStream.range(0, scales.length)
                 .filter(i -> scales[i] < 0 && key.parts().stream().noneMatch(part -> part.parameter() == i));
     }
 
-    /** The integers that have to be multiplied by the number of executions. */
+    /** Returns the constant amounts in the SQL, which have to be multiplied by the number of executions. */
     Set<Token> constants() {
         return constants;
     }
 
-    /** The other changes to the statement's text. */
+    /** Returns the tokens of the SQL that the summed statement replaces, each with its new text. */
     Map<Token, String> replacements() {
         return replacements;
     }
 
-    /** The summed executions, each at the position of its first; empty if an amount isn't a plain number or a key has a null. */
+    /**
+     * Returns the summed executions, each at the position of the first execution that it replaces. Returns empty if an amount isn't a plain
+     * number or a key contains a null.
+     */
     Optional<List<List<String>>> aggregate(List<List<String>> rows) {
         return rows.stream().anyMatch(key::hasNull) ? Optional.empty() : IncrementSums.of(rows, scales, key::of);
     }

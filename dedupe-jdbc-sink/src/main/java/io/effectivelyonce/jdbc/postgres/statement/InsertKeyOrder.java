@@ -7,15 +7,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Sorts rows that are inserted together by the table's key. Random keys are spread over the index, but adjacent keys share pages,
- * which is a fifth less work for the server.
+ * Sorts rows that are inserted together by the table's key. Random keys are spread over the index, but adjacent keys share pages, which
+ * saves the server a fifth of its work.
  *
- * <p>Used only if the order of insertion leaves no trace ({@link StatementFootprint#showsOrder}).
+ * <p>Rows are sorted only if nobody can see the order of insertion afterwards ({@link StatementFootprint#showsOrder}).
  *
- * @param place the position of the key among the columns, from 0
+ * @param place the position of the key among the inserted columns, counted from 0
  */
 record InsertKeyOrder(int place) {
-    /** The order by the first column of a unique key whose text has the same order as its values, if there is one. */
+    /** Returns the order by the first column of a unique key, if that column's values sort like their text. */
     static Optional<InsertKeyOrder> of(StatementFootprint footprint) {
         List<String> columns = List.copyOf(footprint.inserted().keySet());
         return footprint.table().keys().stream()
@@ -27,7 +27,7 @@ record InsertKeyOrder(int place) {
                 .map(name -> new InsertKeyOrder(columns.indexOf(name)));
     }
 
-    /** The rows in this order. Only their keys are encoded for that, because the server is waiting. */
+    /** Returns the rows in this order. Only their keys are encoded for the sort, because the server is idle until the first rows arrive. */
     <R extends RowToInsert> List<R> sorted(List<R> rows) {
         return KeySort.sorted(rows, row -> row.textValue(place));
     }

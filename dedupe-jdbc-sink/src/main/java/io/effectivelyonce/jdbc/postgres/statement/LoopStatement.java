@@ -10,11 +10,14 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * A statement as a branch of a loop in PL/pgSQL. The loop reads an array of texts, which has for each execution the label of its branch and
- * then its arguments. So values are bound, and never become a part of the SQL.
+ * Turns a statement into a branch of a PL/pgSQL loop. The loop reads an array of texts, which contains for each execution the label of its
+ * branch and then its arguments. So values are bound, and never become a part of the SQL.
  */
 public final class LoopStatement {
-    /** The beginning of a block, with the variables that the branches use. A block has no parameters, so its input is in a setting. */
+    /**
+     * Declares the variables that the branches use, at the beginning of a DO block. A block has no parameters, so it reads its input from a
+     * setting.
+     */
     public static final String DECLARATIONS = """
             #variable_conflict use_column
             DECLARE
@@ -25,7 +28,7 @@ public final class LoopStatement {
                 "loop count" int;
             """;
 
-    /** No further executions are added to an input of this length. */
+    /** Once the loop's input has this many characters, further executions go into the next message. */
     public static final int MOST_CHARACTERS = 1_000_000;
 
     private final String command;
@@ -33,9 +36,9 @@ public final class LoopStatement {
     private final List<String> types;
     private final ExpectedRows rows;
 
-    /** An execution, with the text of each argument. */
+    /** Holds one execution of a statement, with the text of each argument. */
     public record Execution(LoopStatement statement, List<String> arguments) {
-        /** Adds it to the input, with a comma after each element. */
+        /** Appends the label and the arguments to the loop's input, with a comma after each element. */
         public void appendTo(StringBuilder input, int label) {
             input.append(label).append(',');
             for (String argument : arguments) {
@@ -52,16 +55,19 @@ public final class LoopStatement {
         this.rows = rows;
     }
 
-    /** A statement of the sink itself, which returns no rows. It names its parameters by {@link #variable}, and all are texts. */
+    /**
+     * Creates one of the sink's own statements, which returns no rows. Its parameters are all texts, and its SQL names them with {@link
+     * #variable}.
+     */
     public static LoopStatement own(String command, int parameters, ExpectedRows rows) {
         return new LoopStatement(command, false, Collections.nCopies(parameters, "text"), rows);
     }
 
     /** @param types the types of the parameters as the driver names them */
     static LoopStatement of(StatementConfig statement, List<String> types, boolean returnsRows) {
-        // Through EXECUTE a procedure may not commit, just as in an ordinary transaction. Otherwise it could commit
-        // half of an event. EXECUTE also parses its statement each time, so that 'now' doesn't stay the time of the
-        // first event.
+        // A procedure that is called through EXECUTE can't commit, just as in an ordinary transaction. Otherwise it
+        // could commit half of an event. EXECUTE also parses its statement each time, so that 'now' doesn't stay the
+        // time of the first event.
         boolean dynamic = statement.sql().verb().equals("CALL")
                 || new Expression(statement.sql().tokens()).hasRelativeTime();
         StringBuilder text = new StringBuilder();
@@ -85,7 +91,7 @@ public final class LoopStatement {
         return " \"loop parameter " + parameter + "\" ";
     }
 
-    /** A text as a constant. */
+    /** Returns the text as a dollar-quoted SQL constant. */
     public static String quoted(String text) {
         String quote = "$loop$";
         for (int i = 0; (text + "$").contains(quote); i++) {
@@ -98,12 +104,12 @@ public final class LoopStatement {
         return new Execution(this, arguments);
     }
 
-    /** The branch that leaves the number of rows in {@code "loop count"}. */
+    /** Returns a branch that stores the number of affected rows in the variable {@code "loop count"}. */
     String counting(int label) {
         return branch(label, counted());
     }
 
-    /** The branch that leaves the loop {@code "loop events"} if the number of rows is not the expected one. */
+    /** Returns a branch that exits the loop {@code "loop events"} if the number of affected rows is not the expected one. */
     public String checking(int label) {
         String exit = " EXIT \"loop events\" WHEN \"loop count\" ";
         return branch(
@@ -122,7 +128,10 @@ public final class LoopStatement {
                 : command + "; GET DIAGNOSTICS \"loop count\" = ROW_COUNT;";
     }
 
-    /** The arguments are assigned, not cast: a cast would cut a text that is too long for a domain. */
+    /**
+     * Returns a branch that assigns the arguments to typed variables. They are not cast, because a cast would truncate a text that is too
+     * long for a domain.
+     */
     private String branch(int label, String body) {
         String declarations = SqlFragments.joined(
                 types.size(),

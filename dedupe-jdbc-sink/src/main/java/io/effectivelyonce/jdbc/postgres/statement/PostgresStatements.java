@@ -33,19 +33,26 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.postgresql.PGStatement;
 
-/** The configured statements on one connection, each described by the server. */
+/**
+ * Runs the configured statements on one PostgreSQL connection, with the parameter types and plans that were determined when it was opened.
+ */
 public final class PostgresStatements implements Statements {
-    /** The tables whose names occur in a statement. */
+    /** Selects the tables whose names occur among the words of a statement. */
     private static final String TABLES = """
             SELECT oid::regclass::text FROM pg_class WHERE relname = ANY (?::text[]::name[]) AND relkind IN ('r', 'p', 'v', 'f')
                 AND (pg_table_is_visible(oid) OR relnamespace::regnamespace::text = ANY (?::text[]))
                 AND has_schema_privilege(relnamespace, 'USAGE')""";
 
-    /** Returns true if a name is that of a function or procedure that is not built in, and that a migration can therefore replace. */
+    /**
+     * Returns true if one of the names is that of a function or procedure that is not built in, and that a migration can therefore replace.
+     */
     private static final String NAMES_ROUTINE =
             "SELECT EXISTS (SELECT FROM pg_proc WHERE proname = ANY (?::text[]::name[]) AND oid >= 16384)";
 
-    /** These types keep a value or refuse it. Others can drop a part of it without an error, as a date drops the time of day. */
+    /**
+     * These types store a value unchanged or refuse it. Other types can drop a part of a value without an error, as a date drops the time
+     * of day.
+     */
     private static final Set<String> LOSSLESS_TYPES = Set.of(
             "bool",
             "int2",
@@ -66,7 +73,10 @@ public final class PostgresStatements implements Statements {
     private final StatementGroups groups;
     private final CatalogVersion version;
 
-    /** Whether a single event pays a round trip to compare the version, because outdated types might cause no error. */
+    /**
+     * Is true if even a single event needs a round trip to check for migrations, because a value encoded for an outdated type might be
+     * stored wrongly without an error.
+     */
     private final boolean checksSingleEvents;
 
     private final Optional<BatchRestriction> shared;
@@ -77,7 +87,7 @@ public final class PostgresStatements implements Statements {
         this.connection = connection;
         String doing = "looking at the tables of the statements";
         try {
-            // first, so that any later migration makes it outdated
+            // The version is read first, so that any migration during the following steps makes the version outdated.
             this.version = readVersion(config.statements());
             for (StatementConfig statement : config.statements()) {
                 doing = "statement '" + statement + "'";
@@ -130,13 +140,14 @@ public final class PostgresStatements implements Statements {
             functions.addAll(plain.map(CalledFunctions::of).orElseGet(all::calls));
         }
         if (tables.isEmpty() && !functions.isEmpty()) {
-            // Functions are part of the digest of each table, so a statement that only calls one needs a table too.
+            // Function definitions are part of each table's digest, so a statement that only calls a function needs
+            // some table too.
             tables.add("pg_catalog.pg_proc");
         }
         return CatalogVersion.read(connection, tables, List.copyOf(functions));
     }
 
-    /** @param runsOtherCode whether the statements may run code that is not in their own text */
+    /** @param runsOtherCode whether the statements may run code that is not in their own text, such as triggers */
     private void prepareLoop(boolean runsOtherCode) throws SQLException {
         try {
             if (runsOtherCode) {
@@ -158,7 +169,8 @@ public final class PostgresStatements implements Statements {
                             : ServerLoopCheck.separateCommits(
                                     connection, obstacle.get(), config.offsets().isPresent()));
         }
-        // Whoever demands a shared transaction has not given up the order of these statements.
+        // Even if the user has chosen a shared transaction, statements that read a sequence's last value must keep
+        // their order.
         return byPosition.stream()
                 .filter(each -> each.mentions(Set.of("currval", "lastval")))
                 .map(each ->
@@ -166,7 +178,7 @@ public final class PostgresStatements implements Statements {
                 .toList();
     }
 
-    /** The executions of one event, for the loop that commits each event. */
+    /** Returns the executions of one event in the form that the server's commit loop takes. */
     public List<LoopStatement.Execution> inLoop(List<StatementRun> ofEvent) {
         List<LoopStatement.Execution> executions = new ArrayList<>(ofEvent.size());
         for (StatementRun run : RunOrder.arranged(BatchOrder.EVENT, ofEvent)) {
@@ -189,7 +201,7 @@ public final class PostgresStatements implements Statements {
         }
     }
 
-    /** The message that commits, or fails if the tables are no longer those for which the statements were planned. */
+    /** Returns a statement that commits the transaction, or fails if the tables have been altered since the statements were planned. */
     public PreparedStatement commitIfCurrent() throws SQLException {
         return version.commitIfCurrent(connection);
     }
@@ -221,7 +233,7 @@ public final class PostgresStatements implements Statements {
         // The check comes first and not at the commit, because the event itself may alter a table, as by adding a
         // partition.
         if (alone && checksSingleEvents && !inEventOrder.isEmpty() && !isCurrent()) {
-            // the next session describes the statements again
+            // The next session describes the statements again.
             Sql.closeQuietly(connection);
             throw DatabaseException.conflict("a table or a function of the statements has been altered");
         }
@@ -266,7 +278,7 @@ public final class PostgresStatements implements Statements {
         return combined;
     }
 
-    /** Clears the batches that a transaction left behind when it was rolled back. */
+    /** Clears the driver's batches that a rolled-back transaction has left behind. */
     public void clearBatches() throws SQLException {
         for (StatementExecutor executor : byPosition) {
             executor.clearBatch();

@@ -14,14 +14,17 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The parameters that identify the rows of an execution. Different texts can be one value, as {@code 1} and {@code 01} are. So two
- * executions are known to have different rows only if their keys are canonical: written in the one form that each value has.
+ * Lists the parameters that identify the rows which an execution changes. Different texts can mean one value, as {@code 1} and {@code 01}
+ * do. So two executions are known to change different rows only if their keys are in the {@link CanonicalKeyFormat}.
  */
 record RowKey(List<Part> parts) {
-    /** @param parameter its index in the statement */
+    /** @param parameter the index of the parameter that supplies the column's value */
     record Part(String column, int parameter, CanonicalKeyFormat form) {}
 
-    /** A key such that executions with different keys don't affect each other. It has no parts if all may change the same row. */
+    /**
+     * Returns a key such that executions with different keys don't affect each other. The key has no parts if all executions may change the
+     * same row.
+     */
     static RowKey ofIndependentRows(StatementFootprint footprint) throws NotCombinableException {
         TableStatement statement = footprint.statement();
         refuseIf(footprint.table().decoded(), "logical decoding may read each change of " + statement.table());
@@ -49,7 +52,10 @@ record RowKey(List<Part> parts) {
                 .toList());
     }
 
-    /** Whether the change of an existing row may use a default, by that word or as a rising value of EXCLUDED. */
+    /**
+     * Returns whether updating an existing row may use a column's default, through the keyword DEFAULT or through a sequence or clock value
+     * in EXCLUDED.
+     */
     private static boolean readsDefaults(StatementFootprint footprint) {
         Set<String> names = CalledFunctions.collect(footprint.statement(), Expression::names);
         boolean readsOmitted = footprint.table().columns().keySet().stream()
@@ -59,7 +65,7 @@ record RowKey(List<Part> parts) {
                 || (!footprint.sources().isEmpty() && (readsOmitted || names.contains("excluded")));
     }
 
-    /** The parameters that an INSERT writes to these columns. Columns that get a constant are left out. */
+    /** Returns the parameters that an INSERT writes to these columns. Columns that get a constant are left out. */
     static RowKey ofInserted(StatementFootprint footprint, List<String> columns) throws NotCombinableException {
         refuseIf(columns.isEmpty(), "ON CONFLICT names no plain columns");
         List<Part> parts = new ArrayList<>();
@@ -94,12 +100,12 @@ record RowKey(List<Part> parts) {
         return parts.stream().map(Part::form).toList();
     }
 
-    /** Whether there are parts, and their texts can be canonical. */
+    /** Returns whether this key can prove that two executions change different rows. */
     boolean separatesRows() {
         return !parts.isEmpty() && !forms().contains(CanonicalKeyFormat.UNKNOWN);
     }
 
-    /** The key of an execution as one text. No value can contain the separator. */
+    /** Returns the key of an execution as one text. Its parts are joined with the NUL character, which no value can contain. */
     String of(List<String> arguments) {
         return parts.size() == 1
                 ? String.valueOf(arguments.get(parts.get(0).parameter()))

@@ -1,20 +1,23 @@
 package io.effectivelyonce.jdbc.postgres.statement;
 
 /**
- * SQL conditions that tell whether the order in which different rows are inserted into a table can matter, and whether one
- * statement for many rows has the same result as one for each.
+ * Provides SQL conditions that tell whether the order in which different rows are inserted into a table can matter, and whether one
+ * statement for many rows has the same result as one statement for each row.
  */
 public final class RowOrder {
-    /** The table {@code c}, and as {@code family} the table with its partitions or the tables that inherit from it. */
+    /**
+     * This FROM clause provides the table as {@code c}, and as {@code family} the OIDs of the table, its partitions and the tables that
+     * inherit from it.
+     */
     public static final String FROM_TABLE = " FROM pg_class c CROSS JOIN LATERAL"
             + " (SELECT ARRAY(WITH RECURSIVE below (member) AS (SELECT c.oid UNION SELECT inhrelid FROM pg_inherits"
             + " JOIN below ON inhparent = member) SELECT member FROM below) AS family OFFSET 0) AS p";
 
     /**
-     * Why the order may have an effect, as a sentence without its subject.
-     * Null if the table and its partitions are ordinary tables without enabled triggers, rules and row security. They
-     * have no foreign key to each other, which would be checked at the end of each statement. No default, check or domain uses a
-     * user-defined function or operator, which could read other rows; those of some common extensions don't.
+     * Gives the reason why the order of rows may have an effect, as a sentence without its subject. It is null if the table and its
+     * partitions are ordinary tables without enabled triggers, rules and row security. They must have no foreign key to each other, which
+     * would be checked at the end of each statement. No default, check or domain may use a user-defined function or operator, which could
+     * read other rows; the functions of some common extensions are known not to.
      */
     public static final String OBSTACLE = """
             CASE WHEN EXISTS (SELECT FROM pg_class m WHERE m.oid = ANY (family) AND m.relkind NOT IN ('r', 'p'))
@@ -42,27 +45,33 @@ public final class RowOrder {
                     THEN 'has a default or check that calls a user-defined function' END
             """;
 
-    /** True if there is no {@link #OBSTACLE}. */
+    /** This condition is true if there is no {@link #OBSTACLE}. */
     public static final String IRRELEVANT = OBSTACLE + " IS NULL";
 
-    /** True if the table has at most one unique key. With a second one, changes of different rows may conflict. */
+    /** This condition is true if the table has at most one unique key. With a second key, changes of different rows may conflict. */
     public static final String ONE_KEY = """
             NOT EXISTS (SELECT FROM pg_index WHERE indrelid = ANY (family) AND (indisunique OR indisexclusion)
                         GROUP BY indrelid HAVING count(*) > 1)
             """;
 
-    /** True if a unique index takes other texts for equal than its column does, so that only a write shows which rows are one. */
+    /**
+     * This condition is true if a unique index compares texts by another collation than its column does, so that only a write shows which
+     * keys are equal.
+     */
     public static final String OTHER_COLLATION = """
             EXISTS (SELECT FROM pg_index, unnest(indkey::int2[], indcollation::oid[]) AS part (number, rules), pg_attribute, pg_collation o
                     WHERE indrelid = ANY (family) AND indisunique AND attrelid = indrelid AND attnum = number
                         AND rules <> attcollation AND o.oid IN (rules, attcollation) AND NOT collisdeterministic)
             """;
 
-    /** The replication slots that need no publication, and so may read every table. */
+    /** Selects the replication slots that need no publication, and so may read every table. */
     static final String SLOTS_OF_ALL_TABLES =
             " FROM pg_replication_slots WHERE database = current_database() AND plugin <> 'pgoutput'";
 
-    /** True if logical decoding may read the table. Its readers see each change, in the order in which the sink wrote them. */
+    /**
+     * This condition is true if logical decoding may read the table. Its consumers see each change, in the order in which the sink wrote
+     * the changes.
+     */
     public static final String DECODED = """
             (EXISTS (SELECT FROM pg_publication, pg_get_publication_tables(pubname::text) AS member
                      WHERE member.relid = ANY (family) OR member.relid IN (SELECT relid FROM pg_partition_ancestors(c.oid)))

@@ -13,18 +13,23 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * Runs executions of any of the statements in their order, in a DO block within the current transaction. The server then parses and plans each statement once for many
- * executions, also behind a pooler. A DO block has no parameters, so the arguments are bound to a setting of the transaction, and the
- * numbers of rows come back in it.
+ * Runs executions of any of the statements in their order, in a DO block within the current transaction. The server then parses and plans
+ * each statement once for many executions, even behind a pooler. A DO block has no parameters or results, so the arguments are bound to a
+ * setting of the transaction, and the block returns the numbers of affected rows in the same setting.
  */
 final class ServerLoop {
-    /** Fewer executions don't make up for compiling the block. */
+    /** Fewer executions than this don't make up for the time to compile the block. */
     static final int FEW = 50;
 
-    /** Each block plans anew. That ends the sequential scans of a small table, which grows by a version with each update. */
+    /**
+     * Limits the executions in one block, because each block plans its statements anew. A sequential scan that was planned for a small
+     * table gets slow, as each update adds a row version to the table.
+     */
     private static final int MOST_EXECUTIONS = 2_000;
 
-    /** The loop ends early if it is slow, since statement_timeout is meant for one execution and applies to the whole block. */
+    /**
+     * The loop ends after a tenth of a second, because {@code statement_timeout} is meant for one execution but applies to the whole block.
+     */
     private static final String BLOCK = LoopStatement.DECLARATIONS + """
                 "loop counts" int[] := '{}';
             BEGIN
@@ -42,7 +47,7 @@ final class ServerLoop {
     private final Connection connection;
     private final String sql;
 
-    /** An execution, with the text of each argument. */
+    /** Holds one execution of a statement, with the text of each argument. */
     record Execution(StatementExecutor statement, List<String> arguments) {}
 
     private ServerLoop(Connection connection, String block) {
@@ -51,7 +56,7 @@ final class ServerLoop {
                 + "; SELECT current_setting('effectively_once.loop')::int[]";
     }
 
-    /** Must be called outside of transactions, because the server may refuse the block. */
+    /** Creates the loop and tries it on the server. It must be called outside of transactions, because the server may refuse the block. */
     static ServerLoop of(Connection connection, List<StatementExecutor> statements)
             throws SQLException, NotCombinableException {
         StringBuilder cases = new StringBuilder();
@@ -75,7 +80,7 @@ final class ServerLoop {
         return loop;
     }
 
-    /** Runs the executions, and checks the number of rows of each. */
+    /** Runs the executions, and checks the number of rows that each has affected. */
     void run(List<Execution> executions) throws SQLException {
         int done = 0;
         while (done < executions.size()) {
@@ -85,7 +90,7 @@ final class ServerLoop {
         }
     }
 
-    /** Runs at least the first execution, and returns the number of rows of each that has run. */
+    /** Sends one block, which runs at least the first execution. Returns the number of affected rows for each execution that has run. */
     private Integer[] send(List<Execution> executions) throws SQLException {
         StringBuilder input = new StringBuilder("{");
         for (int i = 0; i < executions.size() && input.length() < LoopStatement.MOST_CHARACTERS; i++) {

@@ -16,12 +16,15 @@ import java.sql.SQLException;
 import java.util.Optional;
 import java.util.Set;
 
-/** Finds out whether events that may not share a transaction can be committed by a loop on the server. */
+/** Checks whether a loop on the server can run the events, or whether the sink has to send each event separately. */
 public final class ServerLoopCheck {
-    /** These functions describe the client's statement, which is the whole loop. */
+    /** These functions describe the client's statement. In a loop on the server, they would return the same value for all events. */
     static final Set<String> OF_CLIENT_STATEMENT = Set.of("statement_timestamp", "current_query");
 
-    /** Nothing tells which of the user's code an event reaches, so all of it counts. Parsed expressions name a function by its OID. */
+    /**
+     * Finds user-defined code that calls one of those functions. The catalog doesn't show which code an event reaches, so all code of the
+     * database is searched. Parsed expressions name a function by its OID.
+     */
     private static final String USER_OF_CLIENT_STATEMENT = """
             SELECT pg_describe_object(class, id, 0) || ' uses ' || name
             FROM unnest(?::text[]) AS name, (
@@ -38,7 +41,7 @@ public final class ServerLoopCheck {
 
     private ServerLoopCheck() {}
 
-    /** Refuses a loop if any code of the database could tell it from a client's own statements. */
+    /** Refuses a loop if any code in the database could behave differently in a loop than in statements that a client sends. */
     static void refuseIfCodeCouldNotice(Connection connection) throws SQLException, NotCombinableException {
         Optional<String> use = Catalog.uncompiled(
                         connection,
@@ -50,7 +53,7 @@ public final class ServerLoopCheck {
         refuseIf(use.isPresent(), use.orElse(""));
     }
 
-    /** Sends a block, and refuses the loop if the server refuses that. Must be called outside of transactions. */
+    /** Sends a trial DO block, and refuses the loop if the server refuses the block. It must be called outside of transactions. */
     static void refuseIfFails(Sql.Work block) throws SQLException, NotCombinableException {
         try {
             block.run();
@@ -64,9 +67,10 @@ public final class ServerLoopCheck {
     }
 
     /**
-     * How events are committed that may not share a transaction. Must be called between transactions; the caller rolls back.
+     * Decides how events that may not share a transaction are committed: by a loop on the server if possible, and otherwise by the sink. It
+     * must be called between transactions, and the caller rolls back afterwards.
      *
-     * @param reason why they may not
+     * @param reason why the events may not share a transaction
      * @param storesOffsets whether there is an offsets table, whose write makes the events of a message durable
      */
     public static BatchRestriction separateCommits(Connection connection, String reason, boolean storesOffsets)

@@ -23,26 +23,29 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Proves that events can't notice a shared transaction. They may run only plain statements on plain tables, with the functions that
- * {@link CalledFunctions} knows to be harmless. The time of the transaction may be stored, but nothing may look at it.
+ * Proves that events have the same result in a shared transaction as in separate transactions. They may run only plain statements on plain
+ * tables, and call only functions that {@link CalledFunctions} lists as harmless. The transaction's time, such as {@code now()}, may be
+ * stored in a column, but no statement or constraint may read that column.
  *
- * <p>Deferred keys need no proof. A batch checks them after each statement, and if that fails it is divided until its event is alone.
+ * <p>Deferred constraints need no proof. A batch checks them after each statement, and if a check fails, the batch is split until the event
+ * has a transaction of its own.
  */
 public final class SharedTransactionProof {
     private static final Set<String> TRANSACTION_TIME = Set.of("now", "transaction_timestamp");
     private static final Set<String> TIME_KEYWORDS =
             Set.of("current_timestamp", "localtimestamp", "current_date", "current_time", "localtime");
 
-    /** True for a trigger that fires in this session. */
+    /** This condition is true for a trigger that fires in this session. */
     private static final String FIRES =
             "tgenabled::text IN ('A', CASE current_setting('session_replication_role') WHEN 'replica' THEN 'R' ELSE 'O' END)";
 
-    /** True for the trigger by which a foreign key changes the rows of {@code tgconstrrelid}. */
+    /** This condition is true for the internal trigger by which a cascading foreign key changes the rows of {@code tgconstrrelid}. */
     static final String CASCADES = "tgfoid::regproc::text ~ 'RI_FKey_(cascade|setnull|setdefault)_'";
 
     /**
-     * The tables that a write reaches, and their parsed expressions, which name each function and operator by its OID. It takes the table,
-     * whether rows are deleted, and the columns that are changed, which are null if any may be.
+     * Selects the tables that a write reaches through partitions and cascades, and their parsed expressions, which name each function and
+     * operator by its OID. The parameters are the table, whether rows are deleted, and the changed columns, which are null if any column
+     * may change.
      */
     private static final String REACHED = """
             WITH RECURSIVE given AS (SELECT to_regclass(?)::oid AS named, ? AS deletes, ?::text[] AS changed),
@@ -66,8 +69,8 @@ public final class SharedTransactionProof {
             """.formatted(FIRES, CASCADES);
 
     /**
-     * A regular expression, as SQL, for the transaction's time in a parsed expression. A cast from text to a time, a range or an array
-     * counts too, because the text may be 'now'.
+     * This SQL builds a regular expression that finds the transaction's time in a parsed expression. A cast from text to a time, a range or
+     * an array counts too, because the text may be 'now'.
      */
     private static final String TIME_IN_TREE =
             "concat('[{]SQLVALUEFUNCTION :op [0-8] |:funcid (', 'pg_catalog.now'::regproc::oid, '|',"
@@ -75,7 +78,7 @@ public final class SharedTransactionProof {
                     + " (SELECT string_agg(oid::text, '|') FROM pg_type WHERE oid < 16384 AND typcategory IN ('D', 'R', 'A')),"
                     + " ') :resultcollid [0-9]+ :coerceformat ')";
 
-    /** All that keeps the tables from being plain, each as a clause. */
+    /** Selects every reason why the reached tables are not plain, each as a clause for the log. */
     private static final String OBSTACLES = REACHED + """
             SELECT concat(id::regclass, ' ', CASE WHEN relkind NOT IN ('r', 'p') THEN 'is a view or a foreign table'
                     WHEN relrowsecurity THEN 'has row security' ELSE 'has a rule' END)
@@ -106,16 +109,16 @@ public final class SharedTransactionProof {
             WHERE NOT cascaded GROUP BY attname ORDER BY attname""".formatted(TIME_IN_TREE);
 
     /**
-     * @param timeByDefault whether its default uses the time of the transaction
-     * @param checked whether a check, a foreign key or a generated column reads it
-     * @param keyed whether a unique or exclusion constraint reads it
-     * @param partitions whether it decides the partition, and therefore has to be in each key
+     * @param timeByDefault whether the column's default uses the time of the transaction
+     * @param checked whether a check, a foreign key or a generated column reads the column
+     * @param keyed whether a unique or exclusion constraint reads the column
+     * @param partitions whether the column decides the partition, and therefore has to be part of each key
      */
     private record Column(String name, boolean timeByDefault, boolean checked, boolean keyed, boolean partitions) {}
 
     private final Connection connection;
 
-    /** The names of the columns that get the time of the transaction, and of those that something looks at, in whichever table. */
+    /** Holds the names of the columns, in any table, that get the time of the transaction. */
     private final Set<String> times = new TreeSet<>();
 
     private final Set<String> lookedAt = new HashSet<>();
@@ -124,7 +127,7 @@ public final class SharedTransactionProof {
         this.connection = connection;
     }
 
-    /** Why the events of these statements may not share a transaction, as a clause; empty if they may. */
+    /** Returns a clause that says why the events of these statements may not share a transaction, or empty if they may. */
     static Optional<String> obstacle(Connection connection, List<StatementConfig> statements) throws SQLException {
         SharedTransactionProof proof = new SharedTransactionProof(connection);
         for (StatementConfig statement : statements) {
@@ -137,7 +140,10 @@ public final class SharedTransactionProof {
         return proof.timeObstacle();
     }
 
-    /** The same for table mode. Its keys need no proof: records give the one that names a row, and a conflict in another divides the batch. */
+    /**
+     * Returns a clause that says why the events of a table in table mode may not share a transaction, or empty if they may. Unique keys
+     * need no proof here: the records supply the key that identifies a row, and a conflict in another key splits the batch.
+     */
     public static Optional<String> obstacle(Connection connection, TableName table, TableConfig config)
             throws SQLException {
         SharedTransactionProof proof = new SharedTransactionProof(connection);
@@ -211,7 +217,7 @@ public final class SharedTransactionProof {
         }
     }
 
-    /** Each value with its column. The name is empty if an INSERT names no columns. */
+    /** Returns each value that the statement writes, with the name of its column. The name is empty if an INSERT lists no columns. */
     private static List<Map.Entry<String, Expression>> values(TableStatement statement) {
         List<Map.Entry<String, Expression>> values =
                 new ArrayList<>(statement.assignments().entrySet());

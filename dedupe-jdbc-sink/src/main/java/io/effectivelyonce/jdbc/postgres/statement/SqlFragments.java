@@ -10,16 +10,19 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** SQL fragments that the statements of table mode share. */
+/** Builds the SQL fragments and array arguments for statements that take many rows at once. */
 public final class SqlFragments {
     private SqlFragments() {}
 
-    /** Rows that are passed as one text array for each column. In a select list, unnest needn't store all elements first. */
+    /**
+     * Returns a subquery for rows that are passed as one text array for each column. In a select list, unnest doesn't have to store all
+     * elements first.
+     */
     public static String rows(int columns, String alias) {
         return "(SELECT " + listed(columns, i -> "unnest(?::text[]) AS c" + i) + ") AS " + alias;
     }
 
-    /** Like {@link #rows}, with the number of each row, from 1, as {@code ord}. */
+    /** Returns a FROM item like that of {@link #rows}, which also has the number of each row, counted from 1, as {@code ord}. */
     public static String numberedRows(int columns, String alias) {
         return "unnest(" + listed(columns, i -> "?::text[]") + ") WITH ORDINALITY AS " + alias + "("
                 + listed(columns, i -> "c" + i) + ", ord)";
@@ -33,7 +36,7 @@ public final class SqlFragments {
         return IntStream.range(0, count).mapToObj(each).collect(Collectors.joining(separator));
     }
 
-    /** The arguments of a statement that takes one array for each column of these rows, of which there is at least one, and then more. */
+    /** Returns one text array for each column of these rows, followed by the further arguments. There must be at least one row. */
     public static <R> Object[] arguments(
             Connection connection, List<R> rows, Function<R, List<String>> columnsOf, Object... more)
             throws SQLException {

@@ -13,14 +13,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Runs statements with as few round trips as possible. Executions of the same statement are brought together ({@link StatementGroups}) and
- * combined. What has to run row by row goes to the {@link ServerLoop}, or without it into messages of limited length.
+ * Runs the executions of one transaction with as few round trips as possible. Executions of the same statement are made consecutive ({@link
+ * StatementGroups}) and combined. Executions that have to run row by row go to the {@link ServerLoop}, or, if the loop can't be used, into
+ * messages with several statements.
  */
 final class StatementBatcher {
-    /** More would save little: a combined message is parsed each time, and the driver waits for results every 64 kB anyway. */
+    /**
+     * Limits the statements in one message. More would save little, because such a message is parsed each time, and the driver waits for
+     * results every 64 kB anyway.
+     */
     private static final int MAX_COMBINED = 64;
 
-    /** Fewer adjacent executions of a statement aren't worth a round trip of their own. */
+    /** Fewer consecutive executions of a statement than this aren't worth a round trip of their own. */
     private static final int FEW = 16;
 
     private final PostgresStatements statements;
@@ -28,11 +32,12 @@ final class StatementBatcher {
     private final boolean alone;
     private final List<Execution> pending = new ArrayList<>();
 
-    /** The statement that is running, for error messages. */
+    /** Names the statement that is running, for error messages. */
     private Object running = "no statement";
 
     /**
-     * @param alone whether each statement is sent separately, which shows the one that failed
+     * @param alone whether the executions belong to a single event. Each statement is then sent separately, so that an error names the
+     *     statement that failed.
      */
     StatementBatcher(PostgresStatements statements, BatchOrder order, boolean alone) {
         this.statements = statements;
@@ -41,7 +46,7 @@ final class StatementBatcher {
     }
 
     /**
-     * Runs the statements.
+     * Runs the executions in the current transaction.
      *
      * @throws DatabaseException if the server refuses a statement
      */
@@ -71,11 +76,11 @@ final class StatementBatcher {
     private void runGroup(List<List<StatementRun>> parts) throws SQLException, DatabaseException {
         for (List<StatementRun> same : parts) {
             StatementExecutor executor = statements.executor(same.get(0).statement());
-            // a single event runs as it was configured, so that its failure is its own
+            // A single event runs exactly as configured, so that a failure can't come from combining executions.
             boolean together =
                     !alone && statements.batchRestriction().isEmpty() && (parts.size() == 1 || same.size() >= FEW);
             if (together && executor.plan().combines()) {
-                // they may be sent at once, so the earlier ones go first
+                // The combined executions may be sent immediately, so the pending executions have to be sent first.
                 flush();
                 running = executor;
             }

@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.postgresql.PGStatement;
 
-/** A configured statement on one connection, as the server described it. */
+/** Executes one configured statement on one connection, with the parameter types that the server has reported for it. */
 public final class StatementExecutor {
     private final StatementConfig statement;
     private final String sql;
@@ -34,7 +34,7 @@ public final class StatementExecutor {
     private final StatementPlan plan;
     private final CombinedExecution combined;
 
-    /** Describes and plans the statement. Must be called outside of transactions. */
+    /** Describes and plans the statement. It must be called outside of transactions. */
     StatementExecutor(Connection connection, StatementConfig statement) throws SQLException {
         this.statement = statement;
         this.sql = statement.sql().bareDriverText();
@@ -66,14 +66,17 @@ public final class StatementExecutor {
         return types;
     }
 
-    /** Whether the server now gives the parameters other types. The SQL gets a line break, because the driver caches descriptions. */
+    /**
+     * Returns whether the server now gives the parameters other types. A line break is appended to the SQL, because the driver caches
+     * descriptions by their SQL.
+     */
     boolean altered(Connection connection) throws SQLException {
         try (PreparedStatement current = connection.prepareStatement(sql() + "\n")) {
             return !PostgresType.named(connection, types(current, statement)).equals(encoder.types());
         }
     }
 
-    /** The parameters and their types, for messages. */
+    /** Returns the names and types of the parameters, for error messages. */
     List<BoundValue> given() {
         return IntStream.range(0, parameters())
                 .mapToObj(i -> new BoundValue(
@@ -83,15 +86,16 @@ public final class StatementExecutor {
     }
 
     /**
-     * To describe a statement, the driver prepares it on the server under a name, and doesn't deallocate it. Behind a pooler, another client
-     * may get the same server connection and use the same name. So the statement is described and deallocated in one transaction.
+     * Returns whether the statement has a result set. To describe a statement, the driver prepares it on the server under a name, and
+     * doesn't deallocate it. Behind a pooler, another client may get the same server connection and use the same name. So the statement is
+     * described and deallocated in one transaction.
      */
     private static boolean returnsRows(Connection connection, String sql) throws SQLException {
         boolean autocommit = connection.getAutoCommit();
         connection.setAutoCommit(false);
         try (Statement command = connection.createStatement();
                 PreparedStatement described = connection.prepareStatement(sql)) {
-            // describing alone would not begin the transaction
+            // Describing the statement would not begin the transaction.
             command.execute("SELECT 1");
             boolean rows = described.getMetaData() != null;
             command.execute("DEALLOCATE ALL");
@@ -104,7 +108,7 @@ public final class StatementExecutor {
         }
     }
 
-    /** The statement in the driver's syntax. */
+    /** Returns the SQL with the driver's placeholders. */
     String sql() {
         return sql;
     }
@@ -113,12 +117,12 @@ public final class StatementExecutor {
         return inLoop;
     }
 
-    /** Whether its text has one of these names. */
+    /** Returns whether the statement's SQL contains one of these names. */
     boolean mentions(Set<String> names) {
         return !Collections.disjoint(new Expression(statement.sql().tokens()).names(), names);
     }
 
-    /** The types of the parameters as the driver names them. */
+    /** Returns the types of the parameters as the driver names them. */
     List<String> types() {
         return types;
     }
@@ -139,12 +143,12 @@ public final class StatementExecutor {
         return statement.position();
     }
 
-    /** Whether this is an execution of this statement. */
+    /** Returns whether the execution belongs to this statement. */
     boolean runs(StatementRun run) {
         return run.statement().position() == position();
     }
 
-    /** The key of an execution, if it is canonical. */
+    /** Returns the key of the row that an execution writes, or empty if the key is not in its canonical format. */
     Optional<String> canonicalKey(RowKey key, StatementRun run) {
         return Optional.of(encoder.of(run.arguments())).filter(key::isCanonical).map(key::of);
     }
@@ -157,7 +161,7 @@ public final class StatementExecutor {
         return encoder;
     }
 
-    /** Binds the arguments to a message that may begin with other statements, which have {@code offset} parameters. */
+    /** Binds the arguments after the first {@code offset} parameters, which belong to earlier statements of the same message. */
     static void bind(PreparedStatement target, int offset, List<String> bound) throws SQLException {
         for (int i = 0; i < bound.size(); i++) {
             if (bound.get(i) == null) {
@@ -169,7 +173,7 @@ public final class StatementExecutor {
     }
 
     /**
-     * Executes the statement for all runs together, if it can.
+     * Combines the executions into few SQL statements and runs those, if the plan and the arguments allow it.
      *
      * @return the executions that have to run row by row instead, in this order
      */
@@ -190,7 +194,7 @@ public final class StatementExecutor {
             runBatch(prepared, executions);
             return;
         }
-        // the driver refuses statements that return rows in a batch
+        // The driver refuses statements that return rows in a batch.
         for (List<String> arguments : executions) {
             bind(prepared, 0, arguments);
             readResult(prepared, prepared.execute());
@@ -208,9 +212,9 @@ public final class StatementExecutor {
     }
 
     /**
-     * Reads the result of one run, which may be one of several statements in a message.
+     * Reads the result of one execution, which may be one of several in a message, and checks its number of rows.
      *
-     * @param rows whether it returned rows
+     * @param rows whether the result is a result set, and not an update count
      */
     void readResult(PreparedStatement statement, boolean rows) throws SQLException {
         checkRows(AffectedRows.of(statement, rows));

@@ -18,12 +18,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Everything that an execution of a statement can read or change: rows of one table, the keys that they refer to, and sources of rising
- * values. Executions are only combined or moved if their statement has a footprint.
+ * Describes everything that an execution of a statement can read or change: rows of one table, the keys that those rows refer to, sequences
+ * and the clock. Executions are combined or reordered only if this is known for their statement.
  *
- * @param types of the parameters
+ * @param types the types of the statement's parameters
  * @param inserted the values of an INSERT by column, in the statement's order
- * @param sources the sequences that it takes values from, and the clock
+ * @param sources the sequences from which the statement takes values, and the clock if the statement reads it
  */
 record StatementFootprint(
         TableStatement statement,
@@ -33,7 +33,7 @@ record StatementFootprint(
         Set<String> sources) {
     static final Set<String> SYSTEM_COLUMNS = Set.of("ctid", "xmin", "xmax", "cmin", "cmax");
 
-    /** Finds the footprint in the catalog. */
+    /** Determines the footprint from the catalog, and throws if the statement could read or change anything else. */
     static StatementFootprint of(Connection connection, TableStatement statement, List<PostgresType> types)
             throws SQLException, NotCombinableException {
         TargetTable table = new TargetTableReader(connection, statement.table()).read();
@@ -79,19 +79,19 @@ record StatementFootprint(
         return statement.insert().isPresent();
     }
 
-    /** Whether one can tell afterwards in which order rows were written. */
+    /** Returns whether the order in which rows were written is visible afterwards, through a sequence, the clock or logical decoding. */
     boolean showsOrder() {
         return !sources.isEmpty() || table.decoded();
     }
 
-    /** Whether the statement may give an existing row another value in this column. */
+    /** Returns whether the statement may give an existing row another value in this column. */
     boolean changes(String column) {
         return statement.assignments().containsKey(column)
                 || (!statement.assignments().isEmpty()
                         && table.columns().get(column).generated());
     }
 
-    /** Whether an existing row may get another unique key. */
+    /** Returns whether the statement may change a unique key of an existing row. */
     boolean changesKey() {
         Set<String> changed = new HashSet<>(statement.assignments().keySet());
         changed.removeIf(column -> conflictKey().contains(column)
@@ -99,7 +99,7 @@ record StatementFootprint(
         return table.hasKeyIn(changed);
     }
 
-    /** The columns by which an INSERT meets an existing row; empty if they aren't known. */
+    /** Returns the columns in which an INSERT can conflict with an existing row, or an empty list if those columns aren't known. */
     List<String> conflictKey() {
         return inserts() && hasOneKey()
                 ? table.keys().get(0)
@@ -110,7 +110,7 @@ record StatementFootprint(
         return table.plainKeys() && table.keys().size() == 1;
     }
 
-    /** The foreign keys by which this statement may need a row that the other one inserts. */
+    /** Returns the foreign keys through which this statement may need a row that the other statement inserts. */
     List<TargetTable.ForeignKey> referencesTo(StatementFootprint other) {
         return table.foreignKeys().stream()
                 .filter(key -> other.inserts() && key.parent() == other.table.root())
@@ -118,7 +118,7 @@ record StatementFootprint(
                 .toList();
     }
 
-    /** The table or source that both statements change. */
+    /** Returns the name of a table, sequence or clock that both statements use. */
     Optional<String> sharedWith(StatementFootprint other) {
         if (table.root() == other.table.root()) {
             return Optional.of("table " + statement.table());

@@ -16,17 +16,18 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Brings executions of the same statement together, so that they can be combined. An execution overtakes another only if neither can notice.
- * Statements whose {@link StatementFootprint}s overlap form a group that keeps the order of events, and the groups run one after the other.
+ * Reorders the executions of a batch so that executions of the same statement are consecutive and can be combined. An execution overtakes
+ * another only if neither affects the other. Statements whose {@link StatementFootprint}s overlap form a group that keeps the order of
+ * events, and the groups run one after the other.
  */
 final class StatementGroups {
-    /** By their positions in the configuration. */
+    /** Lists the statements in the order of the configuration. */
     private final List<StatementExecutor> statements;
 
     private final List<Dependency> dependencies = new ArrayList<>();
     private final List<ForeignKeyDependency> references = new ArrayList<>();
 
-    /** Two statements whose executions keep their order. */
+    /** Names two statements whose executions must keep their order. */
     private record Dependency(StatementExecutor one, StatementExecutor other, String reason) {}
 
     StatementGroups(List<StatementExecutor> statements) {
@@ -38,7 +39,9 @@ final class StatementGroups {
         }
     }
 
-    /** Notes the references between two statements, and returns why they depend on each other in every batch. */
+    /**
+     * Records the foreign keys between two statements, and returns why their executions must keep their order in every batch, if they must.
+     */
     private Optional<String> relate(StatementExecutor earlier, StatementExecutor later) {
         for (StatementExecutor each : List.of(earlier, later)) {
             if (each.plan().footprint().isEmpty()) {
@@ -62,7 +65,7 @@ final class StatementGroups {
         return statement.plan().footprint().orElseThrow();
     }
 
-    /** The groups of executions, in the order in which they are sent. */
+    /** Returns the groups of executions, in the order in which they are sent. */
     List<List<StatementRun>> of(List<StatementRun> inEventOrder) {
         BitSet used = new BitSet();
         inEventOrder.forEach(run -> used.set(run.statement().position()));
@@ -75,7 +78,7 @@ final class StatementGroups {
         return arranged;
     }
 
-    /** For each statement its group, which is the lowest position in it. */
+    /** Returns the group of each statement. A group is identified by the lowest position of its statements. */
     private int[] groups(Predicate<StatementExecutor> used, List<StatementRun> runs) {
         int[] groups = IntStream.range(0, statements.size()).toArray();
         dependencies.stream()
@@ -87,7 +90,8 @@ final class StatementGroups {
         active.stream()
                 .filter(each -> !each.parentsComeFirst(runs))
                 .forEach(each -> join(groups, each.parent(), each.child()));
-        // each join may move another child before its parent
+        // Joining two groups may move the children of another foreign key before their parents, so the check is
+        // repeated.
         for (int pass = 0; pass < active.size(); pass++) {
             for (ForeignKeyDependency each : active) {
                 if (groups[each.child().position()] < groups[each.parent().position()]) {
@@ -104,7 +108,10 @@ final class StatementGroups {
         Arrays.setAll(groups, i -> groups[i] == given ? kept : groups[i]);
     }
 
-    /** Whether a group has several statements, all of which change independent rows of one table and name them by the same columns. */
+    /**
+     * Returns whether a group has several statements that all change independent rows of one table, and identify those rows by the same
+     * columns.
+     */
     private boolean sharesKey(int[] groups, int group) {
         List<StatementExecutor> members = statements.stream()
                 .filter(each -> groups[each.position()] == group)
@@ -129,7 +136,10 @@ final class StatementGroups {
         return statement.plan().independentKey().orElseThrow();
     }
 
-    /** The statements take turns. Each execution gets the earliest turn of its statement that keeps the order of its row. */
+    /**
+     * Arranges the executions in rounds, in which each statement has one turn. Each execution gets the earliest turn of its statement that
+     * keeps the order of the changes to its row.
+     */
     private List<StatementRun> inRounds(List<StatementRun> runs) {
         Map<String, Integer> lastTurns = new HashMap<>();
         Map<Integer, List<StatementRun>> turns = new TreeMap<>();
@@ -148,7 +158,7 @@ final class StatementGroups {
         return turns.values().stream().flatMap(List::stream).toList();
     }
 
-    /** Why executions of a statement can't be brought together, as a sentence; empty if they can. */
+    /** Returns a sentence that says why the executions of a statement can't be made consecutive, or empty if they can. */
     Optional<String> limit(StatementExecutor statement) {
         int[] groups = groups(each -> true, List.of());
         int group = groups[statement.position()];

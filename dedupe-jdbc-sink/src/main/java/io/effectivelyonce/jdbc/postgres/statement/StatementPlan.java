@@ -17,7 +17,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The ways in which executions of a statement can be combined, as far as the catalog proves them harmless, and why the others can't. */
+/**
+ * Determines the ways in which executions of one statement can be combined: COPY, arrays and sums. A way is used only if the catalog proves
+ * that it gives the same result. For each other way, the plan keeps the reason for the log.
+ */
 final class StatementPlan {
     private final Connection connection;
     private final StatementConfig config;
@@ -29,7 +32,7 @@ final class StatementPlan {
     private Optional<UnnestInsert> arrays = Optional.empty();
     private Optional<Sums> sums = Optional.empty();
 
-    /** How executions are summed, and the statements that take the sums. */
+    /** Holds the aggregator that sums the executions, and the rewritten statements that take the sums as arguments. */
     record Sums(IncrementAggregator aggregator, StatementText text, Optional<UnnestInsert> arrays) {}
 
     private interface Proof<T> {
@@ -37,7 +40,7 @@ final class StatementPlan {
     }
 
     /**
-     * Reads the catalog. Must be called outside of transactions.
+     * Plans the statement from the catalog. It must be called outside of transactions.
      *
      * @param types the types of the parameters as the driver names them
      */
@@ -63,7 +66,7 @@ final class StatementPlan {
         if (known.inserts()) {
             boolean sumsHaveArrays = sums.flatMap(Sums::arrays).isPresent();
             arrays = attempt(sumsHaveArrays ? "" : "It can't take arrays", () -> planArrays(known, text));
-            // upserts that add expect their rows to exist
+            // An upsert that adds to a column usually finds its row, so trying COPY would be wasted.
             if (arrays.isPresent() && !IncrementAggregator.adds(known.statement())) {
                 copy = attempt("It can't be a COPY", () -> planCopy(known));
             }
@@ -72,7 +75,7 @@ final class StatementPlan {
         }
     }
 
-    /** @param limit the beginning of the sentence that explains a failure; empty if it needs no explanation */
+    /** @param limit the beginning of the log sentence that explains why the proof failed; empty if no explanation is needed */
     private <T> Optional<T> attempt(String limit, Proof<T> proof) throws SQLException {
         try {
             return Optional.of(proof.find());
@@ -111,7 +114,7 @@ final class StatementPlan {
                     value.getValue().bareParameter().isEmpty(),
                     "the value of " + value.getKey() + " is no plain parameter");
         }
-        // COPY collects the rows of each partition before it writes them
+        // COPY collects the rows of each partition before it writes them.
         refuseIf(
                 known.table().decoded() && known.table().partitioned(),
                 "logical decoding would see the rows sorted by partition");
@@ -131,7 +134,7 @@ final class StatementPlan {
                 .isPresent();
     }
 
-    /** Whether rows may be sorted by their key. A configured order is kept. */
+    /** Returns whether rows may be sorted by their key. An order that the user has configured is kept. */
     boolean maySort() {
         return !config.sorts() && footprint.filter(known -> !known.showsOrder()).isPresent();
     }
@@ -140,12 +143,12 @@ final class StatementPlan {
         return footprint;
     }
 
-    /** See {@link RowKey#ofIndependentRows}. */
+    /** Returns the key by which executions are known not to affect each other; see {@link RowKey#ofIndependentRows}. */
     Optional<RowKey> independentKey() {
         return independentKey;
     }
 
-    /** The key that must not occur twice in one statement with arrays. */
+    /** Returns the key that must not occur twice in one statement with arrays. */
     Optional<RowKey> conflictKey() {
         return conflictKey;
     }
@@ -162,7 +165,7 @@ final class StatementPlan {
         return sums;
     }
 
-    /** Whether adjacent executions can be less work than single ones. */
+    /** Returns whether consecutive executions can be combined in some way. */
     boolean combines() {
         return arrays.isPresent() || sums.isPresent();
     }
@@ -184,7 +187,7 @@ final class StatementPlan {
                                         + others + "."));
     }
 
-    /** The parameters whose values can keep executions on one row from being summed. */
+    /** Returns the names of the parameters that must have equal values for executions on one row to be summed. */
     private String otherParameters(Sums known) {
         List<String> names = config.sql().parameters().stream()
                 .map(parameter -> ":" + parameter)

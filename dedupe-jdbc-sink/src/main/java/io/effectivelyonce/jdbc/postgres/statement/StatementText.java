@@ -11,11 +11,11 @@ import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /**
- * The text of a statement for executions that may have been summed.
+ * Builds the SQL of a statement, either as configured or rewritten for summed executions.
  *
- * @param types of the arguments as the driver names them; with sums, the last one is the number of executions
- * @param constants the integers to multiply by that number
- * @param replaced the tokens that have other text
+ * @param types the types of the arguments as the driver names them; with sums, the last argument is the number of executions
+ * @param constants the constant amounts that are multiplied by the number of executions
+ * @param replaced the tokens that are replaced, each with its new text
  */
 record StatementText(TableStatement statement, List<String> types, Set<Token> constants, Map<Token, String> replaced) {
     StatementText(TableStatement statement, List<String> types) {
@@ -30,7 +30,7 @@ record StatementText(TableStatement statement, List<String> types, Set<Token> co
                 sums.replacements());
     }
 
-    /** The indexes of the arguments that a part of the statement uses, in its order. */
+    /** Returns the indexes of the arguments that a part of the statement uses, in the order of use. */
     List<Integer> arguments(Expression part) {
         return part.tokens().stream()
                 .filter(token -> !replaced.containsKey(token) && (token.isParameter() || constants.contains(token)))
@@ -39,9 +39,9 @@ record StatementText(TableStatement statement, List<String> types, Set<Token> co
     }
 
     /**
-     * A part of the statement in the driver's syntax.
+     * Returns the SQL of a part of the statement, in the driver's syntax.
      *
-     * @param argument the SQL for the argument with an index
+     * @param argument gives the SQL for the argument with a given index
      */
     String sql(Expression part, IntFunction<String> argument) {
         Map<Token, String> texts = new HashMap<>(replaced);

@@ -31,7 +31,7 @@ final class UnnestInsert {
         this.parameters = parameters;
     }
 
-    /** Converts an insert. Must be called outside of transactions, because the server may refuse the new statement. */
+    /** Rewrites an INSERT to take arrays. It must be called outside of transactions, because the server may refuse the new statement. */
     static UnnestInsert of(Connection connection, StatementText text) throws SQLException, NotCombinableException {
         TableStatement.Insert insert = text.statement().insert().orElseThrow();
         List<String> types = text.types();
@@ -48,7 +48,7 @@ final class UnnestInsert {
                     "a parameter has the type " + type);
         }
         IntFunction<String> element = i -> " \"$" + i + "\"";
-        // in a select list unnest passes elements on at once; in FROM it would store all of them first
+        // In a select list, unnest streams the elements. In FROM, it would store all elements first.
         String sql = text.sql(insert.head(), element) + " SELECT "
                 + SqlFragments.listed(
                         insert.values().size(), i -> text.sql(insert.values().get(i), element)) + " FROM (SELECT "
@@ -68,7 +68,7 @@ final class UnnestInsert {
     }
 
     /**
-     * Runs one statement for each batch of executions, without waiting in between.
+     * Runs one statement for each batch of executions, without waiting for a response in between.
      *
      * @return the number of affected rows
      */
