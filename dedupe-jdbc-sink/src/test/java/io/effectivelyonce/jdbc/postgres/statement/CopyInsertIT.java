@@ -69,6 +69,16 @@ class CopyInsertIT {
     }
 
     @Test
+    void aTaskInsertsTheRowsOfABatchInTheOrderOfTheirKey() {
+        postgres.run("CREATE TABLE t (id text PRIMARY KEY)");
+        try (SinkTaskHarness task = start("INSERT INTO t (id) VALUES (:id)")) {
+            task.write(events(0, i -> Map.of("id", Integer.toString(999 - i))));
+        }
+
+        assertThat(postgres.rows("SELECT id FROM t ORDER BY ctid")).hasSize(100).isSorted();
+    }
+
+    @Test
     void rowsThatGetASerialNumberKeepTheirOrder() {
         postgres.run("CREATE TABLE t (place serial, id int, at timestamptz)");
         try (SinkTaskHarness task = start("INSERT INTO t (id, at) VALUES (:id, :at)")) {
