@@ -6,18 +6,20 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What the catalog says about a table that has none of the obstacles of {@link RowOrder}.
+ * Describes the table that a statement writes. It exists only for a table in which the order of different rows has no effect ({@link
+ * RowOrder#OBSTACLE}).
  *
- * @param root identifies the table; for a partition, the table that it is part of
- * @param columns by name, in the table's order
+ * @param root the OID of the table, or for a partition the OID of its top-level table
+ * @param columns the columns by name, in the table's order
  * @param keys the columns of each unique index, the primary key first
- * @param plainKeys whether rows conflict only if they have equal values in the columns of a key: there is no expression, predicate,
- *     exclusion, generated column, special comparison or key of a single partition
+ * @param plainKeys whether rows conflict only if they have equal values in the columns of a key. That is false if a unique index has an
+ *     expression, a predicate, a generated column or a special comparison, or covers a single partition, or if there is an exclusion
+ *     constraint.
  * @param referenced whether a foreign key refers to the table
- * @param inherited whether other tables than partitions inherit from it
- * @param partitioned whether it has partitions
+ * @param inherited whether tables other than partitions inherit from the table
+ * @param partitioned whether the table has partitions
  * @param derives whether the server computes something from a row: its partition, a generated column or the expression of an index
- * @param decoded see {@link RowOrder#DECODED}
+ * @param decoded whether logical decoding may read the table's changes
  */
 record TargetTable(
         long root,
@@ -32,12 +34,12 @@ record TargetTable(
         boolean derives,
         boolean decoded) {
 
-    /** @param parent the root of the referenced table */
+    /** @param parent the {@code root} of the referenced table */
     record ForeignKey(List<String> columns, long parent, List<String> parentColumns) {}
 
     record Check(String name, List<String> columns, String definition) {}
 
-    /** Whether new values in these columns could make a row conflict with another one. */
+    /** Returns whether new values in these columns could make a row conflict with another row. */
     boolean hasKeyIn(Set<String> changed) {
         return !changed.isEmpty()
                 && (!plainKeys || keys.stream().flatMap(List::stream).anyMatch(changed::contains));

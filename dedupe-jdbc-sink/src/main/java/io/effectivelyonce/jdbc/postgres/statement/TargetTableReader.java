@@ -43,7 +43,7 @@ final class TargetTableReader {
             + ", coalesce(pg_partition_root(confrelid)::oid, confrelid), " + names("confrelid", "confkey") + CONSTRAINTS
             + " AND contype = 'f'";
 
-    /** A check of the whole row counts for all columns. */
+    /** Selects the check constraints with their columns. A check that uses the whole row counts for all columns. */
     private static final String CHECKS =
             "SELECT DISTINCT conname, ARRAY(SELECT attname::text FROM pg_attribute WHERE attrelid = conrelid"
                     + " AND conkey && ARRAY[attnum, 0::int2]), pg_get_constraintdef(k.oid)" + CONSTRAINTS
@@ -52,7 +52,7 @@ final class TargetTableReader {
     private final Connection connection;
     private final String table;
 
-    /** @param table its name in SQL */
+    /** @param table the table's name in SQL */
     TargetTableReader(Connection connection, String table) {
         this.connection = connection;
         this.table = table;
@@ -105,7 +105,7 @@ final class TargetTableReader {
         return Sql.query(connection, query, reader, table);
     }
 
-    /** The SQL for the names of the columns with these numbers, in their order. */
+    /** Returns the SQL that selects the names of the columns with these numbers, in the order of the numbers. */
     private static String names(String relation, String numbers) {
         return "ARRAY(SELECT attname::text FROM pg_attribute WHERE attrelid = " + relation + " AND attnum = ANY ("
                 + numbers + ") ORDER BY array_position(" + numbers + ", attnum))";
