@@ -127,7 +127,7 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
                 + "destination text not null, headers text not null, payload text not null, published smallint default 0,"
                 + " message_partition smallint, creation_time bigint)");
         Map<String, String> recipe = PollingGuide.connector();
-        PollingGuide.block("Eventuate Tram", "properties")
+        PollingGuide.recipe("Eventuate Tram", "properties")
                 .lines()
                 .map(line -> line.split("=", 2))
                 .forEach(option -> recipe.put(option[0], option[1]));

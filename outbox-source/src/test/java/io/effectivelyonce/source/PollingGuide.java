@@ -1,30 +1,36 @@
 package io.effectivelyonce.source;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.effectivelyonce.sink.config.ManualPage;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The recipes of the guide, as they stand on the page. */
+/** Reads the manual's recipes for polling an existing outbox, so that the tests run them unchanged. */
 final class PollingGuide {
     private PollingGuide() {}
 
-    /** The first block of code in this language after the heading. */
-    static String block(String heading, String language) throws IOException {
-        String page = Files.readString(Path.of(System.getProperty("project.root"), "docs/guides/polling-outbox.md"));
-        String fence = "```" + language + "\n";
-        int start = page.indexOf(fence, page.indexOf("# " + heading + "\n")) + fence.length();
-        return page.substring(start, page.indexOf("```", start));
+    /** Returns the statements that create the guide's existing outbox. */
+    static String table() throws IOException {
+        return existingOutbox("sql");
     }
 
-    /** The options of the guide's first connector, without its connection. The caller may change them. */
+    /** Returns the first code block in this language of a library's recipe. */
+    static String recipe(String library, String language) throws IOException {
+        return ManualPage.blocks("guides/migrating.md", library, language).get(0);
+    }
+
+    private static String existingOutbox(String language) throws IOException {
+        return ManualPage.blocks("guides/outbox-polling.md", "Take over an existing outbox", language)
+                .get(0);
+    }
+
+    /** Returns the options of the guide's connector for an existing outbox, without its connection. The caller may change them. */
     static Map<String, String> connector() throws IOException {
         Map<String, String> options = new LinkedHashMap<>();
         new ObjectMapper()
-                .readTree(block("The table that you have", "json"))
+                .readTree(existingOutbox("json"))
                 .path("config")
                 .properties()
                 .forEach(

@@ -187,7 +187,7 @@ class PostgresExistingOutboxIT extends AbstractExistingOutboxIT {
     @ValueSource(strings = {"update", "delete"})
     void theGuidesListenerPublishesEachEventOfSpringModulithOnceDespiteFailuresAndRetries(String completion)
             throws Exception {
-        postgres.run(PollingGuide.block("The table that you have", "sql"));
+        postgres.run(PollingGuide.table());
         Map<String, Object> properties = new HashMap<>(MODULITH);
         properties.put("spring.modulith.events.completion-mode", completion);
         List<String> orders = IntStream.range(0, 10).mapToObj(i -> "order-" + i).toList();
@@ -220,6 +220,6 @@ class PostgresExistingOutboxIT extends AbstractExistingOutboxIT {
                 System.getProperty("project.root"),
                 "outbox-source/src/test/java/io/effectivelyonce/source/ModulithShop.java");
         assertThat(Files.readString(listener))
-                .containsIgnoringWhitespaces(PollingGuide.block("Spring Modulith", "java"));
+                .containsIgnoringWhitespaces(PollingGuide.recipe("Spring Modulith", "java"));
     }
 }

@@ -13,8 +13,10 @@ class SourceReferencePageTest {
     private static final String HEAD = """
             # Options of outbox-source
 
-            `connector.class` is `CLASS`. It runs one task, whatever `tasks.max` says.
-            [The guide](../guides/polling-outbox.md) has a complete configuration. Topics, keys and headers are options of [outbox-smt](outbox-smt.md).
+            Set `connector.class` to `CLASS`. The connector runs one task, whatever `tasks.max` says.
+            [The guide](../guides/outbox-polling.md) has a complete configuration, and [the rules](outbox-rules.md#outbox-source) cover rare cases.
+
+            The connector needs the transform [outbox-smt](outbox-smt.md), whose options choose the topics, keys and headers of the records.
             """.replace("CLASS", PollingOutboxSourceConnector.class.getName());
 
     private final ConfigDef options = new PollingOutboxSourceConnector().config();

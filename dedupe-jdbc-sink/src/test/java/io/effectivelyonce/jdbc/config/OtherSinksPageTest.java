@@ -3,9 +3,8 @@ package io.effectivelyonce.jdbc.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.jdbc.DedupeJdbcSinkConnector;
+import io.effectivelyonce.sink.config.ManualPage;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
-/** The sink knows each option of other sinks, and the page about switching names only options that exist. */
+/** The sink knows each option of other sinks, and the pages about migrating name only options that exist. */
 class OtherSinksPageTest {
     private static final Pattern KEY = Pattern.compile("`([a-z]+(?:[._][a-z]+)*\\.[a-z_.]+)(?:=[a-z]+)?`");
 
@@ -134,7 +133,8 @@ class OtherSinksPageTest {
     }
 
     private static String page() throws IOException {
-        return Files.readString(Path.of(System.getProperty("project.root"), "docs", "guides/from-jdbc-sinks.md"));
+        return ManualPage.section("guides/migrating.md", "From another JDBC sink")
+                + ManualPage.section("reference/migration-options.md", "JDBC");
     }
 
     private static Set<String> listedKeys() throws IOException {

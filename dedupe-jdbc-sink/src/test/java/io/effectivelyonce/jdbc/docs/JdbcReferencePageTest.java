@@ -16,11 +16,11 @@ class JdbcReferencePageTest {
     private static final String HEAD = """
             # Options of dedupe-jdbc-sink
 
-            `connector.class` is `CLASS`.
+            Set `connector.class` to `CLASS`.
+            The guides to [statements](../guides/jdbc-statements.md) and [table mode](../guides/jdbc-tables.md) have complete configurations, and [the rules](jdbc-rules.md) cover rare cases.
 
-            Connect's own options, such as `topics`, `tasks.max`, the converters and the [dead letter queue](../operating/errors.md#the-dead-letter-queue), work as
-            with any sink. [Writing statements](../guides/jdbc-statements.md) and [table mode](../guides/jdbc-table-mode.md) have complete
-            configurations. `connection.NAME` hands any other option of the driver to it as its property NAME.
+            Connect's own options, such as `topics`, `tasks.max`, the converters and the [dead letter queue](../operating/production-checklist.md#dead-letter-queues), work as with any sink.
+            To set a property NAME of the JDBC driver, use the option `connection.NAME`.
             """.replace("CLASS", DedupeJdbcSinkConnector.class.getName());
 
     private final ConfigDef options = JdbcSinkOptions.INSTANCE.definitions(Map.of("statements", "NAME"));

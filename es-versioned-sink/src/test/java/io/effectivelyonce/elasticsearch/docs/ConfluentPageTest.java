@@ -4,16 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.core.config.ForeignOptions;
 import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkOptions;
+import io.effectivelyonce.sink.config.ManualPage;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The sink knows each option of other sinks, and the page about switching names only options that exist. */
+/** The sink knows each option of other sinks, and the pages about migrating name only options that exist. */
 class ConfluentPageTest {
     private static final ForeignOptions FOREIGN = ElasticsearchSinkOptions.INSTANCE.foreign();
     private static final Pattern KEY = Pattern.compile("`([a-z]+(?:\\.[a-z*]+)+)`");
@@ -109,8 +108,8 @@ class ConfluentPageTest {
     }
 
     private static List<String> told() throws IOException {
-        String page = Files.readString(
-                Path.of(System.getProperty("project.root"), "docs", "guides/from-confluent-elasticsearch.md"));
+        String page = ManualPage.section("guides/migrating.md", "From another Elasticsearch sink")
+                + ManualPage.section("reference/migration-options.md", "Elasticsearch");
         List<String> told = new ArrayList<>();
         Matcher key = KEY.matcher(page);
         while (key.find()) {

@@ -16,11 +16,11 @@ class ElasticsearchReferencePageTest {
     private static final String HEAD = """
             # Options of es-versioned-sink
 
-            `connector.class` is `CLASS`.
+            Set `connector.class` to `CLASS`.
+            [The guide](../guides/elasticsearch.md) has a complete configuration, and [the rules](elasticsearch-rules.md) cover rare cases.
+            You can also [migrate a configuration of Confluent's or Aiven's sink](../guides/migrating.md#from-another-elasticsearch-sink).
 
-            Connect's own options, such as `topics`, `tasks.max`, the converters and the [dead letter queue](../operating/errors.md#the-dead-letter-queue), work as
-            with any sink. [The guide](../guides/elasticsearch-sink.md) has a complete configuration, and
-            [another page](../guides/from-confluent-elasticsearch.md) is about switching from Confluent's sink.
+            Connect's own options, such as `topics`, `tasks.max`, the converters and the [dead letter queue](../operating/production-checklist.md#dead-letter-queues), work as with any sink.
             """.replace("CLASS", VersionedElasticsearchSinkConnector.class.getName());
 
     private final ConfigDef options = ElasticsearchSinkOptions.INSTANCE.definitions(Map.of());

@@ -16,11 +16,11 @@ class HttpReferencePageTest {
     private static final String HEAD = """
             # Options of idempotent-http-sink
 
-            `connector.class` is `CLASS`.
+            Set `connector.class` to `CLASS`.
+            [The guide](../guides/http.md) has a complete configuration, and [the rules](http-rules.md) cover rare cases.
+            You can also [migrate a configuration of Confluent's or Aiven's sink](../guides/migrating.md#from-another-http-sink).
 
-            Connect's own options, such as `topics`, `tasks.max`, the converters and the [dead letter queue](../operating/errors.md#the-dead-letter-queue), work as
-            with any sink. [The guide](../guides/effects-outside.md) has a complete configuration, and
-            [another page](../guides/from-http-sinks.md) is about switching from other HTTP sinks.
+            Connect's own options, such as `topics`, `tasks.max`, the converters and the [dead letter queue](../operating/production-checklist.md#dead-letter-queues), work as with any sink.
             """.replace("CLASS", IdempotentHttpSinkConnector.class.getName());
 
     private final ConfigDef options = HttpSinkOptions.INSTANCE.definitions(Map.of());

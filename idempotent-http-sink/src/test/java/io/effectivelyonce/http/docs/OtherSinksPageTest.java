@@ -3,9 +3,8 @@ package io.effectivelyonce.http.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.http.config.HttpSinkOptions;
+import io.effectivelyonce.sink.config.ManualPage;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -13,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** The sink knows each option of other sinks, and the page about switching names only options that exist. */
+/** The sink knows each option of other sinks, and the pages about migrating name only options that exist. */
 class OtherSinksPageTest {
     private static final Pattern KEY = Pattern.compile("`([a-z]+[0-9]?(?:\\.[a-z*]+)+)(?:=[^`]*)?`");
 
@@ -160,8 +159,8 @@ class OtherSinksPageTest {
     }
 
     private static Set<String> told() throws IOException {
-        String page =
-                Files.readString(Path.of(System.getProperty("project.root"), "docs", "guides/from-http-sinks.md"));
+        String page = ManualPage.section("guides/migrating.md", "From another HTTP sink")
+                + ManualPage.section("reference/migration-options.md", "HTTP");
         Set<String> told =
                 KEY.matcher(page).results().map(found -> found.group(1)).collect(Collectors.toCollection(TreeSet::new));
         told.add("headers"); // a single word

@@ -3,18 +3,16 @@ package io.effectivelyonce.http.integration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.effectivelyonce.sink.config.ManualPage;
 import io.effectivelyonce.sink.json.JsonObjects;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** The order confirmation of the manual, as printed. */
@@ -23,12 +21,7 @@ class OrderConfirmationTest {
 
     @Test
     void onlyAPlacedOrderGetsTheMailOnThePage() throws IOException {
-        String page = Files.readString(Path.of(System.getProperty("project.root"), "docs", "guides/http-requests.md"));
-        List<String> blocks = Pattern.compile("(?s)```\\w+\n(.*?)```")
-                .matcher(page)
-                .results()
-                .map(block -> block.group(1))
-                .toList();
+        List<String> blocks = ManualPage.blocks("guides/http.md", "An HTML e-mail with order lines", "json|html");
         Map<String, String> options = new HashMap<>(Map.of("template.html", blocks.get(1)));
         JsonObjects.object("{" + blocks.get(0) + "}").forEach((key, value) -> options.put(key, (String) value));
         Map<String, Object> order = JsonObjects.object(blocks.get(2));

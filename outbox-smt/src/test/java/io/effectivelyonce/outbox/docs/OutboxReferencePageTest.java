@@ -13,10 +13,10 @@ class OutboxReferencePageTest {
     private static final String INTRODUCTION = """
             # Options of outbox-smt
 
-            `transforms.NAME.type` is `%s`, and each option starts with `transforms.NAME.`.
+            Set `transforms.NAME.type` to `%s`, and give each option the prefix `transforms.NAME.`.
+            The guides to an outbox [with Debezium](../guides/outbox-debezium.md) and [by polling](../guides/outbox-polling.md) have complete configurations, and [the rules](outbox-rules.md) cover rare cases.
 
-            [Running an outbox](../guides/outbox-recipe.md) has a configuration. Most options are those of Debezium's EventRouter;
-            [another page](eventrouter-differences.md) lists the differences.
+            Most options are those of Debezium's EventRouter, with [a few differences](eventrouter-differences.md).
             """.formatted(OutboxEventRouter.class.getName());
 
     @Test

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Follows docs/guides/avro.md with the real registry, which has the rule BACKWARD. */
+/** Follows docs/recipes/avro.md with the real registry, which has the rule BACKWARD. */
 @ExtendWith(SharedPipeline.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
@@ -131,7 +131,7 @@ class ApicurioRegistryIT {
                         "insert into " + table
                                 + " values (1, 12.50, '2026-03-04', 'paid'), (2, 1, null, 'paid'), (3, 3, null, null)");
         Map<String, String> source =
-                AvroPage.with("Following tables", checkout.config("source-tables"), registry.url());
+                AvroPage.with("Copy tables in Avro", checkout.config("source-tables"), registry.url());
         source.putAll(Map.of(
                 "topic.prefix",
                 "registered",
@@ -141,7 +141,7 @@ class ApicurioRegistryIT {
                 table,
                 "table.include.list",
                 "public." + table));
-        Map<String, String> sink = AvroPage.with("Following tables", checkout.config("sink-tables"), registry.url());
+        Map<String, String> sink = AvroPage.with("Copy tables in Avro", checkout.config("sink-tables"), registry.url());
         sink.putAll(Map.of("topics", "registered.public." + table, "table.name.format", table));
         pipeline.rest().put(table + "-source", source);
         pipeline.rest().put(table + "-sink", sink);

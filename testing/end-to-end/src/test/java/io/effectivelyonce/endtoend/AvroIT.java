@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Runs the pipeline with events in Avro and the settings of docs/guides/avro.md. {@link ApicurioRegistryIT} uses the real registry. */
+/** Runs the pipeline with events in Avro and the settings of docs/recipes/avro.md. {@link ApicurioRegistryIT} uses the real registry. */
 @ExtendWith(SharedPipeline.class)
 class AvroIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);

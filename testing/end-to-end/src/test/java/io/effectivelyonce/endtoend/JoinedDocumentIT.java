@@ -22,10 +22,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Runs the samples of connect-configs/joined, which the commands of docs/guides/joined-document.md set up. */
+/** Runs the samples of connect-configs/joined, which the commands of docs/recipes/joined-document.md set up. */
 @ExtendWith(SharedPipeline.class)
 class JoinedDocumentIT {
-    private static final String PAGE = "guides/joined-document.md";
+    private static final String PAGE = "recipes/joined-document.md";
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final List<String> TOPICS = List.of("products", "prices", "stock");
     private static final List<String> CONNECTORS = List.of("catalog-join", "catalog-outbox", "catalog-index");

@@ -12,39 +12,70 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
-/** A connector's configuration from a page of the manual. */
+/**
+ * A connector's configuration from a page of the manual. Wherever a method takes a page, {@code page.md#Heading} limits
+ * it to the section with that heading.
+ */
 record PageConfig(String name, Map<String, String> options) {
-    private static final Pattern BLOCK = Pattern.compile("```json\n(.*?)```", Pattern.DOTALL);
+    private static final Pattern BLOCK = Pattern.compile("```(json|diff)\n(.*?)```", Pattern.DOTALL);
     private static final Pattern OUTPUT = Pattern.compile("```text\n(.*?)```", Pattern.DOTALL);
 
-    /** All complete configurations of a page, in their order. */
+    /** Returns all complete configurations of a page, in their order. A diff gives the old and then the new one. */
     static List<PageConfig> of(String page) throws IOException {
-        ObjectMapper json = new ObjectMapper();
         List<PageConfig> configs = new ArrayList<>();
         Matcher block = BLOCK.matcher(text(page));
         while (block.find()) {
-            JsonNode document;
-            try {
-                document = json.readTree(block.group(1));
-            } catch (JsonProcessingException e) {
-                // the block contains only some options without braces
-                continue;
-            }
-            if (document.has("config")) {
-                configs.add(new PageConfig(
-                        document.path("name").asText(),
-                        json.convertValue(
-                                document.path("config"), new TypeReference<LinkedHashMap<String, String>>() {})));
+            if (block.group(1).equals("diff")) {
+                configs.add(parse(withoutLines("+", block.group(2))).orElseThrow());
+                configs.add(parse(withoutLines("-", block.group(2))).orElseThrow());
+            } else {
+                parse(block.group(2)).ifPresent(configs::add);
             }
         }
         return configs;
     }
 
+    private static String withoutLines(String sign, String diff) {
+        return diff.lines()
+                .filter(line -> !line.startsWith(sign))
+                .map(line -> line.substring(1))
+                .collect(Collectors.joining("\n"));
+    }
+
+    private static Optional<PageConfig> parse(String block) {
+        ObjectMapper json = new ObjectMapper();
+        JsonNode document;
+        try {
+            document = json.readTree(block);
+        } catch (JsonProcessingException e) {
+            // The block contains only some options, without braces.
+            return Optional.empty();
+        }
+        if (!document.has("config")) {
+            return Optional.empty();
+        }
+        return Optional.of(new PageConfig(
+                document.path("name").asText(),
+                json.convertValue(document.path("config"), new TypeReference<LinkedHashMap<String, String>>() {})));
+    }
+
     static String text(String page) throws IOException {
-        return Files.readString(Checkout.find().root().resolve("docs").resolve(page));
+        String[] pathAndHeading = page.split("#", 2);
+        String text = Files.readString(Checkout.find().root().resolve("docs").resolve(pathAndHeading[0]));
+        if (pathAndHeading.length == 1) {
+            return text;
+        }
+        Matcher start = Pattern.compile("(?m)^(##+) " + Pattern.quote(pathAndHeading[1]) + "$")
+                .matcher(text);
+        if (!start.find()) {
+            throw new IllegalArgumentException("The manual has no section " + page);
+        }
+        return text.substring(start.end()).split("(?m)^#{2," + start.group(1).length() + "} ", 2)[0];
     }
 
     /** The code blocks of a page in this language, in their order. */

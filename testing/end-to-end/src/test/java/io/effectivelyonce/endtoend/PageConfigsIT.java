@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
@@ -80,7 +81,7 @@ class PageConfigsIT {
 
     @Test
     void anOrderThatComesTwiceCountsOnceOnTheTopicOfTotals() throws Exception {
-        String page = "guides/kafka-to-kafka.md";
+        String page = "recipes/topic-to-topic.md";
         Database shop = database("page_totals", sql(page).get(0));
         String topic = "orders";
         pipeline.stack().kafka().createTopic(topic, 1);
@@ -195,14 +196,14 @@ class PageConfigsIT {
 
     @Test
     void tableModeKeepsTheNewestRow() throws Exception {
-        Database shop = database("page_rows", sql("guides/jdbc-table-mode.md").get(0));
+        Database shop = database("page_rows", sql("guides/jdbc-tables.md").get(0));
         pipeline.stack().kafka().createTopic("customers", 1);
         send("customers", "c-1", "{\"name\": \"Ann\", \"city\": \"Bern\"}", id(), version(1));
         send("customers", "c-1", "{\"city\": \"Basel\"}", id(), version(3));
         send("customers", "c-1", "{\"city\": \"Chur\"}", id(), version(2));
 
-        String sink = register(PageConfig.of("guides/jdbc-table-mode.md").get(0).at(shop.jdbcUrl(), pipeline));
-        awaitPrinted(shop, "select * from customers", "guides/jdbc-table-mode.md");
+        String sink = register(PageConfig.of("guides/jdbc-tables.md").get(0).at(shop.jdbcUrl(), pipeline));
+        awaitPrinted(shop, "select * from customers", "guides/jdbc-tables.md");
         readAgain(sink);
         send("customers", "c-2", "{\"name\": \"Bob\"}", id(), version(1));
         awaitRows(
@@ -219,12 +220,12 @@ class PageConfigsIT {
         send("books", "emma", "{\"title\": \"Emma\", \"cents\": 1490}", version(3));
         send("books", "emma", "{\"title\": \"Emma\", \"cents\": 1790}", version(2));
 
-        String sink = register(PageConfig.of("guides/elasticsearch-sink.md")
+        String sink = register(PageConfig.of("guides/elasticsearch.md")
                 .get(0)
                 .at(pipeline.stack().elasticsearch().url(), pipeline));
         awaitCents("books", "emma", 1490);
         assertThat(search.request("GET", "/books/_doc/emma?filter_path=_version,_source"))
-                .hasToString(PageConfig.output("guides/elasticsearch-sink.md").strip());
+                .hasToString(PageConfig.output("guides/elasticsearch.md").strip());
         readAgain(sink);
         send("books", "last", "{\"title\": \"Last\", \"cents\": 1}", version(1));
         awaitCents("books", "last", 1);
@@ -234,40 +235,50 @@ class PageConfigsIT {
         awaitDocuments("books", 1);
     }
 
-    @Test
-    void aRowOfTheOutboxBecomesARecord() throws Exception {
-        List<String> sql = sql("guides/outbox-recipe.md");
-        Database shop = database("page_outbox", sql.get(0));
-        PageConfig source = PageConfig.of("guides/from-eventrouter.md").get(0).at("", pipeline);
-        source.options().put("database.dbname", shop.name());
-        // the prefix must be unique on the worker, because Debezium names its metrics after it and otherwise waits for
-        // a minute
-        source.options().put("topic.prefix", "page");
-        // other tests read the topic of the page
-        source.options().put("transforms.outbox.route.topic.replacement", "page.${routedByValue}");
-        register(source);
+    /** The source is the last configuration of its section. The table and the event are those of the guide. */
+    @ParameterizedTest
+    @CsvSource(
+            quoteCharacter = '"',
+            value = {
+                "debezium, guides/outbox-debezium.md, guides/outbox-debezium.md#Publish a new outbox",
+                "polling, guides/outbox-polling.md, guides/outbox-polling.md#Publish a new outbox",
+                "eventrouter, guides/outbox-debezium.md, guides/migrating.md#From Debezium's EventRouter"
+            })
+    void aRowOfTheOutboxBecomesARecord(String name, String guide, String section) throws Exception {
+        List<String> sql = sql(guide);
+        Database shop = database("page_outbox_" + name, sql.get(0));
+        List<PageConfig> printed = PageConfig.of(section);
+        Map<String, String> source =
+                printed.get(printed.size() - 1).at(shop.jdbcUrl(), pipeline).options();
+        source.replace("database.dbname", shop.name());
+        // The prefix must be unique on the worker, because Debezium names its metrics after the prefix and otherwise
+        // waits for a minute.
+        source.replace("topic.prefix", "page-" + name);
+        // Other tests read the topic of the page.
+        source.put("transforms.outbox.route.topic.replacement", "page." + name + ".${routedByValue}");
         shop.run(sql.get(1));
+        register(new PageConfig("page-" + name, source));
 
         ConsumerRecord<byte[], byte[]> event = new RawTopic(
-                        pipeline.stack().kafka().bootstrapServers(), "page.order")
+                        pipeline.stack().kafka().bootstrapServers(), "page." + name + ".order")
                 .records(1)
                 .get(0);
-        assertThat(text(event.key()) + "\t" + text(event.value()) + "\n")
-                .isEqualTo(PageConfig.output("guides/outbox-recipe.md"));
+        assertThat(text(event.key()) + "\t" + text(event.value()) + "\n").isEqualTo(PageConfig.output(guide));
         assertThat(text(event.headers().lastHeader("eventType").value())).isEqualTo("OrderPaid");
         assertThat(text(event.headers().lastHeader("id").value())).hasSize(36);
     }
 
     @Test
     void anExistingOutboxPublishesOnlyTheRowsThatItsRelayHasNotSent() throws Exception {
+        String section = "guides/outbox-debezium.md#Take over an existing outbox";
         String row = "insert into outbox_event values (gen_random_uuid(), '%s', 'OrderPaid', '{}', now(), %s)";
         Database shop = database(
                 "page_existing",
-                sql("guides/polling-outbox.md").get(0),
+                sql("guides/outbox-polling.md#Take over an existing outbox").get(0),
                 row.formatted("sent", "now()"),
                 row.formatted("waiting", "null"),
-                sql("guides/outbox-recipe.md").get(2));
-        PageConfig source = PageConfig.of("guides/outbox-recipe.md").get(0).at("", pipeline);
+                sql(section).get(0));
+        PageConfig source = PageConfig.of(section).get(0).at("", pipeline);
         source.options().put("database.dbname", shop.name());
         // the page's role has only the page's grants
         source.options().putAll(Map.of("database.user", "debezium", "database.password", "secret"));
@@ -289,7 +300,7 @@ class PageConfigsIT {
         send("payments", null, PAYMENT.formatted("p-1"), repeated);
         send("payments", null, PAYMENT.formatted("p-1"), repeated);
 
-        String sink = replace("guides/from-jdbc-sinks.md", 0, shop.jdbcUrl());
+        String sink = replace("guides/migrating.md#Confluent's or Aiven's sink", shop.jdbcUrl());
         awaitRows(shop, "select payment || ' ' || cents from payments", "p-1 1990");
         readAgain(sink);
         send("payments", null, PAYMENT.formatted("p-2"), id());
@@ -312,7 +323,7 @@ class PageConfigsIT {
                 "topic.creation.default.partitions", "1"));
         register(new PageConfig("crm-source", source));
 
-        String sink = replace("guides/from-jdbc-sinks.md", 1, copies.jdbcUrl());
+        String sink = replace("guides/migrating.md#Debezium's sink", copies.jdbcUrl());
         awaitRows(copies, "select id || name from customers order by id", "1Ann", "2Bob");
         crm.run("update customers set name = 'Ann B.' where id = 1", "delete from customers where id = 2");
         awaitRows(copies, "select id || name from customers order by id", "1Ann B.");
@@ -331,8 +342,7 @@ class PageConfigsIT {
         send("catalogue", "desk", null);
 
         String sink = replace(
-                "guides/from-confluent-elasticsearch.md",
-                0,
+                "guides/migrating.md#From another Elasticsearch sink",
                 pipeline.stack().elasticsearch().url());
         awaitCents("catalogue", "lamp", 1490);
         readAgain(sink);
@@ -348,7 +358,8 @@ class PageConfigsIT {
         pipeline.stack().kafka().createTopic("emails", 1);
         String email = "{\"to\": \"ann@example.com\", \"orderId\": \"%s\"}";
         try (MailProvider provider = MailProvider.withKeys()) {
-            PageConfig config = PageConfig.of("guides/effects-outside.md").get(0);
+            PageConfig config =
+                    PageConfig.of("guides/http.md#Add a delivery table").get(0);
             config.options().replace("http.api.url", provider.url() + "/emails");
             config.options().replace("bearer.token", provider.apiKey());
             config.options()
@@ -380,7 +391,8 @@ class PageConfigsIT {
     void confluentsHttpSinkBecomesOneThatRepeatsARequestUnderItsKey() throws Exception {
         pipeline.stack().kafka().createTopic("crm-orders", 1);
         try (KeyedRequests service = new KeyedRequests()) {
-            PageConfig config = PageConfig.of("guides/from-http-sinks.md").get(0);
+            PageConfig config =
+                    PageConfig.of("guides/migrating.md#From another HTTP sink").get(1);
             config.options().replace("http.api.url", service.url() + "/orders");
             config.options().replace("topics", "crm-orders"); // another test uses the topic orders
             String first = "{\"orderId\": \"o-1\"}";
@@ -422,22 +434,18 @@ class PageConfigsIT {
 
     /** The statement on the page that adds a column to a table of Debezium's sink. */
     private static String addedColumn() throws IOException {
-        Matcher statement = Pattern.compile("`(alter table customers [^`]*)`")
-                .matcher(PageConfig.text("guides/from-jdbc-sinks.md"));
+        Matcher statement =
+                Pattern.compile("`(alter table customers [^`]*)`").matcher(PageConfig.text("guides/migrating.md"));
         assertThat(statement.find()).isTrue();
         return statement.group(1);
     }
 
-    /**
-     * Registers the configuration that replaces another sink's on the page.
-     *
-     * @param pair the number of the pair of configurations on the page: the other sink's and its replacement
-     */
-    private String replace(String page, int pair, String url) throws IOException {
-        List<PageConfig> printed = PageConfig.of(page);
-        PageConfig after = printed.get(2 * pair + 1).at(url, pipeline);
+    /** Registers the configuration that replaces another sink's in a section's diff. */
+    private String replace(String section, String url) throws IOException {
+        List<PageConfig> printed = PageConfig.of(section);
+        PageConfig after = printed.get(1).at(url, pipeline);
         String type = after.options().get("connector.class");
-        Map<String, String> pasted = printed.get(2 * pair).at(url, pipeline).options();
+        Map<String, String> pasted = printed.get(0).at(url, pipeline).options();
         pasted.putAll(Map.of("connector.class", type, "name", after.name()));
 
         if (pipeline.rest().validate(type, pasted).isEmpty()) {

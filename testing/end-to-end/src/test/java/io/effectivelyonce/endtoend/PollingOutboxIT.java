@@ -26,7 +26,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -35,10 +34,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests outbox-source on a worker with exactly-once support, with the table, configuration and cut-overs of its guide. */
+/** Tests outbox-source on a worker with exactly-once support, with the table, configuration and cut-overs of the manual. */
 @ExtendWith(SharedPipeline.class)
 class PollingOutboxIT {
-    private static final String PAGE = "guides/polling-outbox.md";
+    private static final String GUIDE = "guides/outbox-polling.md#Take over an existing outbox";
+    private static final String TO_DEBEZIUM = "guides/migrating.md#From polling to Debezium";
+    private static final String TO_POLLING = "guides/migrating.md#From Debezium to polling";
+    private static final String OWN_CONSUMER = "guides/migrating.md#From your own consumer";
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final String TRANSFORM = "transforms.outbox.";
     private static final String INSERT = """
@@ -101,7 +103,7 @@ class PollingOutboxIT {
         polling.put(TRANSFORM + "table.field.event.timestamp", "created_at");
         polling.put("value.converter", "org.apache.kafka.connect.json.JsonConverter");
         polling.put("value.converter.schemas.enable", "true");
-        shop.run(INSERT.formatted("nulls", "Paid"), blocks("sql").get(1));
+        shop.run(INSERT.formatted("nulls", "Paid"), block(TO_DEBEZIUM, "sql"));
         Map<String, String> debezium = debezium(polling);
         debezium.put(TRANSFORM + "route.topic.replacement", "captured_types");
         register("captured", debezium);
@@ -131,9 +133,9 @@ class PollingOutboxIT {
                 folder.resolve("order-outbox.json"),
                 new ObjectMapper().writeValueAsString(Map.of("name", "order-outbox", "config", polling())));
 
-        assertThat(bash(blocks("sh").get(0), folder)).startsWith(blocks("text").get(0));
+        assertThat(bash(block(GUIDE, "sh"), folder)).startsWith(block(GUIDE, "text"));
         registered.add("order-outbox");
-        bash(blocks("sh").get(1), folder);
+        bash(PageConfig.blocks(GUIDE, "sh").get(1), folder);
 
         assertThat(keysUntilLast()).containsExactly("first", "last");
     }
@@ -162,7 +164,8 @@ class PollingOutboxIT {
                   ('{"orderId": "later"}', 'pending', 0, '2100-01-01'), ('{"orderId": "cancelled"}', 'cancelled', 0, null),
                   ('{"orderId": 17}', 'pending', 4, '2020-01-01'), ('{"orderId": "last"}', 'pending', 0, null)""");
         Map<String, String> config = polling();
-        config.putAll(new ObjectMapper().readValue(blocks("json").get(1), new TypeReference<Map<String, String>>() {}));
+        config.putAll(new ObjectMapper()
+                .readValue(PageConfig.blocks(GUIDE, "json").get(1), new TypeReference<Map<String, String>>() {}));
         config.put(TRANSFORM + "table.field.event.key", "payload.orderId");
         register("status", config);
 
@@ -188,13 +191,13 @@ class PollingOutboxIT {
             topic.records(written.get() + 2);
             pipeline.rest().stop("polled");
 
-            shop.run(blocks("sql").get(1));
+            shop.run(block(TO_DEBEZIUM, "sql"));
             register("moved", debezium(polling()));
             topic.records(written.get() + 2);
             // rows from now on are not in the snapshot
             topic.records(written.get() + 2);
 
-            shop.run(blocks("sql").get(2));
+            shop.run(block(TO_POLLING, "sql"));
             String end = shop.rows("select pg_logical_emit_message(true, 'cut-over', '')")
                     .get(0);
             awaitRows(
@@ -222,9 +225,7 @@ class PollingOutboxIT {
         insert("passed over", "Paid");
         insert("sent", "Paid");
         insert("waiting", "Paid");
-        shop.run(
-                "update outbox_event set published_at = now() where aggregate_id = 'sent'",
-                blocks("sql").get(1));
+        shop.run("update outbox_event set published_at = now() where aggregate_id = 'sent'", block(TO_DEBEZIUM, "sql"));
         insert("meanwhile", "Paid");
         register("after-relay", debezium(polling()));
         RawTopic topic = topic(shop.name());
@@ -246,7 +247,7 @@ class PollingOutboxIT {
                 create table processed_event (consumer varchar(255), event_id uuid, processed_at timestamp(6) not null,
                   primary key (consumer, event_id));
                 insert into processed_event select 'stock', id, now() from outbox_event;
-                create table reserved (id uuid)""", blocks("sql").get(3));
+                create table reserved (id uuid)""", block(OWN_CONSUMER, "sql"));
         insert("new", "Paid");
         register("polled", polling());
         Map<String, String> sink = polling();
@@ -347,9 +348,7 @@ class PollingOutboxIT {
     @Tag("slow")
     void theSampleForDebeziumFailsWithinAMinuteAndNamesAMissingPartition() throws Exception {
         createOutbox("missing_partition");
-        shop.run(
-                "alter table outbox_event add part int default 11",
-                blocks("sql").get(1));
+        shop.run("alter table outbox_event add part int default 11", block(TO_DEBEZIUM, "sql"));
         insert("o", "Paid");
         Map<String, String> config = debezium(polling());
         config.put(TRANSFORM + "table.fields.additional.placement", "part:partition");
@@ -366,7 +365,7 @@ class PollingOutboxIT {
     @Test
     void theSampleForDebeziumReleasesTheLogWhileTheOutboxIsQuiet() throws Exception {
         createOutbox("quiet_outbox");
-        shop.run("create table unpublished (n int)", blocks("sql").get(1));
+        shop.run("create table unpublished (n int)", block(TO_DEBEZIUM, "sql"));
         register("quiet", debezium(polling()));
         awaitRows(
                 "select state from pg_stat_replication join pg_replication_slots on pid = active_pid"
@@ -384,13 +383,13 @@ class PollingOutboxIT {
 
     private void createOutbox(String name) throws SQLException, IOException {
         shop = pipeline.stack().postgres().database(name);
-        shop.run(blocks("sql").get(0));
+        shop.run(block(GUIDE, "sql"));
         pipeline.stack().kafka().createTopic(name, 1);
     }
 
     private Map<String, String> polling() throws IOException {
         Map<String, String> config =
-                PageConfig.of(PAGE).get(0).at(shop.jdbcUrl(), pipeline).options();
+                PageConfig.of(GUIDE).get(0).at(shop.jdbcUrl(), pipeline).options();
         config.replace(TRANSFORM + "route.topic.replacement", shop.name());
         return config;
     }
@@ -412,8 +411,7 @@ class PollingOutboxIT {
                 "200",
                 "topic.creation.default.partitions",
                 "1"));
-        blocks("properties")
-                .get(0)
+        block(TO_DEBEZIUM, "properties")
                 .lines()
                 .map(line -> line.split("=", 2))
                 .forEach(option -> config.put(option[0], option[1]));
@@ -445,12 +443,9 @@ class PollingOutboxIT {
                 .toList();
     }
 
-    private static List<String> blocks(String language) throws IOException {
-        return Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL)
-                .matcher(PageConfig.text(PAGE))
-                .results()
-                .map(block -> block.group(1))
-                .toList();
+    /** Returns the first code block in this language of a section of the manual. */
+    private static String block(String section, String language) throws IOException {
+        return PageConfig.blocks(section, language).get(0);
     }
 
     private void register(String name, Map<String, String> config) {

@@ -133,7 +133,7 @@ class StartPageIT {
         try (MailProvider provider = MailProvider.withKeys()) {
             String variables = "MAIL_API_URL='" + provider.url() + "' MAIL_API_KEY='" + provider.apiKey() + "'\n";
             typed(variables
-                    + blocks("docs/getting-started/start.md", "I want to send an e-mail")
+                    + blocks("docs/guides/http.md", "Send a first e-mail")
                             .get(0)
                             .text());
 
@@ -147,9 +147,9 @@ class StartPageIT {
     @Test
     void anOutboxWithAStatusInMariaDbLeadsToOneInvoiceAndOneEmail() throws Exception {
         Database shop = stack.mysql().database("shop");
-        List<Block> blocks = blocks("docs/guides/outbox-to-email.md", "");
+        List<Block> blocks = blocks("docs/guides/mysql.md", "From an outbox to an invoice and an e-mail");
         try (MailProvider provider = MailProvider.withKeys()) {
-            // in place of the page's first block
+            // These variables replace the section's first block.
             String variables = "MYSQL=%s:%d MAIL_API_URL='%s' MAIL_API_KEY='%s'\n"
                     .formatted(stack.mysql().host(), stack.mysql().port(), provider.url(), provider.apiKey());
             for (int at = 1; at < blocks.size(); at++) {

@@ -19,13 +19,14 @@ class ExamplesOnPagesTest {
             Pattern.compile("@(Transactional|Entity|Version|Lock)\\b|[eE]ntityManager|[jJ]dbc(Template|Client)");
     private static final Pattern EVENT_ID = Pattern.compile("event\\.id\\.from\"?\\s*[:=]\\s*(\\S+)");
     private static final Path EXAMPLE = Sources.ROOT.resolve("examples/spring-orders");
+    private static final Path SAMPLES = Sources.ROOT.resolve("connect-configs");
 
     @Test
     void eachBlockOfTheSpringPageIsTakenFromTheExample() throws IOException {
         List<String> blocks = blocks(Sources.page("guides/spring.md"), "java|sql|json|properties|sh");
 
         assertThat(blocks).hasSizeGreaterThan(5);
-        assertTakenFrom(EXAMPLE, blocks);
+        assertTakenFrom(blocks, EXAMPLE);
     }
 
     @Test
@@ -33,22 +34,40 @@ class ExamplesOnPagesTest {
         List<String> blocks = new ArrayList<>();
         for (Path page : pages()) {
             // The tests of outbox-source run that page's listener with Spring Modulith, which the example doesn't use.
-            if (!page.endsWith("polling-outbox.md")) {
+            if (!page.endsWith("migrating.md")) {
                 blocks.addAll(blocks(Files.readString(page), "java"));
             }
         }
         blocks.removeIf(SPRING_OR_JPA.asPredicate().negate());
 
         assertThat(blocks).isNotEmpty();
-        assertTakenFrom(EXAMPLE, blocks);
+        assertTakenFrom(blocks, EXAMPLE);
     }
 
     @Test
     void theStatementsOfTheJoinedDocumentAreThoseOfItsSample() throws IOException {
-        List<String> statements = blocks(Sources.page("guides/joined-document.md"), "sql");
+        List<String> statements = blocks(Sources.page("recipes/joined-document.md"), "sql");
 
         assertThat(statements).hasSize(2);
-        assertTakenFrom(Sources.ROOT.resolve("connect-configs/joined"), statements);
+        assertTakenFrom(statements, SAMPLES.resolve("joined"));
+    }
+
+    @Test
+    void eachBlockOfTheLedgerRecipeIsTakenFromTheExampleOrTheSamples() throws IOException {
+        List<String> blocks = blocks(Sources.page("recipes/ledger.md"), "sql|json|sh|text");
+
+        assertThat(blocks).hasSizeGreaterThan(5);
+        assertTakenFrom(blocks, EXAMPLE, SAMPLES);
+    }
+
+    @Test
+    void theStatementThatWritesAnEmailIsThatOfItsSample() throws IOException {
+        List<String> statements = blocks(Sources.page("guides/jdbc-statements.md"), "sql").stream()
+                .filter(statement -> statement.contains("email_outbox"))
+                .toList();
+
+        assertThat(statements).hasSize(1);
+        assertTakenFrom(statements, SAMPLES.resolve("sink-business.json"));
     }
 
     /** An id from the offset doesn't recognise an event that its producer sends twice. */
@@ -56,7 +75,7 @@ class ExamplesOnPagesTest {
     void theFirstEventIdInTheCodeOfEachPageIsTheProducers() throws IOException {
         List<String> firstIds = new ArrayList<>();
         for (Path page : pages()) {
-            EVENT_ID.matcher(String.join("\n", blocks(Files.readString(page), "json|sh|properties|yaml")))
+            EVENT_ID.matcher(String.join("\n", blocks(Files.readString(page), "json|diff|sh|properties|yaml")))
                     .results()
                     .map(MatchResult::group)
                     .findFirst()
@@ -67,18 +86,20 @@ class ExamplesOnPagesTest {
     }
 
     /** Each block must be one piece of one file. Only its line breaks and its indentation may differ. */
-    private static void assertTakenFrom(Path folder, List<String> blocks) throws IOException {
+    private static void assertTakenFrom(List<String> blocks, Path... folders) throws IOException {
         List<String> texts = new ArrayList<>();
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.filter(file -> !file.startsWith(folder.resolve("target")))
-                    .filter(Files::isRegularFile)
-                    .toList()) {
-                texts.add(oneLine(Files.readString(file)));
+        for (Path folder : folders) {
+            try (Stream<Path> files = Files.walk(folder)) {
+                for (Path file : files.filter(file -> !file.startsWith(folder.resolve("target")))
+                        .filter(Files::isRegularFile)
+                        .toList()) {
+                    texts.add(oneLine(Files.readString(file)));
+                }
             }
         }
         assertThat(blocks)
                 .filteredOn(block -> texts.stream().noneMatch(text -> text.contains(oneLine(block))))
-                .as("blocks that are in no file of %s", folder)
+                .as("blocks that are in no file of %s", List.of(folders))
                 .isEmpty();
     }
 

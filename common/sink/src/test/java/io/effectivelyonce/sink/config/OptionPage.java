@@ -29,7 +29,7 @@ public final class OptionPage extends OptionFile {
 
     private static String text(String plugin, String introduction, ConfigDef options) {
         StringBuilder page = new StringBuilder(introduction);
-        page.append("[%1$s.json](%1$s.json) has the same in machine-readable form.\n".formatted(plugin));
+        page.append("[%1$s.json](%1$s.json) lists the options in machine-readable form.\n".formatted(plugin));
         page.append(mainOptions(options));
         page.append(contents(options));
         String group = "";
