@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Runs the commands of the quickstart unchanged, those of docs/guides/outbox-to-email.md, and the
+ * Runs the commands of the quickstart and of the guides to HTTP, MySQL and migrating unchanged, and the
  * configuration of the README, on a worker with the settings of Kafka's connect-distributed.properties. Skipped if psql, curl or jq isn't installed.
  */
 @ExtendWith(SharedPipeline.class)
@@ -86,7 +86,7 @@ class StartPageIT {
     @ParameterizedTest
     @CsvSource({
         "docs/getting-started/quickstart.md, Build the pipeline",
-        "docs/guides/migrating.md, I come from another connector"
+        "docs/guides/migrating.md, Try a migrated configuration"
     })
     void theReaderSeesTheRowThatThePagePrints(String page, String heading) throws Exception {
         List<Block> blocks = blocks(page, heading);
