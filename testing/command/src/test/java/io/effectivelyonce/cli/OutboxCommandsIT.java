@@ -74,14 +74,19 @@ class OutboxCommandsIT extends AbstractCommandIT {
 
     @Test
     void aBacklogFromWhichRowsLeaveIsMovingOrBehind() throws Exception {
-        sql("insert into NAME (id, payload) select n, '{\"order\": 1}' from generate_series(1, 2000) n");
-        sql("create function NAME() returns trigger language plpgsql as 'begin perform pg_sleep(0.1); return new; end';"
-                + " create trigger slow before update on NAME for each row execute function NAME()");
+        sql("insert into NAME (id, payload) select n, '{\"order\": 1}' from generate_series(1, 2) n");
+        // Each published row brings a new one, so the backlog lasts on any machine. The pause only spares the servers.
+        sql("""
+                create table NAME_age as select interval '0' as age;
+                create function NAME() returns trigger language plpgsql as $$ begin
+                  insert into NAME (id, payload, created_at) values (gen_random_uuid(), new.payload, now() - (select age from NAME_age));
+                  perform pg_sleep(0.1); return new; end $$;
+                create trigger refill before update of status on NAME for each row execute function NAME()""");
         set("batch.size=1");
         deploy();
         awaitStatus("moving", "unpublished rows");
 
-        sql("update NAME set created_at = now() - interval '1 hour' where id = '2000'");
+        sql("update NAME_age set age = interval '1 hour'");
         awaitStatus("behind");
     }
 

@@ -70,6 +70,7 @@ final class SecuredStack implements AutoCloseable {
                 .kafka(broker -> broker.sasl(keys, USER, PASSWORD)
                         .set("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
                         .set("allow.everyone.if.no.acl.found", true)
+                        .set("log.cleaner.backoff.ms", 500)
                         .set("super.users", "User:ANONYMOUS"))
                 // the newer servers of the tests lack the module for _reindex
                 .elasticsearch(node -> node.line(ElasticsearchVersion.ELASTICSEARCH_7))

@@ -159,6 +159,21 @@ class VerifyIT extends AbstractVerifyIT {
     }
 
     @Test
+    void aSinkThatBeganAtTheEndOfItsTopicIsGreenAndNamesTheEarlierRecords() throws Exception {
+        try (Service service = new Service(200)) {
+            httpSink(service);
+            set("consumer.override.auto.offset.reset=latest");
+            pay(1);
+            commit(1);
+            deploy();
+            pay(2);
+            awaitOffset(2);
+
+            verify("NAME", 0, "applied=1 cannot-know=1").prints("began later").hides("reapply");
+        }
+    }
+
+    @Test
     void rowsThatKafkaHasRemovedAreNotCalledMissingAndATopicWithoutASinkIsNamed() throws Exception {
         outbox();
         String other = name + "b";
@@ -403,6 +418,53 @@ class VerifyIT extends AbstractVerifyIT {
         run("dead-letters redrive NAME --all --execute").exits(0).hides("rejected");
 
         assertThat(amounts()).containsExactly("700");
+    }
+
+    @Test
+    void theAdviceOnARejectedPaymentBeforeAnotherOfItsCustomerLosesNeither() throws Exception {
+        jdbcSink();
+        useQueue();
+        sql("alter table NAME add customer text primary key; insert into NAME values (0, 'ann')");
+        set("statements.pay.sql=update NAME set amount = amount + :amount where customer = :customer");
+        send("ann", "{\"customer\":\"ann\",\"amount\":700}");
+        send("ann", "{\"customer\":\"ann\",\"amount\":5}");
+        deploy();
+        awaitOffset(2);
+        sql("alter table NAME drop constraint small");
+
+        Run found = verify("NAME", 0, "applied=1 rejected=1");
+        run("dead-letters redrive NAME --all --execute").exits(1).prints("such as a payment, is lost unless you force");
+        follow(found, " --force", 0);
+
+        assertThat(amounts()).containsExactly("705");
+        verify("NAME", 0, "applied=2");
+    }
+
+    @Test
+    void aPipelineIsGreenAfterCompactionAndTheRemovedRecordsAreNamed() throws Exception {
+        outbox();
+        String topic = name + "c";
+        stack.servers
+                .kafka()
+                .createTopic(
+                        topic,
+                        1,
+                        Map.of("cleanup.policy", "compact", "segment.ms", "1", "min.cleanable.dirty.ratio", "0"));
+        connect().put(source(), pollingSource());
+        useDatabase("connection.");
+        set("connector.class=DedupeJdbcSink", "topics=" + topic, "event.id.from=header.id", "statements=none");
+        set("statements.none.sql=update NAME set type = 'seen' where false");
+        deploy();
+        for (int row = 1; row <= 3; row++) {
+            sql("insert into NAME (aggregateid, aggregatetype) values ('a', '" + topic + "')");
+            awaitOffset(row);
+        }
+
+        await().atMost(LIMIT)
+                .untilAsserted(() -> verify(source() + " NAME", 0, "applied=2 cannot-know=1")
+                        .prints("compaction may have removed")
+                        .hides("clear the row's mark", "Everything"));
+        run("status " + source() + " NAME").exits(0);
     }
 
     private void payOnFriday(int... amounts) throws Exception {

@@ -96,6 +96,7 @@ class VerifyRowsIT extends AbstractVerifyIT {
         useDatabase("connection.");
         followIntoATable();
         differencesAreFoundAndRepaired(stack.database);
+        anIncrementalSnapshotIsAdvisedIfDebeziumTakesNoOther();
 
         set("when.in=a");
         run("verify " + configFile() + " --rows").exits(1).prints("can't be compared", "when.in");
@@ -280,6 +281,24 @@ class VerifyRowsIT extends AbstractVerifyIT {
         await().atMost(LIMIT).until(() -> copy.rows("select id from " + table).size() == 1201);
         verify("NAME --rows", 1, "equal=1 extra=1200").prints("only if the source has deleted it, delete it");
         copy.run("delete from " + table + " where tenant <> 'b'");
+        awaitEqual(1);
+    }
+
+    private void anIncrementalSnapshotIsAdvisedIfDebeziumTakesNoOther() throws SQLException {
+        sql("create table NAME_signals (id text primary key, type text, data text)");
+        sql("alter publication NAME add table NAME_signals; delete from NAME_copy");
+        Map<String, String> source = debezium();
+        source.putAll(WITH_SCHEMAS);
+        source.putAll(Map.of("snapshot.mode", "no_data", "signal.data.collection", "public." + name + "_signals"));
+        connect().stop(source());
+        connect().put(source(), source);
+        connect().resume(source());
+
+        await().atMost(LIMIT)
+                .untilAsserted(() -> verify("NAME --rows", 1, "missing=1")
+                        .prints("take an incremental snapshot of public." + name)
+                        .hides("DELETE"));
+        sql("insert into NAME_signals values ('1', 'execute-snapshot', '{\"data-collections\": [\"public.NAME\"]}')");
         awaitEqual(1);
     }
 

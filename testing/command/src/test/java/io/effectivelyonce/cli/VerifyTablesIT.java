@@ -5,7 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.effectivelyonce.localstack.MySqlExtension;
 import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.localstack.database.Standby;
 import io.effectivelyonce.localstack.mysql.MySqlVersion;
+import io.effectivelyonce.localstack.server.TestCertificates;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -25,14 +27,23 @@ class VerifyTablesIT {
     @RegisterExtension
     static final PostgresExtension postgres = new PostgresExtension();
 
-    @RegisterExtension
-    static final MySqlExtension mariadb = new MySqlExtension(MySqlVersion.MARIADB);
-
     @TempDir
     private Path folder;
 
     @Test
     void keysAndValuesAreTheSameWhateverTheServersOrderAndSpelling() throws Exception {
+        TestCertificates certificates = new TestCertificates(folder);
+        Path store = certificates.signed("server", "ip:127.0.0.1");
+        Path chain = Files.writeString(folder.resolve("chain.pem"), TestCertificates.chainPem(store, "server"));
+        Path key = Files.writeString(folder.resolve("key.pem"), TestCertificates.keyPem(store, "server"));
+        try (MySqlExtension mariadb = new MySqlExtension(
+                MySqlVersion.MARIADB, settings -> settings.tls(certificates.authorityPem(), chain, key))) {
+            mariadb.start().newDatabase();
+            compareInBothDirections(mariadb, certificates);
+        }
+    }
+
+    private void compareInBothDirections(MySqlExtension mariadb, TestCertificates certificates) throws Exception {
         postgres.run("""
                 create table orders (tenant text collate "C", id numeric(20), total numeric, paid boolean, ratio real,
                   placed timestamptz, doc jsonb, raw bytea, note char(8), primary key (tenant, id));
@@ -49,11 +60,16 @@ class VerifyTablesIT {
 
         configure("postgresql.PostgresConnector", postgres.url(), inPostgres, "public", mariadb.url(), inMariaDb);
         awaitEqual(start());
-        configure(
-                "mysql.MySqlConnector", mariadb.url(), inMariaDb, database(mariadb.url()), postgres.url(), inPostgres);
+        String withTls = inMariaDb + """
+
+                database.ssl.mode=verify_identity
+                database.ssl.truststore=%s
+                database.ssl.truststore.password=%s""".formatted(certificates.trustStore(), TestCertificates.PASSWORD);
+        configure("mysql.MySqlConnector", mariadb.url(), withTls, database(mariadb.url()), postgres.url(), inPostgres);
         mariadb.run("set global read_only = on"); // Debezium may read a replica
         try {
             awaitEqual(start());
+            Run.of("status", folder.resolve("source.properties").toString()).exits(0);
         } finally {
             mariadb.run("set global read_only = off");
         }
@@ -76,6 +92,20 @@ class VerifyTablesIT {
                             List.of("idle")::equals);
         } finally {
             process.destroyForcibly().waitFor();
+        }
+    }
+
+    @Test
+    void aStandbyThatDebeziumReadsIsASourceLikeAnyOther() throws Exception {
+        postgres.run(
+                "create table orders (id int primary key); insert into orders select generate_series(1, " + ROWS + ")");
+        String login = login(postgres.server().user(), postgres.server().password());
+        try (Standby standby = postgres.server().startStandby("standby")) {
+            String url = postgres.server().jdbcUrl(standby.server().port(), database(postgres.url()));
+            configure("postgresql.PostgresConnector", url, login, "public", postgres.url(), login);
+
+            awaitEqual(start());
+            Run.of("status", folder.resolve("source.properties").toString()).exits(0);
         }
     }
 
