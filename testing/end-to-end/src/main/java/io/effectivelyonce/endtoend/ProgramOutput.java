@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 public record ProgramOutput(int code, String text) {
 
     /** Runs a program and waits for its end. */
-    static ProgramOutput of(ProcessBuilder program, Duration atMost) throws IOException, InterruptedException {
+    public static ProgramOutput of(ProcessBuilder program, Duration atMost) throws IOException, InterruptedException {
         Path out = Files.createTempFile("output", ".txt"); // a full pipe would block the program
         try {
             Process process = program.redirectErrorStream(true)

@@ -3,11 +3,10 @@ package io.effectivelyonce.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.endtoend.environment.Connector;
+import io.effectivelyonce.endtoend.environment.NightlyScript;
 import io.effectivelyonce.endtoend.environment.OutboxSource;
 import io.effectivelyonce.endtoend.environment.Pipeline;
-import java.io.IOException;
 import java.nio.file.Path;
-import java.sql.SQLException;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,7 +22,7 @@ class DemoScenarioIT {
     private static final long SEED = 20_261_130;
 
     @Test
-    void everyOrderIsAppliedOnceDespiteTheFaults() throws SQLException, IOException {
+    void everyOrderIsAppliedOnceDespiteTheFaults() throws Exception {
         Checkout checkout = Checkout.find();
         Path folder = Folder.emptied(checkout.target().resolve("tests").resolve("demo"));
         long began = System.nanoTime();
@@ -35,6 +34,7 @@ class DemoScenarioIT {
                 worker -> worker.set("scheduled.rebalance.max.delay.ms", 500),
                 plan -> {})) {
             result = new DemoScenario(pipeline, ORDERS, SEED, new NoOutput()).run(OutboxSource.DEBEZIUM, began);
+            assertThat(NightlyScript.run(pipeline.stack().connect())).isEqualTo("exit 0");
         }
 
         DemoReport.of(result).forEach(System.out::println);

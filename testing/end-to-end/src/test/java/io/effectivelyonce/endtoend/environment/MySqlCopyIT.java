@@ -69,6 +69,7 @@ class MySqlCopyIT {
         register();
         awaitEqual(ORDERS);
         awaitEqual("select id, order_id from %s.items order by id");
+        NightlyScript.awaitSilence(stack.connect());
 
         shop.run(
                 ORDER.formatted("~0 - 1"),

@@ -87,6 +87,7 @@ class MySqlPipelineIT {
     private void assertOnlyTheControlDoublesUnderFaults() throws SQLException {
         registerSinks();
         assertEachEffectOnce();
+        NightlyScript.awaitSilence(stack.connect());
 
         loseCommitAnswers();
         killBetweenClaimAndCommit(stack.connect());
