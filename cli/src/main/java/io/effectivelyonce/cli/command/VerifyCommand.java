@@ -50,10 +50,7 @@ final class VerifyCommand extends AbstractCommand {
             throw CommandException.usage("--rows compares all rows of one sink; name it, and leave out --since");
         }
         Verification verification = new Verification(cluster, report, rate, values);
-        return ExitCodes.okIf(
-                rows
-                        ? verification.rows(connectors)
-                        : verification.records(
-                                connectors, since.orElse(Instant.now().minus(Duration.ofDays(1)))));
+        Instant start = since.orElse(Instant.now().minus(Duration.ofDays(1)));
+        return ExitCodes.okIf(rows ? verification.checkRows(connectors) : verification.checkEvents(connectors, start));
     }
 }

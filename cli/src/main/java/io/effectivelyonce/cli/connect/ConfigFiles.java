@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads the files that the operator names. */
+/** Reads the configuration and password files that the operator names on the command line. */
 public final class ConfigFiles {
     public static final int MOST_BYTES = 4 << 20;
 
@@ -34,7 +34,7 @@ public final class ConfigFiles {
             byte[] bytes = content.readNBytes(MOST_BYTES + 1);
             if (bytes.length > MOST_BYTES) {
                 throw CommandException.usage(file + " is larger than the " + (MOST_BYTES >> 20)
-                        + " MB that the command reads of a file; check that it is the right one");
+                        + " MB that the CLI reads of a file; check that it is the right one");
             }
             return bytes;
         } catch (IOException e) {
@@ -42,7 +42,7 @@ public final class ConfigFiles {
         }
     }
 
-    /** The text of a file without the line break that an editor adds at its end. */
+    /** Returns the password in a file, without the line break that editors add at the end. */
     public static String password(Path file) {
         return new String(bytes(file), UTF_8).replaceFirst("\\R$", "");
     }
@@ -57,7 +57,7 @@ public final class ConfigFiles {
         }
     }
 
-    /** Where a parser has found that a text isn't JSON. Its message is left out, because it quotes the text. */
+    /** Returns the line and column at which a JSON parser has failed. The parser's own message is left out, because it quotes the text. */
     public static Optional<String> positionIn(Throwable failure) {
         return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
                 .limit(10)
@@ -82,7 +82,7 @@ public final class ConfigFiles {
         return properties.stringPropertyNames().stream().collect(Collectors.toMap(key -> key, properties::getProperty));
     }
 
-    /** A connector's properties, or its JSON in either form that Connect takes. */
+    /** Reads a connector's options from a properties file, or from JSON with or without the enclosing member {@code config}. */
     public static Map<String, String> connector(Path file) {
         Map<String, String> config = file.toString().matches("(?is).*\\.json") ? options(json(file)) : properties(file);
         if (!config.containsKey("name")) {
@@ -103,7 +103,7 @@ public final class ConfigFiles {
         return options;
     }
 
-    /** The options that begin with the prefix, without it. */
+    /** Returns the options whose names begin with the prefix, with the prefix removed from their names. */
     public static Map<String, String> under(String prefix, Map<String, String> options) {
         Map<String, String> found = new HashMap<>();
         options.forEach((key, value) -> {

@@ -7,14 +7,17 @@ import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import java.net.URLEncoder;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.apache.kafka.common.TopicPartition;
 
-/** What the commands ask of Connect. Each change can be repeated. */
+/** The client for Kafka Connect's REST API. Each of its changes is idempotent, so an interrupted subcommand can be run again. */
 public final class ConnectClient {
     private static final Duration STATE_CHANGE = Duration.ofMinutes(2);
 
@@ -27,7 +30,7 @@ public final class ConnectClient {
     public List<Connector> connectors() {
         return http.get("/connectors?expand=info&expand=status")
                 .valueStream()
-                // one that is just being deleted is listed without its configuration
+                // Connect lists a connector that is being deleted without its configuration.
                 .filter(each -> each.at("/info/config").has("name"))
                 .map(each ->
                         new Connector(ConfigFiles.options(each.at("/info/config")), Optional.of(each.path("status"))))
@@ -43,13 +46,13 @@ public final class ConnectClient {
                 .orElseThrow(() -> new CommandException("there is no connector '" + name + "'; Connect has " + all));
     }
 
-    /** The options that the workers' version of a converter, transform or predicate has. */
+    /** Returns the names of the options that the workers' version of a converter, transform or predicate has. */
     public Set<String> options(String className) {
         return Set.copyOf(http.get("/connector-plugins/" + URLEncoder.encode(className, UTF_8) + "/config")
                 .findValuesAsText("name"));
     }
 
-    /** The installed versions of a plugin's class. */
+    /** Returns the versions of a plugin class that are installed on the workers. */
     public List<String> versions(String className) {
         return http.get("/connector-plugins?connectorsOnly=false")
                 .valueStream()
@@ -58,7 +61,7 @@ public final class ConnectClient {
                 .toList();
     }
 
-    /** The topics that a connector has used, as far as Connect has tracked them. */
+    /** Returns the topics that a connector has used, as far as Connect has tracked them. */
     public List<String> topics(String name) {
         return http.get(path(name, "topics"))
                 .path(name)
@@ -68,7 +71,7 @@ public final class ConnectClient {
                 .toList();
     }
 
-    /** The offsets that a source has committed, one for each of its partitions. */
+    /** Returns the offsets that a source connector has committed, one for each of its source partitions. */
     public List<JsonNode> offsets(String name) {
         return http.get(path(name, "offsets"))
                 .path("offsets")
@@ -77,7 +80,7 @@ public final class ConnectClient {
                 .toList();
     }
 
-    /** Returns when its tasks have ended. */
+    /** Stops a connector, and returns when its tasks have ended. */
     public void stop(String name) {
         http.send("PUT", path(name, "stop"), null);
         awaitState(
@@ -91,7 +94,7 @@ public final class ConnectClient {
         awaitState(name, "resumed", connector -> !connector.is("STOPPED") && !connector.is("PAUSED"));
     }
 
-    /** Lets a stopped connector go on as it was: paused if it was paused, and otherwise running. Returns whether it runs. */
+    /** Returns a stopped connector to its earlier state, which is either paused or running. Returns whether the connector runs. */
     public boolean restore(Connector before) {
         if (!before.is("PAUSED")) {
             resume(before.name());
@@ -110,29 +113,22 @@ public final class ConnectClient {
         http.send("PUT", path(name, "config"), config);
     }
 
-    /** Lets a stopped sink continue at these places. Through Connect, the sink also moves the offsets in its database. */
-    public void moveOffsets(String name, List<RecordPosition> targets) {
-        List<Map<String, Object>> offsets = targets.stream()
-                .map(position -> Map.<String, Object>of(
-                        "partition",
-                                Map.of(
-                                        "kafka_topic",
-                                        position.partition().topic(),
-                                        "kafka_partition",
-                                        position.partition().partition()),
-                        "offset", Map.of("kafka_offset", position.offset())))
-                .toList();
+    /** Sets the offsets of a stopped sink. The request goes through Connect, so that the sink also updates the offsets stored in its database. */
+    public void moveOffsets(String name, List<RecordPosition> places) {
+        List<Object> offsets = new ArrayList<>();
+        for (RecordPosition position : places) {
+            TopicPartition partition = position.partition();
+            Object named = Map.of("kafka_topic", partition.topic(), "kafka_partition", partition.partition());
+            offsets.add(Map.of("partition", named, "offset", Map.of("kafka_offset", position.offset())));
+        }
         http.send("PATCH", path(name, "offsets"), Map.of("offsets", offsets));
     }
 
     private void awaitState(String name, String done, Predicate<Connector> condition) {
-        if (Polling.until(
-                        STATE_CHANGE,
-                        () -> connectors().stream()
-                                .filter(each -> each.name().equals(name))
-                                .filter(condition)
-                                .findAny())
-                .isEmpty()) {
+        Supplier<Optional<Connector>> reached = () -> connectors().stream()
+                .filter(each -> each.name().equals(name) && condition.test(each))
+                .findAny();
+        if (Polling.until(STATE_CHANGE, reached).isEmpty()) {
             throw new CommandException(
                     name + " has not " + done + " in time; see the workers' logs, and run the command again");
         }

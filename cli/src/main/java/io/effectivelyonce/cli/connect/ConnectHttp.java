@@ -22,18 +22,18 @@ import javax.net.ssl.SSLException;
 public final class ConnectHttp {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** Includes the TLS handshake, which can take a new JVM on a busy machine more than five seconds. */
+    /** The timeout for connecting includes the TLS handshake, which can take a new JVM on a busy machine more than five seconds. */
     private static final Duration CONNECTING = Duration.ofSeconds(20);
 
     private static final Duration READING = Duration.ofSeconds(30);
     private static final Duration CHANGING = Duration.ofMinutes(2);
-    private static final Pattern PASSING = Pattern.compile("(?i)rebalanc|timed out|haven't stopped completely");
+    private static final Pattern TRANSIENT_ERROR = Pattern.compile("(?i)rebalanc|timed out|haven't stopped completely");
 
     private final String address;
     private final Optional<String> authorization;
     private final HttpClient client;
 
-    /** The login is {@code USER:PASSWORD}. */
+    /** The login, if there is one, is sent by basic authentication and has the form {@code USER:PASSWORD}. */
     public ConnectHttp(String address, Optional<String> login, WorkerConfig worker, Optional<Path> authorities) {
         if (!address.matches("https?://([a-zA-Z0-9.-]+|\\[[\\p{XDigit}:]+])(:\\d{1,5})?(/[\\w./~-]*)?")) {
             throw CommandException.usage("--connect must be like http://HOST:8083; give credentials with --user");
@@ -52,7 +52,7 @@ public final class ConnectHttp {
         return send("GET", path, null);
     }
 
-    /** The body is null if there is none. */
+    /** @param body the object to send as JSON, or null for a request without a body */
     JsonNode send(String method, String path, Object body) {
         Duration limit = method.equals("GET") ? READING : CHANGING;
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address + path))
@@ -64,7 +64,7 @@ public final class ConnectHttp {
                         HttpRequest.BodyPublishers.ofString(
                                 body == null ? "" : JSON.valueToTree(body).toString()));
         authorization.ifPresent(value -> request.header("Authorization", value));
-        return Polling.until(limit, () -> answer(exchange(request.build())))
+        return Polling.until(limit, () -> bodyUnlessBusy(exchange(request.build())))
                 .orElseThrow(() -> failure("is still busy with a rebalance or a stop; run the command again"));
     }
 
@@ -76,13 +76,13 @@ public final class ConnectHttp {
                     "has no trusted certificate for this name; check the address, or give its authority with --ca-file");
         } catch (IOException e) {
             throw failure(
-                    "doesn't answer; check --connect, or give a configuration file in place of the connector's name");
+                    "doesn't respond; check --connect, or give a configuration file in place of the connector's name");
         } catch (InterruptedException e) {
             throw CommandException.interrupted();
         }
     }
 
-    private Optional<JsonNode> answer(HttpResponse<String> response) {
+    private Optional<JsonNode> bodyUnlessBusy(HttpResponse<String> response) {
         int status = response.statusCode();
         if (status == 401 || status == 403) {
             throw failure("refuses the login; check --user, and --password-file or EFFECTIVELY_ONCE_PASSWORD");
@@ -91,14 +91,14 @@ public final class ConnectHttp {
         try {
             body = JSON.readTree(response.body());
         } catch (IOException e) {
-            throw failure("answers with status " + status + " and no JSON; check --connect");
+            throw failure("responds with status " + status + " and no JSON; check --connect");
         }
         String message = body.path("message").asText("check --connect");
-        if (status == 409 || (status == 500 && PASSING.matcher(message).find())) {
+        if (status == 409 || (status == 500 && TRANSIENT_ERROR.matcher(message).find())) {
             return Optional.empty();
         }
         if (status >= 300) {
-            throw failure("answers with status " + status + ": " + Texts.withoutInvalidValue(message));
+            throw failure("responds with status " + status + ": " + Texts.withoutInvalidValue(message));
         }
         return Optional.of(body);
     }

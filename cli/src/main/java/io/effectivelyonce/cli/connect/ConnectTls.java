@@ -14,7 +14,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/** TLS towards Connect, with the stores by which workers reach each other. */
+/** Builds the TLS context for Connect's REST API from {@code --ca-file} and from the key and trust stores in the worker's properties. */
 final class ConnectTls {
     private ConnectTls() {}
 
@@ -37,7 +37,7 @@ final class ConnectTls {
         }
     }
 
-    /** Null, which stands for Java's default, if none is configured. */
+    /** Returns null if the worker has no such store, which makes Java use its default. */
     private static KeyStore store(Map<String, String> ssl, String name) throws GeneralSecurityException, IOException {
         Map<String, String> own = ConfigFiles.under(name + ".", ssl);
         if (!own.containsKey("location")) {

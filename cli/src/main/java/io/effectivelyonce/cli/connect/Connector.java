@@ -14,13 +14,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A connector as Connect or a file describes it.
+ * The configuration and state of a connector, as read from Connect's REST API or from a configuration file.
  *
- * @param config with its references to secrets unresolved
- * @param status Connect's status; empty for a file
+ * @param config the options, in which references to config providers are not resolved
+ * @param status the status that Connect reports; empty if the connector was read from a file
  */
 public record Connector(Map<String, String> config, Optional<JsonNode> status) {
-    /** The messages of other exceptions, such as those of parsers and drivers, may quote a record. */
+    /** Matches the exceptions whose messages are safe to print. Other messages, such as those of parsers and drivers, may quote a record. */
     private static final Pattern WITHOUT_VALUES = Pattern.compile(
             "(?m)^(?:Caused by: )?(?:io\\.effectivelyonce\\.[\\w.]+|[\\w.]+\\.(?:Connect|Config|Debezium))Exception: (.*)");
 
@@ -34,12 +34,29 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
         return OptionText.text(config, "connector.class");
     }
 
-    /** Whether the connector is outbox-source, which polls an outbox table. */
+    /** Returns whether the connector is outbox-source, which polls an outbox table. */
     public boolean pollsOutbox() {
         return Plugins.names(className(), PollingOutboxSourceConnector.class, "Connector");
     }
 
-    /** The consumer group of a sink, with any reference to a secret unresolved. */
+    /** Returns whether the connector publishes the rows of an outbox, either by polling or through Debezium with an outbox router. */
+    public boolean readsOutbox() {
+        return pollsOutbox() || outboxRouter().isPresent();
+    }
+
+    public Optional<Map<String, String>> outboxRouter() {
+        return transform("EventRouter");
+    }
+
+    /** Returns the options of the connector's first transform whose class name has this ending. */
+    public Optional<Map<String, String>> transform(String typeEnding) {
+        return OptionText.list(config, "transforms").stream()
+                .map(name -> ConfigFiles.under("transforms." + name + ".", config))
+                .filter(options -> OptionText.text(options, "type").endsWith(typeEnding))
+                .findFirst();
+    }
+
+    /** Returns the name of a sink's consumer group, in which references to config providers are not resolved. */
     public String group() {
         String own = OptionText.text(config, "consumer.override.group.id");
         return own.isEmpty() ? "connect-" + name() : own;
@@ -50,12 +67,12 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
                 .isPresent();
     }
 
-    /** Whether stopping and resuming it makes tasks read that don't read now. */
+    /** Returns whether the connector is stopped, failed or unassigned, so that stopping and resuming it would start tasks that don't read now. */
     public boolean isStandingStill() {
         return !is("PAUSED") && (!is("RUNNING") || !failures().isEmpty());
     }
 
-    /** Whether it is stopped or all its tasks have failed, so that its group has no member. */
+    /** Returns whether the connector is stopped or all its tasks have failed, so that its consumer group has no member. */
     public boolean hasNoLiveTask() {
         return is("STOPPED") || (!failures().isEmpty() && taskStates().stream().allMatch("FAILED"::equals));
     }
@@ -64,7 +81,7 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
         return status.map(node -> node.path("tasks").findValuesAsText("state")).orElse(List.of());
     }
 
-    /** Why the connector or its tasks have failed. */
+    /** Returns the reason for each failure of the connector or its tasks, without the contents of any record. */
     public List<String> failures() {
         return traces().map(trace -> WITHOUT_VALUES
                         .matcher(trace)
@@ -78,7 +95,7 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
                 .toList();
     }
 
-    /** The records that the failures of tasks name, each with the reason of the failure. */
+    /** Returns the positions of the records at which tasks have failed, each with the reason for the failure. */
     public Map<RecordPosition, String> stoppedAt() {
         Map<RecordPosition, String> reasons = new LinkedHashMap<>();
         for (String failure : failures()) {
@@ -88,7 +105,7 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
         return reasons;
     }
 
-    /** Whether a converter or transform has stopped a task, in which case Connect names no record. */
+    /** Returns whether a converter or a transform has failed a task. Connect's stack trace names no record in that case. */
     public boolean failedBeforeTheSink() {
         return failedWith(BEFORE_THE_SINK);
     }

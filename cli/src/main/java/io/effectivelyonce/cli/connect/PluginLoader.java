@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** Prefers a plugin's own jars to the command's, as a worker does. Kafka's API is shared. */
+/** A class loader that prefers a plugin's own jars to those of the CLI, as a worker's plugin loader does. Kafka's classes come from the CLI. */
 final class PluginLoader extends URLClassLoader {
 
     private static final Pattern SHARED = Pattern.compile("(javax?|org\\.slf4j|org\\.apache\\.kafka)\\..*");
@@ -20,7 +20,7 @@ final class PluginLoader extends URLClassLoader {
         this(jars, SHARED.asMatchPredicate().negate());
     }
 
-    /** @param own the names of the classes for which the jars come first */
+    /** @param own selects the names of the classes that are loaded from the plugin's jars first */
     PluginLoader(List<Path> jars, Predicate<String> own) {
         super(jars.stream().map(PluginLoader::url).toArray(URL[]::new), PluginLoader.class.getClassLoader());
         this.own = own;

@@ -13,7 +13,7 @@ public final class PluginVersions {
 
     private PluginVersions() {}
 
-    /** The pinned version is empty, a version, or a range such as {@code [1.0,2.0)}. */
+    /** Returns the newest version that matches {@code plugin.version}, which is empty, one version, or a range such as {@code [1.0,2.0)}. */
     public static Optional<String> choose(Collection<String> versions, String pinned) {
         return versions.stream()
                 .filter(version -> allows(pinned.replace(" ", ""), version))

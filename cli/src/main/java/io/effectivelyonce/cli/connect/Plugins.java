@@ -19,16 +19,16 @@ import java.util.stream.Stream;
 import org.apache.kafka.connect.components.Versioned;
 
 /**
- * Finds converters, transforms and config providers: Kafka's transforms in the worker's own jars if those are at hand, then among the
- * command's jars, and then in the worker's {@code plugin.path}.
+ * Loads converters, transforms and config providers. Kafka's own transforms come from the worker's jars if those were found. Other plugins
+ * are sought among the CLI's jars first, and then in the worker's {@code plugin.path}.
  */
 public final class Plugins {
 
     /**
-     * A plugin that is not configured yet.
+     * An instance of a plugin that has not been configured yet.
      *
-     * @param version empty if it has none
-     * @param bundled whether the command has brought it, so that the worker's may be another version
+     * @param version empty if the plugin reports no version
+     * @param bundled whether the plugin comes from the CLI's own jars, so that the workers may have another version
      */
     public record Loaded<T>(T plugin, String type, String version, boolean bundled) {}
 
@@ -36,7 +36,7 @@ public final class Plugins {
     private final Optional<WorkersTransforms> ofWorker;
     private List<ClassLoader> installed;
 
-    /** @param libs where the worker's own jars may be, apart from the path */
+    /** @param libs the folders besides the plugin path that may contain the worker's own Kafka jars */
     Plugins(List<Path> path, List<Path> libs) {
         this.path = path;
         this.ofWorker = Stream.concat(path.stream(), libs.stream())
@@ -44,12 +44,12 @@ public final class Plugins {
                 .findFirst();
     }
 
-    /** Makes and configures a plugin, given by its class or by an alias as Connect takes them. */
+    /** Instantiates and configures a plugin, which is named by its class or by an alias that Connect would accept. */
     public <T> T create(Class<T> kind, String name, Consumer<T> configure) {
         return configured(load(kind, name, "").plugin(), configure);
     }
 
-    /** Makes a plugin in the version that its {@code plugin.version} allows. */
+    /** Instantiates the newest installed version of a plugin that its {@code plugin.version} allows. */
     public <T> Loaded<T> load(Class<T> kind, String name, String pinned) {
         Map<String, Loaded<T>> byVersion = new LinkedHashMap<>();
         Consumer<Class<? extends T>> add = type -> {
@@ -71,7 +71,7 @@ public final class Plugins {
                                 + byVersion.keySet() + "; name the folder with that version in --plugin-path"));
     }
 
-    /** One of Kafka's own plugins from the worker's jars, if those are at hand. */
+    /** Returns the worker's version of one of Kafka's own plugins; empty if the worker's jars were not found. */
     public <T> Optional<T> ofWorker(Class<T> kind, T bundled) {
         Class<?> type = bundled.getClass();
         return ofWorker.map(jars ->
@@ -121,7 +121,7 @@ public final class Plugins {
                 name + " can't be loaded (" + cause + "); add the jars that it needs to its folder");
     }
 
-    /** Whether a configuration means this class, whose simple name may be written without the suffix. */
+    /** Returns whether a name in a configuration refers to this class: by its full name, its simple name, or its simple name without the suffix. */
     public static boolean names(String name, Class<?> type, String suffix) {
         return name.equals(type.getName())
                 || name.equals(type.getSimpleName())
@@ -140,7 +140,7 @@ public final class Plugins {
         } catch (LinkageError e) {
             throw unloadable(name, e);
         } catch (ServiceConfigurationError e) {
-            return Optional.empty(); // another plugin of this folder is broken
+            return Optional.empty(); // Another plugin in this folder is broken.
         } catch (ClassNotFoundException e) {
             return Optional.empty();
         } catch (ClassCastException e) {
@@ -148,7 +148,7 @@ public final class Plugins {
         }
     }
 
-    /** Each folder in an entry of the path is a plugin. So are the jars beside them together, as when the entry is a plugin's own folder. */
+    /** Returns a class loader for each folder in an entry of the plugin path, and one for the entry's own jars, in case the entry is itself a plugin. */
     private List<ClassLoader> installed() {
         if (installed == null) {
             installed = new ArrayList<>();
@@ -174,7 +174,7 @@ public final class Plugins {
         return file.toString().endsWith(".jar");
     }
 
-    /** None if it is no folder. */
+    /** Returns no entries if the path is not a readable folder. */
     private static List<Path> entries(Path folder) {
         if (!Files.isDirectory(folder) || !Files.isReadable(folder)) {
             return List.of();

@@ -6,20 +6,20 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Asks a server again until it has an answer. */
+/** Repeats a query with pauses until it returns a result or a time limit is over. */
 public final class Polling {
     public static final Duration PAUSE = Duration.ofMillis(200);
 
     private Polling() {}
 
-    public static <T> Optional<T> until(Duration atMost, Supplier<Optional<T>> question) {
+    public static <T> Optional<T> until(Duration atMost, Supplier<Optional<T>> query) {
         Instant end = Instant.now().plus(atMost);
-        Optional<T> answer = question.get();
-        while (answer.isEmpty() && Instant.now().isBefore(end)) {
+        Optional<T> result = query.get();
+        while (result.isEmpty() && Instant.now().isBefore(end)) {
             pause(PAUSE);
-            answer = question.get();
+            result = query.get();
         }
-        return answer;
+        return result;
     }
 
     public static void pause(Duration time) {

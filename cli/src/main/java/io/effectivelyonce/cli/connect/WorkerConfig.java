@@ -14,14 +14,14 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigTransformer;
 import org.apache.kafka.common.config.provider.ConfigProvider;
 
-/** A worker's properties: how to reach Kafka, the default converters, and the config providers. */
+/** The properties of a Connect worker, from which the CLI takes Kafka's address and credentials, the default converters and the config providers. */
 public final class WorkerConfig {
     private static final Pattern CLIENT_SETTING =
             Pattern.compile("bootstrap\\.servers|isolation\\.level|(security|sasl|ssl)\\..*");
     private static final Pattern REFERENCE = Pattern.compile("\\$\\{([\\w-]+):[^}]*}");
     private static final int REQUEST_TIMEOUT_MS = 10_000;
 
-    /** Leaves time for further attempts. It includes this JVM's first handshake, which takes many seconds on an overloaded machine. */
+    /** The timeout of a call leaves time for retries, and for this JVM's first TLS handshake, which takes many seconds on an overloaded machine. */
     private static final int CALL_TIMEOUT_MS = 40_000;
 
     private final Map<String, String> props = new HashMap<>();
@@ -30,13 +30,13 @@ public final class WorkerConfig {
     private final Plugins plugins;
     private final boolean given;
 
-    /** The address and the folders, if given, replace those in the file. */
+    /** The bootstrap address and the plugin path, if they are given, replace those in the file. */
     public WorkerConfig(Optional<Path> file, Optional<String> bootstrap, List<Path> pluginPath) {
         if (file.isPresent()) {
             props.put("header.converter", "org.apache.kafka.connect.storage.SimpleHeaderConverter");
             props.putAll(ConfigFiles.properties(file.get()));
         } else {
-            // an aborted record must not be delivered to a sink that would never have seen it
+            // The worker's isolation level is unknown, and the CLI must not give a sink a record that was aborted.
             props.put("consumer.isolation.level", "read_committed");
         }
         this.given = file.isPresent();
@@ -67,12 +67,12 @@ public final class WorkerConfig {
         return plugins;
     }
 
-    /** The resolved properties that begin with the prefix, without it. */
+    /** Returns the properties whose names begin with the prefix, without the prefix and with their references resolved. */
     public Map<String, String> under(String prefix) {
         return resolve(ConfigFiles.under(prefix, props));
     }
 
-    /** The consumers' {@code auto.offset.reset}; empty if there is no file. */
+    /** Returns the {@code auto.offset.reset} of the worker's consumers; empty if the worker's properties were not given. */
     public Optional<String> offsetReset(String byDefault) {
         return given ? Optional.of(under("consumer.auto.offset.").getOrDefault("reset", byDefault)) : Optional.empty();
     }
@@ -119,7 +119,7 @@ public final class WorkerConfig {
         return REFERENCE.matcher(text).results().map(MatchResult::group).toList();
     }
 
-    /** The address and credentials of a connector's {@code consumer} or {@code producer}. */
+    /** Returns the settings for a Kafka client with the address and the credentials of a connector's {@code consumer} or {@code producer}. */
     public Map<String, Object> client(String kind, Map<String, String> connector) {
         Map<String, String> chosen = new HashMap<>(props);
         chosen.remove("isolation.level");

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Kafka's transforms, predicates and converters from a worker's own jars. They need the {@code ConfigDef} of their version, which their interfaces
- * name. So they get their own copy of those too, and are called through a proxy. Records are shared.
+ * Loads Kafka's transforms, predicates and converters from a worker's own jars. They need the {@code ConfigDef} of their Kafka version, which
+ * their interfaces mention, so these interfaces are loaded again too and are called through a proxy. The record classes are shared.
  */
 final class WorkersTransforms {
 
@@ -27,11 +27,11 @@ final class WorkersTransforms {
 
     private WorkersTransforms(List<Path> jars) {
         this.loader = new PluginLoader(jars, OWN.asMatchPredicate());
-        // the classes would report the version of the command's client
+        // The version is taken from the file's name, because the classes would report the CLI's Kafka version.
         this.version = JAR.matcher(jars.get(0).getFileName().toString()).replaceFirst("$2");
     }
 
-    /** Empty unless these files are the jars of one Kafka. */
+    /** Returns empty unless the files include the four jars of exactly one Kafka version. */
     static Optional<WorkersTransforms> among(List<Path> files) {
         List<Path> jars = files.stream()
                 .filter(file -> JAR.matcher(file.getFileName().toString()).matches())
@@ -43,7 +43,7 @@ final class WorkersTransforms {
         return type.getName().startsWith("org.apache.kafka.connect.transforms.");
     }
 
-    /** The plugin has all methods of its kind but {@code config}. */
+    /** Instantiates a plugin behind a proxy. All methods of its interface work except {@code config}, whose result has another class. */
     <T> Plugins.Loaded<T> load(Class<T> kind, String name) throws ReflectiveOperationException {
         Object plugin = loader.loadClass(name).getConstructor().newInstance();
         Map<Method, Method> theirs = new HashMap<>();

@@ -5,15 +5,15 @@ import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** Kafka's clients take longer to load than to answer, so another thread loads them while the command starts. */
+/** Preloads the classes of Kafka's clients in a background thread while the CLI starts, because loading them takes longer than their requests. */
 public final class ClientClasses {
     private ClientClasses() {}
 
-    /** Loads what has no logger, and so can precede the option that sets the level. */
+    /** Loads only classes without a logger, so that it can run before {@code --verbose} has set the log level. */
     public static void preloadProtocol() {
         inBackground(() -> {
             ApiKeys.forId(0);
-            ManagementFactory.getPlatformMBeanServer(); // each client registers itself there
+            ManagementFactory.getPlatformMBeanServer(); // Each client registers its metrics there.
         });
     }
 

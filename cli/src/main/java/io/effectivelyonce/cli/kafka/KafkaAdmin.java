@@ -15,31 +15,32 @@ import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.TimeoutException;
 
-/** Topics and consumer groups, with failures as one line. */
+/** Wraps Kafka's admin client for topics and consumer groups, and turns its failures into one-line messages with a remedy. */
 public final class KafkaAdmin implements AutoCloseable {
-    /** After this time without an answer, the address is checked, so that a wrong one needn't wait for the client's timeout. */
+    /** If a request has no response after this time, the brokers' ports are probed, so that a wrong address fails before the client's timeout. */
     private static final int PATIENCE_MS = 3_000;
 
     private static final Pattern ADDRESS = Pattern.compile("([\\w.:%-]+)]?:(\\d{1,5})");
 
-    private final Admin admin;
-    private final Object address;
+    final Admin client;
+    private final String address;
 
     public KafkaAdmin(Map<String, Object> settings) {
-        this.address = settings.get("bootstrap.servers");
+        this.address = String.valueOf(settings.get("bootstrap.servers"));
         try {
-            this.admin = Admin.create(settings);
+            this.client = Admin.create(settings);
         } catch (KafkaException e) {
             throw new CommandException("the settings for Kafka at " + address + " are unusable (" + Texts.reasonOf(e)
                     + "); check bootstrap.servers, sasl.* and ssl.* in --worker-config");
@@ -47,24 +48,24 @@ public final class KafkaAdmin implements AutoCloseable {
     }
 
     public Set<String> topics() {
-        return result(admin.listTopics().names());
+        return result(client.listTopics().names());
     }
 
     public Map<TopicPartition, OffsetAndMetadata> committed(String group) {
         Map<TopicPartition, OffsetAndMetadata> offsets =
-                new HashMap<>(result(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata()));
+                new HashMap<>(result(client.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata()));
         offsets.values().removeIf(Objects::isNull);
         return offsets;
     }
 
-    /** Fails if the group has members. */
+    /** Commits offsets for a consumer group. Kafka refuses this while the group has members. */
     public void commit(String group, Map<TopicPartition, OffsetAndMetadata> offsets) {
-        result(admin.alterConsumerGroupOffsets(group, offsets).all());
+        result(client.alterConsumerGroupOffsets(group, offsets).all());
     }
 
-    /** False if the principal lacks the right, in which case {@link #topics} leaves the topic out even if it exists. */
+    /** Returns false if this principal may not describe the topic. In that case {@link #topics} leaves the topic out even if it exists. */
     public boolean mayDescribe(String topic) {
-        return result(admin.describeTopics(List.of(topic))
+        return result(client.describeTopics(List.of(topic))
                 .topicNameValues()
                 .get(topic)
                 .toCompletionStage()
@@ -73,52 +74,59 @@ public final class KafkaAdmin implements AutoCloseable {
                 .toCompletableFuture());
     }
 
-    /** Creates a topic that keeps the last record of each key, unless it exists. */
+    /** Creates a compacted topic with one partition, unless the topic exists. */
     public void createCompacted(String topic) {
         if (!topics().contains(topic)) {
-            result(admin.createTopics(List.of(new NewTopic(topic, Optional.of(1), Optional.empty())
+            result(client.createTopics(List.of(new NewTopic(topic, Optional.of(1), Optional.empty())
                             .configs(Map.of("cleanup.policy", "compact"))))
                     .all());
         }
     }
 
-    <T> T ask(Function<Admin, Future<T>> request) {
-        return result(request.apply(admin));
+    /** Returns empty if this principal may not read the topic's configuration. */
+    public Optional<Retention> retention(String topic) {
+        ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+        Future<Config> config =
+                client.describeConfigs(List.of(resource)).values().get(resource);
+        return CommandException.valueOr(() -> Optional.of(Retention.of(result(config))), Optional.empty());
     }
 
-    /** Waits for the result of a request to these brokers. */
+    /** Waits for the result of a request to these brokers, and throws a one-line message if the request fails. */
     public <T> T result(Future<T> request) {
         try {
             try {
                 return request.get(PATIENCE_MS, TimeUnit.MILLISECONDS);
             } catch (java.util.concurrent.TimeoutException e) {
-                requireListener();
+                if (!anyListens(address, PATIENCE_MS)) {
+                    throw failure("can't be reached; check the address, and that a broker runs");
+                }
                 return request.get();
             }
         } catch (InterruptedException e) {
             throw CommandException.interrupted();
         } catch (ExecutionException e) {
-            throw new CommandException("Kafka at " + address + " " + problem(e.getCause()));
+            throw failure(problem(e.getCause()));
         }
     }
 
-    private void requireListener() {
-        if (ADDRESS.matcher(address.toString())
+    /** Returns whether one of the addresses in a list such as {@code a:9092,b:9092} accepts a TCP connection from this machine in time. */
+    public static boolean anyListens(String addresses, int millis) {
+        return ADDRESS.matcher(addresses)
                 .results()
-                .noneMatch(broker -> listens(broker.group(1), Integer.parseInt(broker.group(2)), PATIENCE_MS))) {
-            throw new CommandException(
-                    "Kafka at " + address + " can't be reached; check the address, and that a broker runs");
-        }
+                .anyMatch(found -> listens(found.group(1), Integer.parseInt(found.group(2)), millis));
     }
 
-    /** Whether an address takes a connection from this machine in time. */
-    public static boolean listens(String host, int port, int millis) {
+    private static boolean listens(String host, int port, int millis) {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(host, port), millis);
             return true;
         } catch (IOException | IllegalArgumentException e) {
             return false;
         }
+    }
+
+    private CommandException failure(String problem) {
+        return new CommandException("Kafka at " + address + " " + problem);
     }
 
     private static String problem(Throwable cause) {
@@ -129,12 +137,12 @@ public final class KafkaAdmin implements AutoCloseable {
             return "refuses access (" + cause.getMessage() + "); grant it to the principal in --worker-config";
         }
         return cause instanceof TimeoutException
-                ? "doesn't answer; check the address, and security.protocol in --worker-config"
+                ? "doesn't respond; check the address, and security.protocol in --worker-config"
                 : "reports: " + cause.getMessage();
     }
 
     @Override
     public void close() {
-        admin.close(Duration.ZERO);
+        client.close(Duration.ZERO);
     }
 }

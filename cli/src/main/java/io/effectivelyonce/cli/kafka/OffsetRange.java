@@ -1,9 +1,17 @@
 package io.effectivelyonce.cli.kafka;
 
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
-/** The offsets of a partition from one to before another. */
+/** A range of offsets in one partition. It includes the offset {@code from} and excludes the offset {@code until}. */
 public record OffsetRange(TopicPartition partition, long from, long until) {
+    /** Returns the end offset of each range by its partition. */
+    public static Map<TopicPartition, Long> ends(List<OffsetRange> ranges) {
+        return ranges.stream().collect(Collectors.toMap(OffsetRange::partition, OffsetRange::until));
+    }
+
     public long size() {
         return Math.max(0, until - from);
     }
@@ -16,7 +24,7 @@ public record OffsetRange(TopicPartition partition, long from, long until) {
         return new RecordPosition(partition, from);
     }
 
-    /** As in {@code orders:0:2 to 4}. */
+    /** Formats the range for messages, as in {@code orders:0:2 to 4}. */
     public String text() {
         return first() + (size() > 1 ? " to " + (until - 1) : "");
     }

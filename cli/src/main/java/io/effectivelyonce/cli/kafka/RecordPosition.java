@@ -11,7 +11,7 @@ import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.record.TimestampType;
 
-/** Where a record is, written as {@code TOPIC:PARTITION:OFFSET}. */
+/** The position of a record in Kafka, written as {@code TOPIC:PARTITION:OFFSET}. */
 public record RecordPosition(TopicPartition partition, long offset) {
     private static final Pattern TEXT = Pattern.compile("([\\w.-]+):(\\d{1,9}):(\\d{1,18})");
 
@@ -23,7 +23,7 @@ public record RecordPosition(TopicPartition partition, long offset) {
         return Optional.of(TEXT.matcher(text)).filter(Matcher::matches).map(RecordPosition::matched);
     }
 
-    /** The record with which a message of a sink begins. */
+    /** Returns the position of the record that a sink's error message names at its beginning. */
     public static Optional<RecordPosition> namedIn(String message) {
         return Optional.of(Coordinates.IN_MESSAGE.matcher(message))
                 .filter(Matcher::lookingAt)
@@ -39,12 +39,12 @@ public record RecordPosition(TopicPartition partition, long offset) {
                 new TopicPartition(parts.group(1), Integer.parseInt(parts.group(2))), Long.parseLong(parts.group(3)));
     }
 
-    /** The range that has only this offset. */
+    /** Returns the range that contains only this offset. */
     public OffsetRange range() {
         return new OffsetRange(partition, offset, offset + 1);
     }
 
-    /** A record at this place. */
+    /** Builds a consumer record that has this position. */
     public ConsumerRecord<byte[], byte[]> record(long timestamp, byte[] key, byte[] value, List<Header> headers) {
         return new ConsumerRecord<>(
                 partition.topic(),
@@ -60,7 +60,7 @@ public record RecordPosition(TopicPartition partition, long offset) {
                 Optional.empty());
     }
 
-    /** The same record with another value. */
+    /** Returns a copy of the record with another value. */
     public static ConsumerRecord<byte[], byte[]> withValue(ConsumerRecord<byte[], byte[]> record, byte[] value) {
         return of(record)
                 .record(

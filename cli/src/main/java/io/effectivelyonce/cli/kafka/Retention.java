@@ -1,36 +1,22 @@
 package io.effectivelyonce.cli.kafka;
 
-import io.effectivelyonce.cli.output.CommandException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.clients.admin.Config;
-import org.apache.kafka.common.config.ConfigResource;
 
 /**
- * What makes Kafka remove the records of a topic.
+ * The settings of a topic by which Kafka removes its records.
  *
- * @param time empty if their age doesn't
+ * @param time the topic's {@code retention.ms}; empty if Kafka removes no record because of its age
  */
 public record Retention(Optional<Duration> time, boolean bySize, boolean compacts) {
-    /** Empty if Kafka doesn't tell this principal. */
-    public static Optional<Retention> of(String topic, KafkaAdmin admin) {
-        ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
-        try {
-            return Optional.of(of(admin.ask(
-                    client -> client.describeConfigs(List.of(resource)).values().get(resource))));
-        } catch (CommandException e) {
-            return Optional.empty();
-        }
-    }
-
-    private static Retention of(Config topic) {
+    static Retention of(Config topic) {
         String policy = topic.get("cleanup.policy").value();
         boolean deletes = policy.contains("delete");
+        long millis = deletes ? number(topic, "retention.ms") : -1;
         return new Retention(
-                Optional.of(Duration.ofMillis(number(topic, "retention.ms")))
-                        .filter(time -> deletes && !time.isNegative()),
+                millis < 0 ? Optional.empty() : Optional.of(Duration.ofMillis(millis)),
                 deletes && number(topic, "retention.bytes") >= 0,
                 policy.contains("compact"));
     }
@@ -39,13 +25,15 @@ public record Retention(Optional<Duration> time, boolean bySize, boolean compact
         return topic.get(key) == null ? -1 : Long.parseLong(topic.get(key).value());
     }
 
-    public boolean keepsEverything() {
-        return time.isEmpty() && !bySize && !compacts;
+    /** Returns how much longer Kafka keeps a record with this timestamp at least; empty if the topic has no limit on age. */
+    public Optional<Duration> timeLeft(long timestamp) {
+        long age = Math.max(0, System.currentTimeMillis() - timestamp);
+        return time.map(kept -> Duration.ofMillis(Math.max(0, kept.toMillis() - age)));
     }
 
-    /** Whether neither age nor size has removed a record of this time or later. */
-    public boolean reaches(Instant since) {
+    /** Returns whether it is certain that neither the limit on age nor that on size has removed a record of this time or later. */
+    public boolean keepsAllSince(Instant since) {
         return !bySize
-                && time.map(kept -> Instant.now().minus(kept).isBefore(since)).orElse(true);
+                && timeLeft(since.toEpochMilli()).filter(Duration::isZero).isEmpty();
     }
 }

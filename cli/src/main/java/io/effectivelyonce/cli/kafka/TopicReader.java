@@ -22,7 +22,7 @@ import org.apache.kafka.clients.consumer.OffsetAndTimestamp;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
-/** Reads ranges of topics. It joins no group, commits nothing and creates no topic. Threads take turns. */
+/** Reads ranges of offsets from topics. It joins no consumer group, commits no offsets and creates no topics. Several threads may share it. */
 public final class TopicReader implements AutoCloseable {
     private static final Duration SILENCE = Duration.ofSeconds(30);
     private static final Duration POLL = Duration.ofMillis(20);
@@ -42,7 +42,7 @@ public final class TopicReader implements AutoCloseable {
         this.report = report;
     }
 
-    /** All that the topics have now. A topic that doesn't exist has no ranges. */
+    /** Returns the offsets that each partition of the topics has now. A topic that doesn't exist has no ranges. */
     public synchronized List<OffsetRange> ranges(Collection<String> topics) {
         List<TopicPartition> partitions = topics.stream()
                 .sorted()
@@ -57,7 +57,7 @@ public final class TopicReader implements AutoCloseable {
                 .toList();
     }
 
-    /** The same from the first record of this time or later. */
+    /** Returns the offsets of each partition from its first record whose timestamp is this time or later. */
     public synchronized List<OffsetRange> ranges(Collection<String> topics, Instant since) {
         List<OffsetRange> ranges = ranges(topics);
         if (!since.isAfter(Instant.EPOCH)) {
@@ -78,13 +78,13 @@ public final class TopicReader implements AutoCloseable {
                         "there is no record at " + position + "; check the topic, partition and offset"));
     }
 
-    /** Empty if Kafka has no record at this place. */
+    /** Returns empty if Kafka has no record at this position. */
     public Optional<ConsumerRecord<byte[], byte[]>> find(RecordPosition position) {
         boolean exists = ranges(List.of(position.partition().topic())).stream().anyMatch(all -> all.contains(position));
         return exists ? firstOfEach(List.of(position.range())).stream().findFirst() : Optional.empty();
     }
 
-    /** A range with nothing but the markers of transactions has none. */
+    /** Returns the first record of each range. A range that is empty, or has only transaction markers, contributes no record. */
     public List<ConsumerRecord<byte[], byte[]>> firstOfEach(List<OffsetRange> ranges) {
         List<ConsumerRecord<byte[], byte[]>> first = new ArrayList<>();
         readWhile(ranges, batch -> {
@@ -94,7 +94,7 @@ public final class TopicReader implements AutoCloseable {
         return first;
     }
 
-    /** Passes on the records in batches, each of one partition and in its order. The action must not use this reader. */
+    /** Passes the records to the action in batches, each from one partition and in offset order. The action must not use this reader. */
     public void read(List<OffsetRange> ranges, Consumer<List<ConsumerRecord<byte[], byte[]>>> action) {
         readWhile(ranges, batch -> {
             action.accept(batch);
@@ -102,7 +102,7 @@ public final class TopicReader implements AutoCloseable {
         });
     }
 
-    /** The same, but a partition is left as soon as the predicate answers false. */
+    /** Reads like {@link #read}, but stops reading a partition as soon as the predicate returns false for one of its batches. */
     public synchronized void readWhile(
             List<OffsetRange> ranges, Predicate<List<ConsumerRecord<byte[], byte[]>>> wantsMore) {
         List<OffsetRange> open = new ArrayList<>(ranges);

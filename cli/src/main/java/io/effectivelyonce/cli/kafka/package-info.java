@@ -1,2 +1,2 @@
-/** Reading topics and the offsets of groups. */
+/** Reads records, offsets, retention settings and transactions from Kafka. */
 package io.effectivelyonce.cli.kafka;

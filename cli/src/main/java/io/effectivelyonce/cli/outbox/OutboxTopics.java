@@ -5,50 +5,55 @@ import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.EventSearch;
+import io.effectivelyonce.core.config.OptionText;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/** The topics to which an outbox router sends rows, and how their records name the row. */
+/** Knows the topics to which a connector's outbox router sends rows, and the headers by which their records identify the row. */
 public record OutboxTopics(Connector connector, Map<String, String> router, Cluster cluster) {
+    public OutboxTopics(Connector connector, Cluster cluster) {
+        this(connector, cluster.worker().resolve(connector.outboxRouter().orElse(Map.of())), cluster);
+    }
 
-    /** What has become of an outbox row, in the words that every command prints. */
+    /** The outcomes of an outbox row, in the words that every subcommand prints. */
     public enum RowOutcome {
         WAITING,
         NOT_DUE,
         PUBLISHED,
         QUARANTINED,
-        /** It is marked as published, and no record of it was found. */
+        /** The polling source has marked the row as published, but no record of the row was found. */
         MARKED,
-        /** Debezium has passed it, and no record of it was found. */
+        /** Debezium has read past the row, but no record of the row was found. */
         MISSING,
         NOT_PENDING,
         CANNOT_KNOW
     }
 
-    /** The topics that Connect has seen the connector write to, and those that the transform names. */
+    /** Returns the topics to which Connect has seen the connector write, and those that the router's options name literally. */
     public Set<String> names() {
-        Set<String> topics = Stream.of("route.topic.replacement", "quarantine.topic")
-                .flatMap(option -> Stream.ofNullable(router.get(option)))
-                .filter(topic -> !topic.isBlank() && !topic.contains("$"))
-                .collect(Collectors.toCollection(TreeSet::new));
+        Set<String> topics = new TreeSet<>(List.of(OptionText.text(router, "route.topic.replacement"), quarantine()));
+        topics.removeIf(topic -> topic.isEmpty() || topic.contains("$"));
         if (connector.status().isPresent()) {
             try {
                 topics.addAll(cluster.connect().topics(connector.name()));
             } catch (CommandException e) {
-                cluster.report()
-                        .note("Connect doesn't tell the topics of " + connector + ", so only " + topics
-                                + " are known.");
+                String known = ", so only " + topics + " are known.";
+                cluster.report().note("Connect doesn't tell the topics of " + connector + known);
             }
         }
         return topics;
     }
 
-    /** The id of the row that a record was made of, also in the quarantine. JsonConverter writes headers in quotes. */
+    /** Returns the topic for invalid rows, or an empty string if the router has none. */
+    public String quarantine() {
+        return OptionText.text(router, "quarantine.topic");
+    }
+
+    /** Returns the event id of the row behind a record, also in the quarantine topic. It removes the quotes that JsonConverter puts around headers. */
     public Optional<String> idOf(ConsumerRecord<byte[], byte[]> record) {
         return Texts.header(record, "outbox.fault.event.id")
                 .or(() -> Texts.header(record, router.getOrDefault("event.id.header", "id")))
@@ -58,7 +63,7 @@ public record OutboxTopics(Connector connector, Map<String, String> router, Clus
                 .map(EventSearch::canonical);
     }
 
-    /** Why a record is in the quarantine; empty if it isn't. */
+    /** Returns the reason for which the router sent a record to the quarantine topic; empty for any other record. */
     public static Optional<String> faultOf(ConsumerRecord<byte[], byte[]> record) {
         return Texts.header(record, "outbox.fault.reason");
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.cli.connect.Connector;
+import io.effectivelyonce.cli.connect.SourceDatabase;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.kafka.TopicReader;
 import io.effectivelyonce.cli.outbox.OutboxTopics.RowOutcome;
@@ -12,8 +13,6 @@ import io.effectivelyonce.cli.output.Row;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.EventSearch;
-import io.effectivelyonce.database.DatabaseOptions;
-import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.source.OutboxInspector;
 import io.effectivelyonce.source.config.RouterOptions;
 import io.effectivelyonce.source.table.OutboxRowStatus;
@@ -31,7 +30,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.connect.data.Struct;
 
-/** What has become of chosen events in one polled outbox. Only a record in Kafka shows that a row was published; its mark doesn't. */
+/** Traces chosen events through the outbox of one polling source. A row counts as published only if Kafka has its record, whatever its mark says. */
 public final class OutboxTrace {
     private static final int MOST = 1_000;
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -42,7 +41,7 @@ public final class OutboxTrace {
     private final List<Row> rows = new ArrayList<>();
     private boolean found;
 
-    /** Asks the database and Kafka. What can't be asked becomes a row that says so. */
+    /** Queries the database and Kafka. If a query fails, the output gets a row with the reason. */
     public OutboxTrace(Connector connector, Cluster cluster, EventSearch search) {
         this.connector = connector;
         this.cluster = cluster;
@@ -50,13 +49,9 @@ public final class OutboxTrace {
         try (OutboxInspector outbox = OutboxInspector.open(cluster.worker().resolve(connector.config()))) {
             trace(outbox);
         } catch (SQLException e) {
-            unanswered(SqlStateClassifier.beforeAnyRecord(
-                            DatabaseOptions.kindOf(cluster.worker().resolve(connector.config())),
-                            "asking its database from this machine",
-                            e)
-                    .getMessage());
+            addFailure(SourceDatabase.classify(e, connector, cluster.worker()).getMessage());
         } catch (CommandException | KafkaException e) {
-            unanswered(Texts.messageOf(e));
+            addFailure(Texts.messageOf(e));
         }
     }
 
@@ -64,27 +59,25 @@ public final class OutboxTrace {
         return rows;
     }
 
-    /** Whether the outbox or one of its topics has a chosen event. */
+    /** Returns whether the outbox or one of its topics has one of the chosen events. */
     public boolean hasFound() {
         return found;
     }
 
     private void trace(OutboxInspector outbox) throws SQLException {
-        // the table first: a row that is marked by now has its record by now
+        // The table is read before Kafka, because a row is marked only after its record has been written.
         Map<String, OutboxRowStatus> inTable = inTable(outbox);
-        OutboxTopics outboxTopics = new OutboxTopics(
-                connector, outbox.router().map(RouterOptions::options).orElse(Map.of()), cluster);
+        OutboxTopics outboxTopics = new OutboxTopics(connector, cluster);
         Set<String> topics = outboxTopics.names();
         Set<String> withoutRecord = new LinkedHashSet<>(inTable.keySet());
         for (ConsumerRecord<byte[], byte[]> record : records(topics, outboxTopics, inTable.keySet())) {
             Optional<String> id = outboxTopics.idOf(record);
             Optional<String> fault = OutboxTopics.faultOf(record);
-            boolean pending = id.map(inTable::get)
-                    .filter(state -> state == OutboxRowStatus.WAITING)
-                    .isPresent();
+            boolean pending = id.isPresent() && inTable.get(id.get()) == OutboxRowStatus.WAITING;
+            RowOutcome outcome = fault.isPresent() ? RowOutcome.QUARANTINED : RowOutcome.PUBLISHED;
             add(
                     id,
-                    fault.isPresent() ? RowOutcome.QUARANTINED : RowOutcome.PUBLISHED,
+                    outcome,
                     Optional.of(RecordPosition.of(record)),
                     fault.orElse(pending ? "its row is not marked yet" : ""));
             id.ifPresent(withoutRecord::remove);
@@ -105,11 +98,8 @@ public final class OutboxTrace {
                 "its row doesn't meet pending.condition, or is pending but has a mark" + noRecord
                         + "; look at the row's status";
         };
-        add(
-                Optional.of(id),
-                state == OutboxRowStatus.EXCLUDED ? RowOutcome.NOT_PENDING : RowOutcome.valueOf(state.name()),
-                Optional.empty(),
-                why);
+        RowOutcome outcome = state == OutboxRowStatus.EXCLUDED ? RowOutcome.NOT_PENDING : RowOutcome.valueOf(state.name());
+        add(Optional.of(id), outcome, Optional.empty(), why);
     }
 
     private Map<String, OutboxRowStatus> inTable(OutboxInspector outbox) throws SQLException {
@@ -128,7 +118,7 @@ public final class OutboxTrace {
         return states;
     }
 
-    /** In a JSON column the database has only searched for the text. */
+    /** Checks the key exactly if it is a field of a JSON column, because the database has then only searched the column for the key's text. */
     private static boolean hasKey(Struct row, String path, String wanted) {
         if (row.schema().field(path) != null) {
             return true;
@@ -168,7 +158,7 @@ public final class OutboxTrace {
         }
     }
 
-    private void unanswered(String why) {
+    private void addFailure(String why) {
         add(Optional.empty(), RowOutcome.CANNOT_KNOW, Optional.empty(), why);
     }
 

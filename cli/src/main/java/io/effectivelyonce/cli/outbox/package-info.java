@@ -1,2 +1,2 @@
-/** What the command finds in the outbox of outbox-source. */
+/** Follows the rows of an outbox table into their Kafka topics, for the subcommands {@code trace} and {@code verify}. */
 package io.effectivelyonce.cli.outbox;

@@ -1,8 +1,10 @@
 package io.effectivelyonce.cli.output;
 
 import java.nio.file.Path;
+import java.util.function.Supplier;
+import org.apache.kafka.common.KafkaException;
 
-/** Ends a command with one line that says what was found and what to do. */
+/** Ends a subcommand with an exit code and a one-line message, which says what was found and what the operator should do. */
 public final class CommandException extends RuntimeException {
     private final int exitCode;
 
@@ -15,7 +17,7 @@ public final class CommandException extends RuntimeException {
         this.exitCode = exitCode;
     }
 
-    /** The command could go on, but that would not be safe. */
+    /** Returns the exception for a subcommand that stops because continuing would not be safe. */
     public static CommandException refused(String reason) {
         return new CommandException(reason, ExitCodes.ATTENTION);
     }
@@ -24,7 +26,7 @@ public final class CommandException extends RuntimeException {
         return new CommandException(remedy, ExitCodes.USAGE);
     }
 
-    /** The cause's message is left out, because that of a parser quotes the file. */
+    /** Returns the exception for an unreadable file. It leaves out the cause's message, because a parser's message quotes the file. */
     public static CommandException unreadable(Path file, Exception cause) {
         return new CommandException(file + " can't be read (" + cause.getClass().getSimpleName()
                 + "); check its path, permissions and format");
@@ -33,6 +35,15 @@ public final class CommandException extends RuntimeException {
     public static CommandException interrupted() {
         Thread.currentThread().interrupt();
         return new CommandException("interrupted; run the command again to finish");
+    }
+
+    /** Returns the query's result, or the fallback if the query fails because a server, a secret or a permission is unavailable here. */
+    public static <T> T valueOr(Supplier<T> query, T fallback) {
+        try {
+            return query.get();
+        } catch (CommandException | KafkaException e) {
+            return fallback;
+        }
     }
 
     public int exitCode() {

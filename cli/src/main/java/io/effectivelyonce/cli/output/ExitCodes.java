@@ -1,6 +1,6 @@
 package io.effectivelyonce.cli.output;
 
-/** What scripts can rely on. */
+/** The exit codes of the CLI. Scripts rely on them, so they must not change. */
 public final class ExitCodes {
     public static final int OK = 0;
     public static final int ATTENTION = 1;

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The output of a command: text as it comes, or one JSON object at the end. Progress goes to the standard error. */
+/** Writes the output of a subcommand, either as text while it runs or as one JSON object at its end. Progress goes to standard error. */
 public final class Report implements AutoCloseable {
     private static final Duration PROGRESS_EVERY = Duration.ofSeconds(3);
     private static final int SUMMARY_ROWS = 20;
@@ -48,18 +48,18 @@ public final class Report implements AutoCloseable {
         print(name + ": " + Objects.toString(Texts.plain(value), "-"));
     }
 
-    /** A member that only JSON has. */
+    /** Adds a member to the JSON output, and prints nothing in the text output. */
     public void json(String name, Object value) {
         members.put(name, value);
     }
 
-    /** All rows have the same cells. */
+    /** Prints a table, whose rows must all have the same columns. */
     public void table(String name, List<Row> rows) {
         members.put(name, rows.stream().map(Row::json).toList());
         printRows(rows);
     }
 
-    /** The same, but the text has only the first rows of those that matter most. */
+    /** Prints a table of which the text output has at most twenty rows, with the urgent ones first. The JSON output has all rows. */
     public void summary(String name, List<Row> rows, Predicate<Row> urgent) {
         members.put(name, rows.stream().map(Row::json).toList());
         if (rows.size() <= SUMMARY_ROWS) {
@@ -95,16 +95,16 @@ public final class Report implements AutoCloseable {
     public void note(String sentence) {
         notes.add(sentence);
         separate();
-        // a command stays on one line, so that it can be pasted
+        // A note that contains a command line is not wrapped, so that the operator can paste it.
         printWrapped(sentence, "", !sentence.contains("effectively-once ") && !sentence.contains(", add: "));
     }
 
-    /** Each activity has its own clock, so that long work shows although it consists of short reads. */
+    /** Restarts the progress timer of an activity. Each activity has its own timer, so that a long job of many short reads still shows progress. */
     public void beginProgress(String activity) {
         lastProgress.put(activity, nanoTime.getAsLong());
     }
 
-    /** May be called often; work that ends quickly shows nothing. The largest total stands for an unknown one. */
+    /** Prints an activity's progress at most every three seconds, so that quick work prints nothing. A total of {@code Long.MAX_VALUE} means unknown. */
     public void progress(String activity, long done, long total) {
         long now = nanoTime.getAsLong();
         if (done < total && now - lastProgress.computeIfAbsent(activity, first -> now) > PROGRESS_EVERY.toNanos()) {

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 
-/** Named values in their order: a line of a table, and an object in JSON. */
+/** One row of the CLI's output. It is printed as a line of a table with further lines below it, or as an object in the JSON output. */
 public final class Row {
     private final Map<String, Object> cells = new LinkedHashMap<>();
     private final Map<String, Object> below = new LinkedHashMap<>();
@@ -18,19 +18,19 @@ public final class Row {
         return this;
     }
 
-    /** A value that is too long for a column, and gets a line below the row unless it is empty. A map gets one for each entry. */
+    /** Adds a value that is too long for a column. Unless it is empty, it is printed on a line below the row; a map gets a line for each entry. */
     public Row below(String name, Object value) {
         below.put(name, Texts.plain(value));
         return this;
     }
 
-    /** A value that only JSON has. There it replaces a cell of the same name. */
+    /** Adds a value that only the JSON output has, where it replaces a cell of the same name. */
     public Row field(String name, Object value) {
         fields.put(name, Texts.plain(value));
         return this;
     }
 
-    /** Whether it has a value of this name below it. */
+    /** Returns whether a line with this name is printed below the row. */
     public boolean has(String name) {
         return !Objects.toString(below.get(name), "").isEmpty();
     }

@@ -17,7 +17,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.connect.errors.ConnectException;
 
-/** How values are written for a terminal. */
+/** Converts values and exceptions to text that is safe to print on a terminal. */
 public final class Texts {
     private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
 
@@ -25,7 +25,7 @@ public final class Texts {
 
     private Texts() {}
 
-    /** Kafka's message about an invalid option quotes the value, also if it comes from a config provider. */
+    /** Removes the value from Kafka's message about an invalid option, because that value may be a secret from a config provider. */
     public static String withoutInvalidValue(String message) {
         return INVALID_VALUE.matcher(message).replaceAll("Invalid value for configuration ");
     }
@@ -35,7 +35,7 @@ public final class Texts {
     }
 
     /**
-     * The message of the innermost Kafka exception, because Kafka's clients wrap the reason in "Failed to construct". Other causes, such as
+     * Returns the message of the innermost Kafka exception, because Kafka's clients wrap the reason in "Failed to construct". Other causes, such as
      * those about sasl.jaas.config, are left out, because they may quote a password.
      */
     public static String reasonOf(KafkaException e) {
@@ -54,7 +54,7 @@ public final class Texts {
                         .collect(Collectors.joining())));
     }
 
-    /** The text in lines that are broken between words. */
+    /** Breaks the text between words into lines of at most this many columns. */
     static List<String> wrapped(String text, int columns, String indent) {
         List<String> lines = new ArrayList<>();
         String rest = text;
@@ -71,12 +71,12 @@ public final class Texts {
         return lines;
     }
 
-    /** Null stays null. */
+    /** Decodes bytes as UTF-8, and returns null for null. */
     public static String of(byte[] bytes) {
         return bytes == null ? null : new String(bytes, UTF_8);
     }
 
-    /** The last header of this name; empty also if it is null. */
+    /** Returns the text of the record's last header with this name; empty if there is no such header or its value is null. */
     public static Optional<String> header(ConsumerRecord<?, ?> record, String name) {
         return Optional.ofNullable(record.headers().lastHeader(name)).map(header -> of(header.value()));
     }
@@ -85,7 +85,7 @@ public final class Texts {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** The value as a text, number, map or null. */
+    /** Converts a value to one of the types that the output supports: a string, a number, a boolean, a map or null. */
     static Object plain(Object value) {
         if (value instanceof Optional<?> optional) {
             return plain(optional.orElse(null));

@@ -1,2 +1,2 @@
-/** Tables, JSON, errors and exit codes. */
+/** Writes the CLI's output as tables or JSON, and defines its errors and exit codes. */
 package io.effectivelyonce.cli.output;

@@ -1,69 +1,76 @@
 package io.effectivelyonce.cli.status;
 
+import io.effectivelyonce.cli.kafka.KafkaAdmin;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
+import io.effectivelyonce.cli.kafka.Retention;
 import io.effectivelyonce.cli.kafka.Transactions;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.cli.sink.SinkOffsets;
 import io.effectivelyonce.sink.task.TaskNote;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
-/** What a sink has still to read, with the notes that its tasks have left beside their offsets. */
+/** The records that a sink has yet to commit, with the notes that its tasks have stored in the metadata of their committed offsets. */
 final class Backlog {
-    /** A note's time is rounded down to minutes. */
-    private static final Duration NOTE_AGE = Duration.ofMinutes(1);
+    /** A task rounds the time in its note down to whole minutes, so a note can look older than it is by this much. */
+    private static final Duration NOTE_PRECISION = Duration.ofMinutes(1);
 
-    /** A healthy task has committed what came before this time. */
+    /**
+     * An unread record and the time until its topic's retention lets Kafka remove it. Kafka removes whole segments, so it may stay longer.
+     *
+     * @param left zero if Kafka may remove the record at any time
+     */
+    record Expiry(RecordPosition record, Duration left, Retention retention) {}
+
+    /** A healthy task has committed every record that arrived before this time. */
     final Instant overdue;
 
     final List<OffsetRange> ranges;
     final Map<TopicPartition, OffsetAndMetadata> commits;
-    /** The first uncommitted record of each partition that has one. */
+    /** The first uncommitted record of each partition that has one, with the oldest record first. */
     final List<ConsumerRecord<byte[], byte[]>> waiting;
-    /** The open transactions that the sink can't read past. */
+    /** The open Kafka transactions that keep the sink from reading further. */
     final List<Transactions.Open> transactions;
 
     Backlog(Sink sink) {
         this.overdue = Instant.now()
-                .minus(sink.worker().commitInterval().multipliedBy(2))
-                .minusSeconds(5);
+                .minus(sink.worker().commitInterval().multipliedBy(2).plusSeconds(5));
         this.ranges = sink.ranges();
         this.commits = sink.commits();
         SinkOffsets positions = sink.offsets();
-        this.waiting = sink.reader()
-                .firstOfEach(ranges.stream()
-                        .map(range -> range.notBefore(positions.start(range)))
-                        .toList());
-        Object isolation =
-                sink.worker().client("consumer", sink.connector().config()).get("isolation.level");
-        this.transactions = String.valueOf(isolation).trim().equalsIgnoreCase("read_committed") && !ranges.isEmpty()
-                ? new Transactions(sink.admin()).open(ranges)
-                : List.of();
+        List<OffsetRange> unread = ranges.stream()
+                .map(range -> range.notBefore(positions.start(range)))
+                .toList();
+        this.waiting = sink.reader().firstOfEach(unread).stream()
+                .sorted(Comparator.comparingLong(ConsumerRecord::timestamp))
+                .toList();
+        Map<String, Object> consumer =
+                sink.worker().client("consumer", sink.connector().config());
+        boolean committedOnly = String.valueOf(consumer.get("isolation.level")).matches("(?i)\\s*read_committed\\s*");
+        this.transactions =
+                committedOnly && !ranges.isEmpty() ? new Transactions(sink.admin()).open(ranges) : List.of();
     }
 
-    /** The offsets from the first waiting records on. */
+    /** Returns the number of uncommitted offsets that the sink can read now. */
     long readable() {
-        Map<TopicPartition, Long> ends =
-                ranges.stream().collect(Collectors.toMap(OffsetRange::partition, OffsetRange::until));
+        Map<TopicPartition, Long> ends = OffsetRange.ends(ranges);
         return waiting.stream()
-                .map(RecordPosition::of)
-                .mapToLong(first -> ends.get(first.partition()) - first.offset())
+                .mapToLong(first -> ends.get(RecordPosition.of(first).partition()) - first.offset())
                 .sum();
     }
 
     long lag() {
-        return readable()
-                + transactions.stream()
-                        .mapToLong(open -> open.heldBack().size())
-                        .sum();
+        return transactions.stream().map(open -> open.heldBack().size()).reduce(readable(), Long::sum);
     }
 
     boolean hangs(Transactions.Open transaction) {
@@ -75,20 +82,29 @@ final class Backlog {
     }
 
     Optional<TaskNote> recentNote(TopicPartition partition) {
-        return note(partition).filter(note -> note.written().plus(NOTE_AGE).isAfter(overdue));
+        return note(partition)
+                .filter(note -> note.written().plus(NOTE_PRECISION).isAfter(overdue));
     }
 
-    /** The offsets that the tasks commit in a second; empty if they have noted none lately. */
+    /** Returns the offsets that the tasks commit per second. It is empty without a backlog, or if no task has noted its rate lately. */
     Optional<Double> rate() {
-        return Optional.of(ranges.stream()
-                        .flatMap(range -> recentNote(range.partition()).stream())
-                        .mapToDouble(note -> note.reading().rate())
-                        .sum())
-                .filter(rate -> rate > 0 && !waiting.isEmpty());
+        double rate = ranges.stream()
+                .flatMap(range -> recentNote(range.partition()).stream())
+                .mapToDouble(note -> note.reading().rate())
+                .sum();
+        return rate > 0 && !waiting.isEmpty() ? Optional.of(rate) : Optional.empty();
     }
 
-    /** How long the records that wait now will take at that rate. */
-    Optional<Duration> timeNeeded() {
-        return rate().map(rate -> Duration.ofSeconds((long) Math.ceil(lag() / rate)));
+    /** Returns the unread record that Kafka may remove first because of its age. */
+    Optional<Expiry> firstToExpire(KafkaAdmin admin) {
+        Map<String, Optional<Retention>> retentions = new HashMap<>();
+        List<Expiry> expiries = new ArrayList<>();
+        for (ConsumerRecord<byte[], byte[]> record : waiting) {
+            Optional<Retention> retention = retentions.computeIfAbsent(record.topic(), admin::retention);
+            retention
+                    .flatMap(known -> known.timeLeft(record.timestamp()))
+                    .ifPresent(left -> expiries.add(new Expiry(RecordPosition.of(record), left, retention.get())));
+        }
+        return expiries.stream().min(Comparator.comparing(Expiry::left));
     }
 }

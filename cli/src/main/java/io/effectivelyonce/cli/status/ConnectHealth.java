@@ -2,53 +2,44 @@ package io.effectivelyonce.cli.status;
 
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.kafka.RecordPosition;
+import java.util.List;
 import java.util.Optional;
 
-/** The troubles that Connect itself reports. */
+/** Diagnoses a connector from the state that Connect's REST API reports for it and its tasks. */
 final class ConnectHealth {
     private ConnectHealth() {}
 
+    /** Returns empty if the connector and its tasks are running, or if the connector was read from a file. */
     static Optional<Health> of(Connector connector) {
         if (!connector.failures().isEmpty()) {
-            return Optional.of(failed(connector));
+            String why = connector.failures().get(0);
+            return Optional.of(new Health(Health.State.FAILED, why, remedy(connector, why)));
         }
         if (connector.is("PAUSED") || connector.is("STOPPED")) {
-            return Optional.of(Health.of(
-                    connector.is("PAUSED") ? Health.State.PAUSED : Health.State.STOPPED,
-                    "",
-                    "run an interrupted command again, or PUT /connectors/" + connector + "/resume"));
+            String remedy = "run an interrupted command again, or PUT /connectors/" + connector + "/resume";
+            return Optional.of(
+                    new Health(connector.is("PAUSED") ? Health.State.PAUSED : Health.State.STOPPED, "", remedy));
         }
-        boolean lacksTask =
-                connector.taskStates().isEmpty() || connector.taskStates().contains("UNASSIGNED");
-        return connector
-                .status()
-                .filter(known -> lacksTask)
-                .map(known -> Health.of(
-                        Health.State.UNASSIGNED,
-                        "a task runs on no worker",
-                        "wait for the rebalance (scheduled.rebalance.max.delay.ms), or start the missing worker"));
+        List<String> tasks = connector.taskStates();
+        if (connector.status().isPresent() && (tasks.isEmpty() || tasks.contains("UNASSIGNED"))) {
+            String remedy = "wait for the rebalance (scheduled.rebalance.max.delay.ms), or start the missing worker";
+            return Optional.of(new Health(Health.State.UNASSIGNED, "a task runs on no worker", remedy));
+        }
+        return Optional.empty();
     }
 
-    private static Health failed(Connector connector) {
-        String why = connector.failures().get(0);
-        if (why.contains("behavior.on.unknown")) {
-            return Health.of(Health.State.FAILED, why, "see: effectively-once unknown list " + connector);
+    private static String remedy(Connector connector, String failure) {
+        if (failure.contains("behavior.on.unknown")) {
+            return "see: effectively-once unknown list " + connector;
         }
         if (connector.failedWith(".InvalidRowException")) {
-            return Health.of(
-                    Health.State.FAILED,
-                    why,
-                    "correct the transform's option if it names the wrong column; if only this row is wrong, set"
-                            + " behavior.on.invalid.row=quarantine");
+            return "correct the transform's option if it names the wrong column; if only this row is wrong, set"
+                    + " behavior.on.invalid.row=quarantine";
         }
-        boolean atRecord =
-                connector.status().orElseThrow().path("type").asText().equals("sink")
-                        && (connector.failedBeforeTheSink()
-                                || RecordPosition.namedIn(why).isPresent());
-        return Health.of(
-                Health.State.FAILED,
-                why,
-                "repair the cause and POST /connectors/" + connector + "/restart?includeTasks=true"
-                        + (atRecord ? ", or see: effectively-once skip " + connector : ""));
+        boolean isSink = connector.status().orElseThrow().path("type").asText().equals("sink");
+        boolean atRecord = connector.failedBeforeTheSink()
+                || RecordPosition.namedIn(failure).isPresent();
+        return "repair the cause and POST /connectors/" + connector + "/restart?includeTasks=true"
+                + (isSink && atRecord ? ", or see: effectively-once skip " + connector : "");
     }
 }

@@ -1,7 +1,7 @@
 package io.effectivelyonce.cli.status;
 
 import io.effectivelyonce.cli.connect.Connector;
-import io.effectivelyonce.cli.connect.DebeziumLogin;
+import io.effectivelyonce.cli.connect.SourceDatabase;
 import io.effectivelyonce.cli.connect.WorkerConfig;
 import io.effectivelyonce.core.config.OptionText;
 import io.effectivelyonce.core.connector.ServerCheck;
@@ -10,15 +10,15 @@ import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseError;
 import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.Sql;
-import io.effectivelyonce.database.SqlStateClassifier;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Logs in to the database of a Debezium connector as that does. */
+/** Diagnoses a Debezium connector by logging in to its database with its credentials. On PostgreSQL it also checks publication and grants. */
 final class DebeziumHealth {
+    private static final Health RUNNING = new Health(Health.State.RUNNING, "", "");
     private static final String SNAPSHOT_TABLES = "snapshot.include.collection.list";
 
     private static final String UNPUBLISHED = """
@@ -26,7 +26,7 @@ final class DebeziumHealth {
             WHERE NOT EXISTS (SELECT FROM pg_publication_tables
                               WHERE pubname = ? AND schemaname || '.' || tablename ~* ('^(' || pattern || ')$'))""";
 
-    /** Only a snapshot reads the tables, and it comes before Debezium uses its slot. */
+    /** Finds the grants that a snapshot lacks. If the replication slot is active, the snapshot is over and Debezium needs no grant. */
     private static final String MISSING_GRANTS = """
             SELECT DISTINCT format('GRANT %s TO %I', privilege, current_user)
             FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace, LATERAL (VALUES
@@ -39,68 +39,49 @@ final class DebeziumHealth {
 
     private DebeziumHealth() {}
 
-    /** Empty if there is nothing to report, as for any other connector. */
-    static Optional<Health> of(Connector connector, WorkerConfig worker) throws SQLException {
-        return switch (DebeziumLogin.database(connector.className())) {
-            case "Postgres" -> postgres(worker.resolve(connector.config()));
-            case "MySql", "MariaDb" -> mySql(worker.resolve(connector.config()));
-            default -> Optional.empty();
-        };
-    }
-
-    private static Optional<Health> postgres(Map<String, String> debezium) throws SQLException {
-        try (Connection connection = connect(DebeziumLogin.postgres(debezium))) {
-            Optional<Health> unpublished = "pgoutput".equals(debezium.get("plugin.name"))
-                    ? publication(connection, debezium)
-                    : Optional.empty();
-            return unpublished.isPresent() ? unpublished : snapshot(connection, debezium);
+    /** Returns the state RUNNING if nothing is wrong, and for a connector whose database the CLI doesn't support. */
+    static Health of(Connector connector, WorkerConfig worker) throws SQLException {
+        Optional<ConnectionConfig> login = SourceDatabase.login(connector, worker);
+        if (login.isEmpty()) {
+            return RUNNING;
         }
-    }
-
-    /** Debezium repeats a snapshot that is refused, and stays RUNNING. */
-    private static Optional<Health> snapshot(Connection connection, Map<String, String> debezium) throws SQLException {
-        if (OptionText.text(debezium, "snapshot.mode").matches("(?i)no_data|never")) {
-            return Optional.empty();
-        }
-        String list = debezium.containsKey(SNAPSHOT_TABLES) ? SNAPSHOT_TABLES : "table.include.list";
-        List<String> grants = Sql.texts(
-                connection,
-                MISSING_GRANTS,
-                OptionText.list(debezium, list).toArray(String[]::new),
-                debezium.getOrDefault("slot.name", "debezium"));
-        return grants.isEmpty()
-                ? Optional.empty()
-                : Optional.of(Health.of(
-                        Health.State.STUCK,
-                        "its role may not read a table for the snapshot",
-                        "run " + String.join("; ", grants)));
-    }
-
-    private static Optional<Health> publication(Connection connection, Map<String, String> debezium)
-            throws SQLException {
-        String name = debezium.getOrDefault("publication.name", "dbz_publication");
-        String[] tables = OptionText.list(debezium, "table.include.list").toArray(String[]::new);
-        return Sql.text(connection, UNPUBLISHED, tables, name)
-                .map(missing -> Health.of(
-                        Health.State.STUCK,
-                        missing + " is not in publication " + name,
-                        "run ALTER PUBLICATION " + name + " ADD TABLE with it; earlier rows need a snapshot"));
-    }
-
-    private static Optional<Health> mySql(Map<String, String> debezium) throws SQLException {
-        try (Connection connection = connect(DebeziumLogin.mySql(debezium))) {
-            return Optional.empty();
+        boolean postgres = login.get().kind() == DatabaseKind.POSTGRES;
+        try (Connection connection = ConnectionFactory.connect(login.get().within(ServerCheck.LIMIT_SECONDS))) {
+            return postgres ? checkPublication(connection, worker.resolve(connector.config())) : RUNNING;
         } catch (SQLException e) {
-            // the server has answered, and Debezium's driver may have settings that this connection lacks
-            if (SqlStateClassifier.beforeAnyRecord(DatabaseKind.MYSQL, "connecting", e)
-                    .is(DatabaseError.LoginProblem.SETTING)) {
-                return Optional.empty();
+            // MySQL has responded, and Debezium's driver may have the setting that this connection lacks.
+            if (!postgres && SourceDatabase.classify(e, connector, worker).is(DatabaseError.LoginProblem.SETTING)) {
+                return RUNNING;
             }
             throw e;
         }
     }
 
-    private static Connection connect(ConnectionConfig login) throws SQLException {
-        return ConnectionFactory.connect(login.within(ServerCheck.LIMIT_SECONDS));
+    private static Health checkPublication(Connection connection, Map<String, String> options) throws SQLException {
+        String name = options.getOrDefault("publication.name", "dbz_publication");
+        Optional<String> missing = "pgoutput".equals(options.get("plugin.name"))
+                ? Sql.text(connection, UNPUBLISHED, patterns(options, "table.include.list"), name)
+                : Optional.empty();
+        if (missing.isPresent()) {
+            return Health.stuck(
+                    missing.get() + " is not in publication " + name,
+                    "run ALTER PUBLICATION " + name + " ADD TABLE with it; earlier rows need a snapshot");
+        }
+        return checkGrants(connection, options);
+    }
+
+    /** If the database refuses a snapshot, Debezium retries it forever while Connect reports the connector as RUNNING. */
+    private static Health checkGrants(Connection connection, Map<String, String> options) throws SQLException {
+        String[] tables =
+                patterns(options, options.containsKey(SNAPSHOT_TABLES) ? SNAPSHOT_TABLES : "table.include.list");
+        List<String> grants =
+                Sql.texts(connection, MISSING_GRANTS, tables, options.getOrDefault("slot.name", "debezium"));
+        return grants.isEmpty() || OptionText.text(options, "snapshot.mode").matches("(?i)no_data|never")
+                ? RUNNING
+                : Health.stuck("its role may not read a table for the snapshot", "run " + String.join("; ", grants));
+    }
+
+    private static String[] patterns(Map<String, String> options, String list) {
+        return OptionText.list(options, list).toArray(String[]::new);
     }
 }

@@ -1,21 +1,16 @@
 package io.effectivelyonce.cli.status;
 
-import io.effectivelyonce.cli.connect.Connector;
 import java.time.Instant;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
-/** What {@code status} says of a connector. */
-public record Health(
-        State state,
-        Optional<Long> lag,
-        Optional<Instant> since,
-        String why,
-        String remedy,
-        List<Notice> notices,
-        Map<Figure, Number> figures) {
-    /** RUNNING is Connect's word, for a connector whose progress the command can't see. */
+/**
+ * The state of a connector, with its cause and the remedy.
+ *
+ * @param since the time at which the state began, if that is known
+ * @param remedy empty if the state needs no attention
+ */
+public record Health(State state, String why, String remedy, Optional<Instant> since) {
+    /** The states that {@code status} prints. RUNNING is Connect's word, for a connector whose progress the CLI can't see. */
     public enum State {
         MOVING,
         IDLE,
@@ -30,41 +25,20 @@ public record Health(
         STOPPED
     }
 
-    /** The numbers that are known of some connectors. Their names are those of the metrics. */
-    public enum Figure {
-        OPEN_DEAD_LETTERS,
-        REQUESTS_IN_DOUBT,
-        RETENTION_LEFT_SECONDS,
-        BACKLOG_SECONDS
+    Health(State state, String why, String remedy) {
+        this(state, why, remedy, Optional.empty());
     }
 
-    /** For a connector about which Kafka could not be asked. */
-    public static Health unanswered(Connector connector, String problem) {
-        return ConnectHealth.of(connector)
-                .orElseGet(() -> of(State.CANNOT_KNOW, problem, "repair that, and ask again"));
+    static Health stuck(String why, String remedy) {
+        return new Health(State.STUCK, why, remedy);
     }
 
-    static Health of(State state, String why, String remedy) {
-        return new Health(state, Optional.empty(), Optional.empty(), why, remedy, List.of(), Map.of());
+    /** A server that the CLI's machine can't reach may still be reachable for the worker, so the connector's state is unknown. */
+    static Health unreachable(String why) {
+        return new Health(State.CANNOT_KNOW, why, "check that server, or ask from a worker's machine");
     }
 
-    Health beginning(Instant time) {
-        return new Health(state, lag, Optional.of(time), why, remedy, notices, figures);
-    }
-
-    Health withState(State other) {
-        return new Health(other, lag, since, why, remedy, notices, figures);
-    }
-
-    Health withRemedy(String other) {
-        return new Health(state, lag, since, why, other, notices, figures);
-    }
-
-    Health with(long lagging, List<Notice> found, Map<Figure, Number> known) {
-        return new Health(state, Optional.of(lagging), since, why, remedy, List.copyOf(found), known);
-    }
-
-    public boolean isFine() {
-        return remedy.isEmpty() && notices.stream().noneMatch(Notice::urgent);
+    Health withSince(Instant time) {
+        return new Health(state, why, remedy, Optional.of(time));
     }
 }

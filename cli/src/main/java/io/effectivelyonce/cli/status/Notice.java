@@ -3,13 +3,13 @@ package io.effectivelyonce.cli.status;
 import java.time.Duration;
 
 /**
- * What {@code status} says of a connector beside its state.
+ * A line that {@code status} prints below a connector's state, such as the number of open dead letters.
  *
- * @param text what was found, and what to do
- * @param urgent whether it needs attention now, and isn't only advice
+ * @param text the finding and its remedy
+ * @param urgent true if the finding makes {@code status} exit with 1, and false if it is only advice
  */
 public record Notice(Kind kind, String text, boolean urgent) {
-    /** The names of the lines, of the fields in JSON, and of the label in the metrics. */
+    /** The subjects of notices, in the order in which they are printed. Each names a line, a JSON member and a metric's label. */
     public enum Kind {
         RATE,
         TRANSACTION,
@@ -17,20 +17,24 @@ public record Notice(Kind kind, String text, boolean urgent) {
         EXPIRES,
         OFFSETS,
         REJECTED,
-        UNKNOWN,
         SKIPPED,
+        UNKNOWN,
         SHARED,
         QUEUE,
         NOT_PENDING,
         ADVICE
     }
 
-    /** The others are advice, which {@code --verbose} shows. */
-    public boolean isAlwaysShown() {
+    /** Returns false for a notice that is only advice, which the text output has only with {@code --verbose}. */
+    boolean isAlwaysShown() {
         return urgent || kind == Kind.LOST || kind == Kind.NOT_PENDING;
     }
 
-    /** As in "3 d", "5 h" or "90 s": the largest unit of which it has two. */
+    Notice join(Notice other) {
+        return new Notice(kind, text + ". " + other.text, urgent || other.urgent);
+    }
+
+    /** Formats a duration in the largest unit that fits into it twice, as in "3 d", "5 h" or "90 s". */
     static String roughly(Duration time) {
         if (time.toDays() >= 2) {
             return time.toDays() + " d";

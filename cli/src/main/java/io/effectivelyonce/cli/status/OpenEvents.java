@@ -10,59 +10,59 @@ import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.core.config.OptionText;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.KafkaException;
 
-/** The events that a sink has passed, and that wait for a person: open dead letters, skipped records, and requests in doubt. */
+/** Counts a sink's events that need an operator: open dead letters, skipped records, and HTTP requests whose result is in doubt. */
 final class OpenEvents {
-    /** More would take longer than {@code status} may. */
+    /** Checking more dead letters than this would make {@code status} too slow. */
     private static final int MOST_DEAD_LETTERS = 5_000;
 
-    private static final String DELIVERY_TABLE = "delivery.connection.url";
+    private static final String DELIVERY_URL = "delivery.connection.url";
+
+    /** The number of dead letters in the queue, open or not. */
+    final long queued;
+    /** True if the queue has dead letters, and all of them were sent again or dismissed. */
+    final boolean areDeadLettersSettled;
+    /** True if a count is missing because a server could not be queried. */
+    boolean countFailed;
 
     private final Sink sink;
     private final Servers servers;
-    private final List<Notice> notices = new ArrayList<>();
-    private final long queued;
-    private final Optional<Long> deadLetters;
-    private final Optional<Long> inDoubt;
-    private boolean unanswered;
+    private final ConnectorStatus status;
 
-    OpenEvents(Sink sink, Servers servers) {
+    /** Adds the counts to the connector's status, as notices and gauges. */
+    OpenEvents(Sink sink, Servers servers, ConnectorStatus status) {
         this.sink = sink;
         this.servers = servers;
+        this.status = status;
         this.queued = DeadLetterQueue.ranges(sink).stream()
                 .mapToLong(OffsetRange::size)
                 .sum();
-        this.deadLetters = countDeadLetters();
+        Optional<Long> deadLetters = queued == 0 ? Optional.of(0L) : countDeadLetters();
+        deadLetters.ifPresent(count -> status.gauges.put(ConnectorStatus.Gauge.OPEN_DEAD_LETTERS, count));
+        this.areDeadLettersSettled = queued > 0 && deadLetters.equals(Optional.of(0L));
         if (DecisionTopic.read(sink).all().stream().anyMatch(decision -> decision.kind() == Decision.Kind.SKIPPED)) {
-            count(
-                    Notice.Kind.SKIPPED,
-                    "skipped records that are not settled",
-                    "verify",
-                    () -> new SinkEvidence(sink).openSkips(sink.reader()).size());
+            LongSupplier skips =
+                    () -> new SinkEvidence(sink).openSkips(sink.reader()).size();
+            count(Notice.Kind.SKIPPED, "skipped records that are not settled", "verify", skips);
         }
-        this.inDoubt =
-                OptionText.text(sink.connector().config(), DELIVERY_TABLE).isEmpty()
+        Optional<Long> inDoubt =
+                OptionText.text(sink.connector().config(), DELIVERY_URL).isEmpty()
                         ? Optional.of(0L)
                         : count(Notice.Kind.UNKNOWN, "requests in doubt", "unknown list", this::requestsInDoubt);
+        inDoubt.ifPresent(count -> status.gauges.put(ConnectorStatus.Gauge.REQUESTS_IN_DOUBT, count));
     }
 
     private Optional<Long> countDeadLetters() {
         if (queued > MOST_DEAD_LETTERS) {
-            notices.add(new Notice(
-                    Notice.Kind.REJECTED,
-                    queued + " dead letters are too many to check here; see: effectively-once dead-letters list "
-                            + sink.name() + ". If none is open, delete the queue and create it again",
-                    true));
+            String text = queued + " dead letters are too many to check here; see: effectively-once dead-letters list "
+                    + sink.name() + ". If none is open, delete the queue and create it again";
+            status.add(Notice.Kind.REJECTED, text, true);
             return Optional.empty();
         }
-        return queued == 0
-                ? Optional.of(0L)
-                : count(Notice.Kind.REJECTED, "open dead letters", "dead-letters list", this::openDeadLetters);
+        return count(Notice.Kind.REJECTED, "open dead letters", "dead-letters list", this::openDeadLetters);
     }
 
     private long openDeadLetters() {
@@ -81,50 +81,21 @@ final class OpenEvents {
                 .orElse(0);
     }
 
-    private Optional<Long> count(Notice.Kind kind, String what, String command, LongSupplier counting) {
-        String problem;
+    private Optional<Long> count(Notice.Kind kind, String what, String command, LongSupplier counter) {
         try {
-            // asked first, because the sink's own client would wait much longer
-            Optional<String> away = servers.unreachable(DELIVERY_TABLE).or(() -> servers.unreachable("connection.url"));
-            if (away.isEmpty()) {
-                long count = counting.getAsLong();
-                if (count > 0) {
-                    notices.add(new Notice(
-                            kind,
-                            what + ": " + count + "; see: effectively-once " + command + " " + sink.name(),
-                            true));
-                }
-                return Optional.of(count);
+            // The ports are probed first, because the sink's own client would wait much longer for a dead server.
+            servers.unreachable(DELIVERY_URL, "connection.url").ifPresent(server -> {
+                throw new CommandException(server + " can't be reached from this machine");
+            });
+            long count = counter.getAsLong();
+            if (count > 0) {
+                status.add(kind, what + ": " + count + "; see: effectively-once " + command + " " + sink.name(), true);
             }
-            problem = away.get() + " can't be reached from this machine";
+            return Optional.of(count);
         } catch (CommandException | KafkaException e) {
-            problem = Texts.messageOf(e);
+            countFailed = true;
+            status.add(kind, what + " can't be counted: " + Texts.messageOf(e), true);
+            return Optional.empty();
         }
-        unanswered = true;
-        notices.add(new Notice(kind, what + " can't be counted: " + problem, true));
-        return Optional.empty();
-    }
-
-    /** Empty if they couldn't be counted. */
-    Optional<Long> deadLetters() {
-        return deadLetters;
-    }
-
-    Optional<Long> inDoubt() {
-        return inDoubt;
-    }
-
-    /** Whether the queue has letters, all of which were sent again or dismissed. */
-    boolean areSettled() {
-        return queued > 0 && deadLetters.equals(Optional.of(0L));
-    }
-
-    /** Whether a server that had to be asked gave no answer. */
-    boolean isUnanswered() {
-        return unanswered;
-    }
-
-    List<Notice> notices() {
-        return notices;
     }
 }

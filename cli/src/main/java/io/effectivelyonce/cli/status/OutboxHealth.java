@@ -5,132 +5,107 @@ import io.effectivelyonce.cli.connect.Polling;
 import io.effectivelyonce.cli.connect.WorkerConfig;
 import io.effectivelyonce.cli.kafka.KafkaAdmin;
 import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.source.OutboxInspector;
 import io.effectivelyonce.source.OutboxStatus;
 import io.effectivelyonce.source.Stall;
+import io.effectivelyonce.source.table.LeftAlone;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.apache.kafka.common.KafkaException;
 
-/** The health of outbox-source. An outbox moves only if the command has seen a row leave it. */
-record OutboxHealth(Connector connector, WorkerConfig worker) {
+/** Diagnoses the polling outbox source from its table. The source counts as moving only if the CLI has seen it publish a row. */
+record OutboxHealth(OutboxInspector outbox, OutboxStatus rows, Connector connector, WorkerConfig worker) {
     private static final Duration OVERDUE = Duration.ofMinutes(2);
 
-    /** For a connector of which Connect reports no trouble. */
-    Health running() throws SQLException {
-        try (OutboxInspector outbox = inspector()) {
-            OutboxStatus status = outbox.status();
-            return withRows(stuck(outbox, status).orElseGet(() -> flowing(status)), status);
-        }
-    }
-
-    private static Health withRows(Health health, OutboxStatus status) {
-        List<Notice> notices = status.advice().stream()
-                .map(text -> status.leftAlone()
-                        .filter(rows -> rows.text().equals(text))
-                        .map(rows -> new Notice(Notice.Kind.NOT_PENDING, text, rows.heldByMark() > 0))
-                        .orElse(new Notice(Notice.Kind.ADVICE, text, false)))
-                .toList();
-        return health.with(status.unpublished(), notices, Map.of());
-    }
-
-    private static Health flowing(OutboxStatus status) {
-        if (status.unpublished() == 0) {
-            return Health.of(Health.State.IDLE, "", "");
-        }
-        return status.oldest().filter(age -> age.compareTo(OVERDUE) > 0).isPresent()
-                ? since(
-                        status,
-                        Health.of(Health.State.BEHIND, status.line(), "if the lag doesn't fall, see the worker's log"))
-                : Health.of(Health.State.MOVING, status.line(), "");
-    }
-
-    /** Adds the waiting rows to what Connect reports. A failed task stays failed, which already names the cause. */
-    Health halted(Health reported) {
-        try (OutboxInspector outbox = inspector()) {
-            OutboxStatus status = outbox.status();
-            if (status.unpublished() == 0) {
-                return withRows(reported, status);
+    /**
+     * Adds the number of unpublished rows and the advice about the table to the connector's status, and returns the source's health.
+     *
+     * @param reported the problem that Connect reports for the connector, if it reports one
+     */
+    static Health of(ConnectorStatus status, WorkerConfig worker, Optional<Health> reported) throws SQLException {
+        try (OutboxInspector outbox = OutboxInspector.open(worker.resolve(status.connector.config()))) {
+            OutboxStatus rows = outbox.status();
+            status.lag = Optional.of(rows.unpublished());
+            for (String text : rows.advice()) {
+                Optional<LeftAlone> notPending =
+                        rows.leftAlone().filter(each -> each.text().equals(text));
+                boolean urgent =
+                        notPending.filter(each -> each.heldByMark() > 0).isPresent();
+                status.add(notPending.isPresent() ? Notice.Kind.NOT_PENDING : Notice.Kind.ADVICE, text, urgent);
             }
-            String cause = switch (reported.state()) {
-                case PAUSED -> "the connector is paused";
-                case STOPPED -> "the connector is stopped";
-                default -> reported.why();
-            };
-            Health.State state = reported.state() == Health.State.FAILED ? reported.state() : Health.State.STUCK;
-            return withRows(since(status, Health.of(state, cause + "; " + status.line(), reported.remedy())), status);
-        } catch (SQLException | CommandException | KafkaException e) {
+            OutboxHealth source = new OutboxHealth(outbox, rows, status.connector, worker);
+            return reported.isPresent() ? source.halted(reported.get()) : source.watchNextRow();
+        }
+    }
+
+    /** A source that doesn't run is stuck if rows wait for it. A failed source keeps the state FAILED, which already needs attention. */
+    private Health halted(Health reported) {
+        if (rows.unpublished() == 0) {
             return reported;
         }
+        Health.State state = reported.state();
+        String cause = reported.why().isEmpty() ? "the connector is " + Texts.word(state) : reported.why();
+        return withBacklog(state == Health.State.FAILED ? state : Health.State.STUCK, cause + "; ", reported.remedy());
     }
 
-    /** Watches the next row until it has left, the task has noted a cause, or the task should have done either. */
-    private Optional<Health> stuck(OutboxInspector outbox, OutboxStatus status) throws SQLException {
+    /** Waits until the task has published the next row or has noted why it can't. A running task does either within a known time. */
+    private Health watchNextRow() throws SQLException {
         Optional<List<String>> next = outbox.next();
         long end = System.nanoTime() + outbox.reactionTime().toNanos();
         do {
             Optional<Stall> stall = outbox.stall();
             if (stall.isPresent()) {
-                return Optional.of(
-                        stalled(stall.get(), status).beginning(stall.get().since()));
+                return stalled(stall.get()).withSince(stall.get().since());
             }
             if (next.isEmpty() || !outbox.isPending(next.get())) {
-                return Optional.empty();
+                return flowing();
             }
             Polling.pause(Polling.PAUSE);
         } while (System.nanoTime() - end < 0);
-        String cause = outbox.problem()
-                .orElse("no task has taken a row for " + outbox.reactionTime().toSeconds() + " s, or noted why");
-        return Optional.of(
-                since(
-                        status,
-                        Health.of(
-                                Health.State.STUCK,
-                                cause + "; " + status.line(),
-                                "check that the connector runs and that its worker reaches the database; see the worker's log")));
+        String silence = "no task has taken a row for " + outbox.reactionTime().toSeconds() + " s, or noted why";
+        String remedy = "check that the connector runs and that its worker reaches the database; see the worker's log";
+        return withBacklog(Health.State.STUCK, outbox.problem().orElse(silence) + "; ", remedy);
     }
 
-    private Health stalled(Stall stall, OutboxStatus status) {
-        List<String> missing = missing(stall.topics());
-        if (!missing.isEmpty()) {
-            return Health.of(
-                    Health.State.STUCK,
-                    "the topic " + String.join(", ", missing) + " doesn't exist; " + status.line(),
-                    "create it, or set topic.creation.default.partitions and topic.creation.default.replication.factor");
+    private Health flowing() {
+        if (rows.unpublished() == 0) {
+            return new Health(Health.State.IDLE, "", "");
         }
-        return Health.of(
-                Health.State.STUCK,
-                stall.reason() + "; " + status.line(),
-                stall.topics().isEmpty()
-                        ? "repair that; the task continues by itself"
-                        : "check the brokers, a schema registry, and the size limits of the producer and the topic");
+        return rows.oldest().filter(age -> age.compareTo(OVERDUE) > 0).isPresent()
+                ? withBacklog(Health.State.BEHIND, "", "if the lag doesn't fall, see the worker's log")
+                : new Health(Health.State.MOVING, rows.line(), "");
     }
 
-    /** None if Kafka can't be asked: the task's own note is then the best answer. */
-    private List<String> missing(List<String> topics) {
-        if (topics.isEmpty()) {
-            return topics;
+    private Health stalled(Stall stall) {
+        if (stall.topics().isEmpty()) {
+            return Health.stuck(stall.reason() + "; " + rows.line(), "repair that; the task continues by itself");
         }
+        List<String> missing = new ArrayList<>(stall.topics());
+        // If Kafka can't be queried, no topic counts as missing, and the task's own note is the best explanation.
+        missing.removeAll(CommandException.valueOr(this::existingTopics, Set.copyOf(missing)));
+        if (missing.isEmpty()) {
+            return Health.stuck(
+                    stall.reason() + "; " + rows.line(),
+                    "check the brokers, a schema registry, and the size limits of the producer and the topic");
+        }
+        return Health.stuck(
+                "the topic " + String.join(", ", missing) + " doesn't exist; " + rows.line(),
+                "create it, or set topic.creation.default.partitions and topic.creation.default.replication.factor");
+    }
+
+    private Set<String> existingTopics() {
         try (KafkaAdmin admin = new KafkaAdmin(worker.client("producer", connector.config()))) {
-            Set<String> existing = admin.topics();
-            return topics.stream().filter(topic -> !existing.contains(topic)).toList();
-        } catch (CommandException | KafkaException e) {
-            return List.of();
+            return admin.topics();
         }
     }
 
-    private static Health since(OutboxStatus status, Health health) {
-        return status.oldest()
-                .map(age -> health.beginning(Instant.now().minus(age)))
-                .orElse(health);
-    }
-
-    private OutboxInspector inspector() {
-        return OutboxInspector.open(worker.resolve(connector.config()));
+    /** Returns a health that names the unpublished rows after the cause, and that began with the oldest of these rows. */
+    private Health withBacklog(Health.State state, String cause, String remedy) {
+        return new Health(state, cause + rows.line(), remedy, rows.oldest().map(Instant.now()::minus));
     }
 }

@@ -3,33 +3,32 @@ package io.effectivelyonce.cli.status;
 import io.effectivelyonce.cli.output.Texts;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** The answers of {@code status} in Prometheus' text format, for what only Kafka knows and no worker shows. */
+/** Writes the results of {@code status} in Prometheus' text format. They include figures that only Kafka knows and no worker exports. */
 public final class PrometheusText {
-    /** The format wants the lines of a metric together. */
+    /** The lines of each metric by its name, because the format requires that they stand together. */
     private final Map<String, StringBuilder> metrics = new LinkedHashMap<>();
 
-    public PrometheusText(Instant time) {
+    public PrometheusText(Instant time, List<ConnectorStatus> connectors) {
         add("status_time_seconds", "", time.getEpochSecond());
+        connectors.forEach(this::add);
     }
 
-    public void add(String connector, Health health) {
-        String label = "connector=\""
-                + connector.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + "\"";
-        add("state", "{" + label + ",state=\"" + Texts.word(health.state()) + "\"}", 1);
-        health.lag().ifPresent(lag -> add("lag", "{" + label + "}", lag));
-        health.figures()
-                .forEach((figure, value) -> add(figure.name().toLowerCase(Locale.ROOT), "{" + label + "}", value));
-        for (Notice notice : health.notices()) {
-            if (notice.urgent()) {
-                add("needs_attention", "{" + label + ",kind=\"" + Texts.word(notice.kind()) + "\"}", 1);
-            }
-        }
+    private void add(ConnectorStatus status) {
+        String name = status.connector.name();
+        String label = "{connector=\"" + name.replaceAll("[\\\\\"]", "\\\\$0").replace("\n", "\\n") + "\"";
+        add("state", label + ",state=\"" + Texts.word(status.health.state()) + "\"}", 1);
+        status.lag.ifPresent(lag -> add("lag", label + "}", lag));
+        status.gauges.forEach((gauge, value) -> add(gauge.name().toLowerCase(Locale.ROOT), label + "}", value));
+        status.notices.keySet().stream()
+                .filter(status::isUrgent)
+                .forEach(kind -> add("needs_attention", label + ",kind=\"" + Texts.word(kind) + "\"}", 1));
     }
 
-    private void add(String name, String labels, Number value) {
+    private void add(String name, String labels, long value) {
         String metric = "effectively_once_" + name;
         metrics.computeIfAbsent(metric, absent -> new StringBuilder("# TYPE " + metric + " gauge\n"))
                 .append(metric + labels + " " + value + "\n");

@@ -8,12 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds out whether a sink's dead letter queue has lost letters, or will. Connect creates it with the brokers' defaults. */
+/** Checks whether Kafka has removed dead letters from a sink's queue, or will. Connect creates the queue with the brokers' default retention. */
 public final class QueueRetention {
     private QueueRetention() {}
 
-    /** Empty if there is no queue, or it has and keeps everything. */
-    public static Optional<Notice> of(Sink sink, boolean hasOpenLetters) {
+    /** Returns empty if the sink has no dead letter queue, or if the queue has lost nothing and keeps its records forever. */
+    public static Optional<Notice> of(Sink sink, boolean hasOpenDeadLetters) {
         List<OffsetRange> ranges = DeadLetterQueue.ranges(sink);
         if (ranges.isEmpty()) {
             return Optional.empty();
@@ -21,28 +21,24 @@ public final class QueueRetention {
         String queue = ranges.get(0).partition().topic();
         long removed = ranges.stream().mapToLong(OffsetRange::from).sum();
         if (removed > 0) {
-            return notice(
-                    "Kafka has removed " + removed + " of the dead letters in " + queue
-                            + ", open or not. Find their records with"
-                            + " effectively-once verify " + sink.name() + " --since beginning; when those"
-                            + " and the other letters are settled, delete the queue and create it with"
-                            + " retention.ms=-1",
-                    true);
+            String text = "Kafka has removed " + removed + " of the dead letters in " + queue + ", open or not. Find"
+                    + " their records with effectively-once verify " + sink.name()
+                    + " --since beginning; when those and"
+                    + " the other dead letters are settled, delete the queue and create it with retention.ms=-1";
+            return notice(text, true);
         }
-        Optional<Retention> retention = Retention.of(queue, sink.admin());
+        Optional<Retention> retention = sink.admin().retention(queue);
         if (retention.isEmpty()) {
             return notice(
-                    "it isn't known whether " + queue + " keeps its letters; grant DESCRIBE_CONFIGS on it", false);
+                    "it isn't known whether " + queue + " keeps its dead letters; grant DESCRIBE_CONFIGS on it", false);
         }
-        return retention
-                .filter(known -> !known.keepsEverything())
-                .flatMap(known -> notice(queue + " " + forgetting(known, queue), hasOpenLetters));
+        return removalWarning(retention.get(), queue, hasOpenDeadLetters);
     }
 
-    private static String forgetting(Retention retention, String queue) {
+    private static Optional<Notice> removalWarning(Retention retention, String queue, boolean urgent) {
         List<String> when = new ArrayList<>();
         List<String> settings = new ArrayList<>(List.of("retention.ms=-1"));
-        // a dead letter has its record's timestamp
+        // A dead letter has the timestamp of the rejected record, so its age counts from the event.
         retention.time().ifPresent(time -> when.add("its event is " + Notice.roughly(time) + " old"));
         if (retention.bySize()) {
             when.add("it is full");
@@ -52,9 +48,10 @@ public final class QueueRetention {
             when.add("another has the same key");
             settings.add("cleanup.policy=delete");
         }
-        return "loses a letter when " + String.join(" or ", when)
+        String text = queue + " loses a dead letter when " + String.join(" or ", when)
                 + "; run kafka-configs.sh --bootstrap-server $KAFKA --alter --topic " + queue + " --add-config "
                 + String.join(",", settings);
+        return when.isEmpty() ? Optional.empty() : notice(text, urgent);
     }
 
     private static Optional<Notice> notice(String text, boolean urgent) {

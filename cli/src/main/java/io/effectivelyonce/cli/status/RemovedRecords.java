@@ -12,14 +12,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
-/** The records that Kafka has removed before a sink committed them, as its offsets and earlier commands show. */
+/** Finds the records that Kafka removed before a sink had committed them, from the sink's offsets and from losses that earlier commands stored. */
 public final class RemovedRecords {
-
-    /** A task may have written such a record without committing its offset, so its absence from Kafka doesn't show that it had no effect. */
+    /** The advice begins with a look at the target, because a task may have written a removed record without committing its offset. */
     public static final String REMEDY =
             "look in the target for the effects of these events, and publish those that lack theirs again from their source";
 
@@ -27,79 +27,72 @@ public final class RemovedRecords {
 
     private final Sink sink;
     private final LostOffsets losses;
-    private final Optional<String> hidden;
+    private final Optional<String> decisionsReadError;
 
-    /** Single offsets of which nothing tells whether they held a record or the marker of a transaction. */
+    /** Single removed offsets for which it is unknown whether they held a record or only the commit marker of a transaction. */
     private final List<OffsetRange> doubtful = new ArrayList<>();
 
     public RemovedRecords(Sink sink) {
         this(sink, sink.ranges(), sink.commits());
     }
 
-    /** The ranges are all that the sink's topics have. */
+    /** The ranges must be all offsets that the partitions of the sink's topics have now. */
     public RemovedRecords(Sink sink, List<OffsetRange> ranges, Map<TopicPartition, OffsetAndMetadata> commits) {
         Decisions decisions = DecisionTopic.read(sink);
         this.sink = sink;
         this.losses = new LostOffsets(decisions);
-        this.hidden = decisions.readError();
-        for (OffsetRange range : ranges) {
-            OffsetAndMetadata commit = commits.get(range.partition());
-            if (commit != null) {
-                Optional<TaskNote.Reading> noted =
-                        TaskNote.parse(commit.metadata()).map(TaskNote::reading);
-                noted.stream()
-                        .flatMap(reading -> reading.lost().stream())
-                        .forEach(gap -> losses.add(
-                                new OffsetRange(range.partition(), gap.from(), gap.until()),
-                                true,
-                                part -> heldRecords(part, range)));
-                long next = Math.max(
-                        commit.offset(), noted.map(TaskNote.Reading::passed).orElse(0L));
-                boolean notRunning = sink.connector().hasNoLiveTask();
-                // The offset 0 is also how an operator asks for a replay. Only a note shows that a task has stopped
-                // there.
-                if (next > 0 || (notRunning && noted.isPresent())) {
-                    losses.add(
-                            new OffsetRange(range.partition(), next, range.from()),
-                            notRunning,
-                            part -> heldRecords(part, range));
-                }
-            }
+        this.decisionsReadError = decisions.readError();
+        ranges.stream()
+                .filter(range -> commits.containsKey(range.partition()))
+                .forEach(range -> findLosses(range, commits.get(range.partition())));
+    }
+
+    private void findLosses(OffsetRange present, OffsetAndMetadata commit) {
+        Predicate<OffsetRange> heldRecords = gap -> heldRecords(gap, present);
+        Optional<TaskNote.Reading> noted = TaskNote.parse(commit.metadata()).map(TaskNote::reading);
+        for (TaskNote.Gap gap : noted.map(TaskNote.Reading::lost).orElse(List.of())) {
+            losses.add(new OffsetRange(present.partition(), gap.from(), gap.until()), true, heldRecords);
+        }
+        long next =
+                Math.max(commit.offset(), noted.map(TaskNote.Reading::passed).orElse(0L));
+        boolean notRunning = sink.connector().hasNoLiveTask();
+        // An operator also commits the offset 0 to request a replay. Only a task's note shows that it stopped there.
+        if (next > 0 || (notRunning && noted.isPresent())) {
+            losses.add(new OffsetRange(present.partition(), next, present.from()), notRunning, heldRecords);
         }
     }
 
-    /** A committed offset often is that of a marker. A record that is written in a transaction takes two offsets with its own marker. */
+    /** A gap of one offset is often only a transaction's commit marker, because a record in a transaction would take two offsets with its marker. */
     private boolean heldRecords(OffsetRange gap, OffsetRange present) {
-        Transactions transactions = new Transactions(sink.admin());
-        if (gap.size() == 1 && transactions.areUsed(gap.partition())) {
-            return false;
+        if (gap.size() > 1) {
+            return true;
         }
-        boolean held = gap.size() > 1 || endsWithARecord(present) || transactions.areUnused(gap.partition());
-        if (!held && present.size() == 0) {
+        Optional<Boolean> transactional = new Transactions(sink.admin()).areUsedIn(gap.partition());
+        if (transactional.isPresent()) {
+            return !transactional.get();
+        }
+        if (present.size() == 0) {
             doubtful.add(gap);
         }
-        return held;
+        // A partition that is written in transactions would end with a marker, and not with a record.
+        OffsetRange lastOffset = present.notBefore(present.until() - 1);
+        return !sink.reader().firstOfEach(List.of(lastOffset)).isEmpty();
     }
 
-    private boolean endsWithARecord(OffsetRange present) {
-        return !sink.reader()
-                .firstOfEach(List.of(present.notBefore(present.until() - 1)))
-                .isEmpty();
-    }
-
-    /** Those that nobody has acknowledged. */
+    /** Returns the removed offsets whose loss no operator has acknowledged. */
     public List<OffsetRange> lost() {
         return losses.open();
     }
 
-    /** Stores new losses with the decisions, because a task knows only of its own. Returns why that has failed. */
+    /** Stores new losses in the decisions topic, because a restarted task forgets them. Returns a warning if they could not be stored. */
     public Optional<String> keep() {
         if (losses.toKeep().isEmpty()) {
             return Optional.empty();
         }
-        // without reading the topic, each run would store them again
-        return hidden.or(this::store)
-                .map(why -> "A restart of the task erases the loss of " + named(lost())
+        // Nothing is stored if the topic can't be read, because every run would then store the same losses again.
+        return decisionsReadError
+                .or(this::store)
+                .map(why -> "A restart of the task erases the loss of " + describe(lost())
                         + " from status, because it can't be kept: " + why);
     }
 
@@ -112,26 +105,23 @@ public final class RemovedRecords {
         }
     }
 
-    /** Also keeps what it reports. */
-    Optional<Notice> report() {
+    /** Adds a notice about the losses to the connector's status, and stores new losses in the decisions topic. */
+    void report(ConnectorStatus status) {
         if (!lost().isEmpty()) {
-            return Optional.of(new Notice(
-                    Notice.Kind.LOST,
-                    "Kafka removed " + named(lost())
-                            + " before the sink had finished them; " + REMEDY
-                            + ", then run: effectively-once acknowledge " + sink.name()
-                            + keep().map(problem -> ". " + problem).orElse(""),
-                    true));
+            String text = "Kafka removed " + describe(lost()) + " before the sink had finished them; " + REMEDY
+                    + ", then run: effectively-once acknowledge " + sink.name();
+            status.add(Notice.Kind.LOST, text, true);
+            keep().ifPresent(warning -> status.add(Notice.Kind.LOST, warning, true));
+        } else if (!doubtful.isEmpty()) {
+            String doubt = "that was no record if the topic is written in transactions";
+            status.add(Notice.Kind.LOST, "Kafka removed " + describe(doubtful) + " unread; " + doubt, false);
+        } else if (decisionsReadError.isPresent()) {
+            status.add(
+                    Notice.Kind.LOST, "nothing is known of earlier losses, because " + decisionsReadError.get(), false);
         }
-        return Optional.of(doubtful)
-                .filter(gaps -> !gaps.isEmpty())
-                .map(gaps -> "Kafka removed " + named(gaps)
-                        + " unread; that was no record if the topic is written in transactions")
-                .or(() -> hidden.map(why -> "nothing is known of earlier losses, because " + why))
-                .map(text -> new Notice(Notice.Kind.LOST, text, false));
     }
 
-    private static String named(List<OffsetRange> gaps) {
+    private static String describe(List<OffsetRange> gaps) {
         return gaps.stream().limit(MOST_NAMED).map(OffsetRange::text).collect(Collectors.joining(", "))
                 + (gaps.size() > MOST_NAMED ? " and " + (gaps.size() - MOST_NAMED) + " more ranges" : "");
     }

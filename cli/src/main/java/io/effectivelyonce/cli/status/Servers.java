@@ -1,37 +1,27 @@
 package io.effectivelyonce.cli.status;
 
 import io.effectivelyonce.cli.connect.Connector;
+import io.effectivelyonce.cli.connect.SourceDatabase;
 import io.effectivelyonce.cli.connect.WorkerConfig;
 import io.effectivelyonce.cli.kafka.KafkaAdmin;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.core.config.OptionText;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.kafka.common.KafkaException;
 
-/** The servers in a connector's configuration. */
+/** Names the servers in a connector's configuration by host and port, and tests whether they accept a TCP connection. */
 final class Servers {
-    private static final List<String> OPTIONS = List.of("http.api.url", "connection.url", "delivery.connection.url");
+    private static final String[] URL_OPTIONS = {"http.api.url", "connection.url", "delivery.connection.url"};
     private static final Pattern AUTHORITY =
             Pattern.compile("(?:^|,)\\s*([a-z:-]+)://(?:[^/?#]*@)?((?:[^/?#,]|,(?![^/]*://))+)");
-    private static final Pattern HOST = Pattern.compile("([\\w.-]+|\\[[\\w:.%]+])(?::(\\d{1,5}))?");
+    private static final Pattern HOST = Pattern.compile("([\\w.-]+|\\[[\\w:.%]+])(?::\\d{1,5})?");
     private static final Map<String, Integer> PORTS =
             Map.of("http", 80, "https", 443, "postgresql", 5432, "mysql", 3306, "mariadb", 3306);
     private static final int CONNECT_MS = 1_000;
-
-    private record Address(String host, int port) {
-        @Override
-        public String toString() {
-            return host + ":" + port;
-        }
-    }
 
     private final Map<String, String> config;
     private final WorkerConfig worker;
@@ -39,63 +29,54 @@ final class Servers {
     Servers(Connector connector, WorkerConfig worker) {
         this.config = new HashMap<>(connector.config());
         this.worker = worker;
-        if (config.containsKey("database.hostname")) {
-            String scheme = connector.className().contains("Postgres") ? "postgresql://" : "mysql://";
-            String port = config.containsKey("database.port") ? ":" + config.get("database.port") : "";
-            config.put("connection.url", scheme + config.get("database.hostname") + port);
-        }
+        // Debezium's configuration has a host and a port instead of a URL.
+        SourceDatabase.login(connector, worker).ifPresent(login -> config.putIfAbsent("connection.url", login.url()));
     }
 
-    /** The one to which the records go. */
+    /** Returns the name of the connector's main server, which is the first one that {@link #URL_OPTIONS} lists. */
     String targetName() {
-        return OPTIONS.stream()
+        return Stream.of(URL_OPTIONS)
                 .filter(config::containsKey)
-                .limit(1)
+                .findFirst()
                 .map(this::name)
-                .collect(Collectors.joining());
+                .orElse("");
     }
 
-    /** The first that takes no connection from this machine. */
+    /** Returns the name of the first server that accepts no connection from this machine. */
     Optional<String> unreachable() {
-        return OPTIONS.stream().flatMap(option -> unreachable(option).stream()).findFirst();
+        return unreachable(URL_OPTIONS);
     }
 
-    Optional<String> unreachable(String option) {
-        List<Address> addresses = addresses(option);
-        return addresses.isEmpty()
-                        || addresses.stream().anyMatch(each -> KafkaAdmin.listens(each.host(), each.port(), CONNECT_MS))
-                ? Optional.empty()
-                : Optional.of(name(option));
+    Optional<String> unreachable(String... urlOptions) {
+        return Stream.of(urlOptions)
+                .filter(option -> !addresses(option).isEmpty() && !KafkaAdmin.anyListens(addresses(option), CONNECT_MS))
+                .findFirst()
+                .map(this::name);
     }
 
-    /** A URL that comes whole from a config provider may be a secret, its host too. */
+    /** If a whole URL comes from a config provider, even its host may be a secret, so only the option is named. */
     private String name(String option) {
-        List<Address> addresses = addresses(option);
-        return addresses.isEmpty() || config.get(option).strip().startsWith("${")
-                ? "the host in " + option
-                : addresses.stream().map(Address::toString).collect(Collectors.joining(", "));
+        boolean hidden =
+                addresses(option).isEmpty() || config.get(option).strip().startsWith("${");
+        return hidden ? "the host in " + option : addresses(option);
     }
 
-    private List<Address> addresses(String option) {
-        try {
-            String url = worker.resolve(option, OptionText.text(config, option));
-            List<Address> addresses = new ArrayList<>();
-            AUTHORITY.matcher(url).results().forEach(found -> addresses.addAll(in(found.group(1), found.group(2))));
-            return addresses;
-        } catch (CommandException | KafkaException e) {
-            return List.of(); // this machine lacks the connector's secrets
-        }
+    /** Returns the URL's servers as in {@code a:5432, b:6432}. It is empty if this machine lacks a secret that the URL refers to. */
+    private String addresses(String option) {
+        String url = CommandException.valueOr(() -> worker.resolve(option, OptionText.text(config, option)), "");
+        return AUTHORITY
+                .matcher(url)
+                .results()
+                .flatMap(authority -> withPorts(authority.group(1), authority.group(2)))
+                .collect(Collectors.joining(", "));
     }
 
-    private static List<Address> in(String scheme, String hosts) {
-        int usual = Stream.of(scheme.split(":"))
+    private static Stream<String> withPorts(String scheme, String hosts) {
+        int defaultPort = Stream.of(scheme.split(":"))
                 .map(word -> PORTS.getOrDefault(word, 0))
                 .reduce(0, Math::max);
         return Stream.of(hosts.split(","))
-                .map(HOST::matcher)
-                .filter(Matcher::matches)
-                .map(host ->
-                        new Address(host.group(1), host.group(2) == null ? usual : Integer.parseInt(host.group(2))))
-                .toList();
+                .filter(HOST.asMatchPredicate())
+                .map(host -> host.matches(".*:\\d+") ? host : host + ":" + defaultPort);
     }
 }

@@ -16,79 +16,67 @@ import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/** Finds out whether a sink moves, from Connect's state, its offsets and the notes of its tasks, and at last from its server. */
-final class SinkHealth {
-    /** The time that resumed tasks get to start and to join their group. */
+/** Diagnoses whether a sink makes progress. It uses Connect's state, the committed offsets and the tasks' notes, and queries the target last. */
+record SinkHealth(Sink sink, Backlog backlog, Servers servers, boolean areDeadLettersSettled) {
+    /** Resumed tasks get this much time to start and to join their consumer group. */
     private static final Duration TASK_START = Duration.ofSeconds(30);
 
-    private final Sink sink;
-    private final Backlog backlog;
-    private final Servers servers;
-    private final OpenEvents open;
-
-    SinkHealth(Sink sink, Backlog backlog, Servers servers, OpenEvents open) {
-        this.sink = sink;
-        this.backlog = backlog;
-        this.servers = servers;
-        this.open = open;
-    }
-
-    Health find() {
+    Health diagnose() {
         return ConnectHealth.of(sink.connector())
                 .or(this::notedWait)
                 .or(this::hangingTransaction)
-                .or(this::silent)
+                .or(this::overdueWithoutNote)
                 .or(this::missingTopic)
                 .orElseGet(this::working);
     }
 
     private Optional<Health> notedWait() {
-        return backlog.waiting.stream()
-                .sorted(Comparator.comparingLong(ConsumerRecord::timestamp))
-                .map(RecordPosition::of)
-                .flatMap(position -> backlog
-                        .recentNote(position.partition())
-                        .filter(note -> note.state() == TaskNote.State.WAITING)
-                        .map(note -> explain(note.cause(), position).beginning(note.since()))
-                        .stream())
-                .findFirst();
+        for (ConsumerRecord<byte[], byte[]> record : backlog.waiting) {
+            Optional<TaskNote> note =
+                    backlog.recentNote(RecordPosition.of(record).partition());
+            if (note.isPresent() && note.get().state() == TaskNote.State.WAITING) {
+                return note.map(
+                        wait -> explain(wait.cause(), RecordPosition.of(record)).withSince(wait.since()));
+            }
+        }
+        return Optional.empty();
     }
 
     private Health explain(WaitCause cause, RecordPosition first) {
         return switch (cause) {
             case UNAVAILABLE ->
-                stuck(
+                Health.stuck(
                         "the server is down or can't be reached: "
-                                + servers.unreachable().or(this::probe).orElse(servers.targetName()),
+                                + servers.unreachable().or(this::serverProblem).orElse(servers.targetName()),
                         "bring it back; the task continues on its own");
             case SERVER_ERROR ->
-                stuck(
-                        "the server answers with a status of 500 or above: " + servers.targetName(),
+                Health.stuck(
+                        "the server responds with a status of 500 or above: " + servers.targetName(),
                         "see its log, and the worker's; the task tries again on its own");
             case CREDENTIALS ->
-                stuck(
-                        "the server refuses the credentials: " + probe().orElse(servers.targetName()),
+                Health.stuck(
+                        "the server refuses the credentials: " + serverProblem().orElse(servers.targetName()),
                         "correct the secret or the user's rights; the task tries again on its own");
             case LOCK ->
-                stuck(
+                Health.stuck(
                         "a lock or a slow statement holds up the transaction",
                         "find the blocking session in " + sessionsView() + ", and end it");
             case THROTTLED ->
-                Health.of(Health.State.BEHIND, "the server limits the rate", "wait, or raise the server's limit");
+                new Health(Health.State.BEHIND, "the server limits the rate", "wait, or raise the server's limit");
             case RECORD ->
-                stuck(
+                Health.stuck(
                         "record " + first + " is refused, or waits for a row that it refers to",
                         "see the worker's log, and: effectively-once preview " + sink.name() + " --record " + first);
             case TARGET ->
-                stuck(
+                Health.stuck(
                         "a table or index takes no writes"
-                                + probe().map(problem -> ": " + problem).orElse(""),
-                        "repair it; the worker's log has the server's answer");
-            case OTHER -> stuck("writes fail and are retried", "the worker's log has the server's answer");
+                                + serverProblem().map(": "::concat).orElse(""),
+                        "repair it; the worker's log has the server's response");
+            case OTHER -> Health.stuck("writes fail and are retried", "the worker's log has the server's response");
         };
     }
 
-    /** The URL is not resolved, because this machine may lack the connector's secrets. */
+    /** Returns where the database lists its sessions. The URL is read unresolved, because this machine may lack the connector's secrets. */
     private String sessionsView() {
         Map<String, String> config = sink.connector().config();
         String url = config.getOrDefault("delivery.connection.url", config.getOrDefault("connection.url", ""));
@@ -99,87 +87,77 @@ final class SinkHealth {
     }
 
     private Optional<Health> hangingTransaction() {
-        return backlog.transactions.stream()
-                .filter(backlog::hangs)
-                .findFirst()
-                .map(hanging -> stuck(
-                                "a producer hasn't ended its transaction, and the sink can't read past it",
-                                "stop or restart that producer; if none is left, run kafka-transactions.sh"
-                                        + " --bootstrap-server $KAFKA find-hanging --topic "
-                                        + hanging.heldBack().partition().topic()
-                                        + ". Aborting what it lists can lose confirmed events: first read \"A transaction that hangs\""
-                                        + " in the manual's page on the worker")
-                        .beginning(hanging.since().orElseThrow()));
+        return backlog.transactions.stream().filter(backlog::hangs).findFirst().map(hanging -> {
+            String why = "a producer hasn't ended its transaction, and the sink can't read past it";
+            String remedy = "stop or restart that producer; if none is left, run kafka-transactions.sh"
+                    + " --bootstrap-server $KAFKA find-hanging --topic "
+                    + hanging.heldBack().partition().topic()
+                    + ". Aborting what it lists can lose confirmed events: first read \"A transaction that hangs\""
+                    + " in the manual's page on the worker";
+            return new Health(Health.State.STUCK, why, remedy, hanging.since());
+        });
     }
 
-    /** A task that starts during an outage has no offset to which it could add a note. */
-    private Optional<Health> silent() {
-        return backlog.waiting.stream()
-                .filter(first -> first.timestamp() < backlog.overdue.toEpochMilli()
-                        && backlog.recentNote(RecordPosition.of(first).partition())
-                                .isEmpty())
-                .min(Comparator.comparing((ConsumerRecord<byte[], byte[]> first) ->
-                                recentMove(first).isPresent())
-                        .thenComparingLong(ConsumerRecord::timestamp))
-                .map(first -> checkedHere(first)
-                        .orElseGet(() -> uncommitted(first))
-                        .beginning(recentMove(first).orElse(Instant.ofEpochMilli(first.timestamp()))));
-    }
-
-    /** That this machine can't reach a server says nothing about the worker's. */
-    private Optional<Health> checkedHere(ConsumerRecord<byte[], byte[]> first) {
-        return servers.unreachable()
-                .map(server -> Health.of(
-                        Health.State.CANNOT_KNOW,
-                        "record " + RecordPosition.of(first) + " is not committed, and " + server
-                                + " can't be reached from this machine",
-                        "check that server, or ask from a worker's machine"))
-                .or(() -> probe().map(problem ->
-                        stuck("checked from this machine: " + problem, "repair that; the task continues on its own")));
-    }
-
-    private Optional<Instant> recentMove(ConsumerRecord<byte[], byte[]> first) {
-        return Optional.ofNullable(backlog.commits.get(RecordPosition.of(first).partition()))
-                .flatMap(OffsetMove::timeOf)
-                .filter(time -> time.plus(TASK_START).isAfter(backlog.overdue));
-    }
-
-    private Health uncommitted(ConsumerRecord<byte[], byte[]> first) {
-        return recentMove(first).isPresent()
-                ? Health.of(Health.State.MOVING, "its offsets were just moved, and its next commit is not due yet", "")
-                : Health.of(
-                        Health.State.BEHIND,
-                        "record " + RecordPosition.of(first)
-                                + " is not committed, and its task has left no recent note",
-                        "ask again after the next commit; if the record is the same, see the worker's log");
-    }
-
-    private Optional<String> probe() {
-        try {
-            return sink.serverProblem();
-        } catch (CommandException e) {
-            return Optional.empty(); // this machine lacks the connector's secrets
+    /** Diagnoses an overdue record whose task has left no note. A task that starts during an outage has no offset that could carry a note. */
+    private Optional<Health> overdueWithoutNote() {
+        Optional<Health> justMoved = Optional.empty();
+        for (ConsumerRecord<byte[], byte[]> record : backlog.waiting) {
+            RecordPosition first = RecordPosition.of(record);
+            Instant written = Instant.ofEpochMilli(record.timestamp());
+            if (written.isBefore(backlog.overdue)
+                    && backlog.recentNote(first.partition()).isEmpty()) {
+                Optional<Instant> move = Optional.ofNullable(backlog.commits.get(first.partition()))
+                        .flatMap(OffsetMove::timeOf)
+                        .filter(time -> time.plus(TASK_START).isAfter(backlog.overdue));
+                if (move.isEmpty()) {
+                    return Optional.of(uncommitted(first, false).withSince(written));
+                }
+                justMoved =
+                        justMoved.or(() -> Optional.of(uncommitted(first, true).withSince(move.get())));
+            }
         }
+        return justMoved;
+    }
+
+    private Health uncommitted(RecordPosition first, boolean justMoved) {
+        String why = "record " + first + " is not committed, and ";
+        Optional<String> server = servers.unreachable();
+        if (server.isPresent()) {
+            return Health.unreachable(why + server.get() + " can't be reached from this machine");
+        }
+        Optional<String> problem = serverProblem();
+        if (problem.isPresent()) {
+            return Health.stuck(
+                    "checked from this machine: " + problem.get(), "repair that; the task continues on its own");
+        }
+        String remedy = "ask again after the next commit; if the record is the same, see the worker's log";
+        return justMoved
+                ? new Health(Health.State.MOVING, "its offsets were just moved, and its next commit is not due yet", "")
+                : new Health(Health.State.BEHIND, why + "its task has left no recent note", remedy);
+    }
+
+    /** Runs the connector's validation against its server. The result is also empty if this machine lacks the connector's secrets. */
+    private Optional<String> serverProblem() {
+        return CommandException.valueOr(sink::serverProblem, Optional.empty());
     }
 
     private Optional<Health> missingTopic() {
         if (sink.topics().isEmpty()) {
-            return Optional.of(stuck("no topic matches topics.regex", "correct the pattern, or create the topic"));
+            return Optional.of(
+                    Health.stuck("no topic matches topics.regex", "correct the pattern, or create the topic"));
         }
         Set<String> existing = sink.admin().topics();
         return sink.topics().stream()
                 .filter(topic -> !existing.contains(topic))
                 .findFirst()
-                .map(topic -> stuck(
-                        "topic " + topic + " doesn't exist" + similar(topic, existing),
-                        "correct topics, or let the source write its first event"));
+                .map(topic -> "topic " + topic + " doesn't exist" + suggestion(topic))
+                .map(why -> Health.stuck(why, "correct topics, or let the source write its first event"));
     }
 
-    private static String similar(String topic, Set<String> existing) {
-        return existing.stream()
+    private String suggestion(String topic) {
+        return sink.admin().topics().stream()
                 .filter(other -> !other.equals(topic) && Misspellings.areAlike(topic, other))
-                .sorted()
-                .findFirst()
+                .min(Comparator.naturalOrder())
                 .map(other -> "; did you mean " + other + "?")
                 .orElse("");
     }
@@ -190,39 +168,30 @@ final class SinkHealth {
                 .filter(range -> range.until() > 0)
                 .map(range -> backlog.note(range.partition()))
                 .toList();
-        if (notes.isEmpty() && backlog.lag() > 0) {
-            return Health.of(state, "", "");
-        }
-        if (notes.isEmpty()) {
-            // brokers that create topics on demand also create a misspelt one
-            return Health.of(
+        if (notes.isEmpty() && state == Health.State.IDLE) {
+            // The name may be misspelt although the topic exists, because brokers can create topics on demand.
+            String topics = String.join(", ", sink.topics());
+            return new Health(
                     state,
-                    "nothing was ever written to " + String.join(", ", sink.topics())
-                            + similar(sink.topics().get(0), sink.admin().topics()),
+                    "nothing was ever written to " + topics
+                            + suggestion(sink.topics().get(0)),
                     "");
         }
-        if (allSay(notes, TaskNote.State.ALL_FILTERED)) {
-            return Health.of(
-                            state,
-                            "every record was filtered since the tasks started",
-                            "check when.in with: effectively-once preview " + sink.name())
-                    .beginning(notes.get(0).orElseThrow().since());
+        if (allHave(notes, TaskNote.State.ALL_FILTERED)) {
+            String why = "every record was filtered since the tasks started";
+            String remedy = "check when.in with: effectively-once preview " + sink.name();
+            return new Health(state, why, remedy, notes.get(0).map(TaskNote::since));
         }
-        if (allSay(notes, TaskNote.State.ALL_REJECTED) && !open.areSettled()) {
-            return Health.of(
-                            state,
-                            "records were rejected, and none applied, since the tasks started",
-                            "see: effectively-once dead-letters list " + sink.name())
-                    .beginning(notes.get(0).orElseThrow().since());
+        if (allHave(notes, TaskNote.State.ALL_REJECTED) && !areDeadLettersSettled) {
+            String why = "records were rejected, and none applied, since the tasks started";
+            String remedy = "see: effectively-once dead-letters list " + sink.name();
+            return new Health(state, why, remedy, notes.get(0).map(TaskNote::since));
         }
-        return Health.of(state, "", "");
+        return new Health(state, "", "");
     }
 
-    private static boolean allSay(List<Optional<TaskNote>> notes, TaskNote.State state) {
-        return notes.stream().allMatch(note -> note.map(TaskNote::state).equals(Optional.of(state)));
-    }
-
-    private static Health stuck(String why, String remedy) {
-        return Health.of(Health.State.STUCK, why, remedy);
+    private static boolean allHave(List<Optional<TaskNote>> notes, TaskNote.State state) {
+        return !notes.isEmpty()
+                && notes.stream().allMatch(note -> note.map(TaskNote::state).equals(Optional.of(state)));
     }
 }

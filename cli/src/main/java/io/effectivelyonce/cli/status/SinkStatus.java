@@ -1,99 +1,98 @@
 package io.effectivelyonce.cli.status;
 
 import io.effectivelyonce.cli.kafka.OffsetRange;
+import io.effectivelyonce.cli.kafka.Transactions;
 import io.effectivelyonce.cli.sink.Sink;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumMap;
-import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 
-/** All that {@code status} says of a sink: whether it moves, what waits for a person, and what Kafka has forgotten or will. */
-public final class SinkStatus {
-    private SinkStatus() {}
+/** Runs all checks of {@code status} for one sink: its progress, the events that need an operator, and the limits of Kafka's retention. */
+final class SinkStatus {
+    private final Sink sink;
+    private final ConnectorStatus status;
+    private final Backlog backlog;
 
-    public static Health of(Sink sink) {
-        Backlog backlog = new Backlog(sink);
+    SinkStatus(Sink sink, ConnectorStatus status) {
+        this.sink = sink;
+        this.status = status;
+        this.backlog = new Backlog(sink);
+    }
+
+    /** Adds the lag, the notices and the gauges to the connector's status, and returns the sink's health. */
+    Health check() {
         Servers servers = new Servers(sink.connector(), sink.worker());
-        OpenEvents open = new OpenEvents(sink, servers);
-        Health health = new SinkHealth(sink, backlog, servers, open).find();
+        OpenEvents open = new OpenEvents(sink, servers, status);
+        Health health = new SinkHealth(sink, backlog, servers, open.areDeadLettersSettled).diagnose();
         boolean works = health.state() == Health.State.IDLE || health.state() == Health.State.MOVING;
-        Optional<Duration> needed = backlog.timeNeeded().filter(time -> works || health.state() == Health.State.BEHIND);
-        Optional<Expiry> expiry = Expiry.first(sink, backlog);
-        Optional<Notice> lost = new RemovedRecords(sink, backlog.ranges, backlog.commits).report();
+        status.lag = Optional.of(backlog.lag());
+        Optional<Duration> timeNeeded = backlog.rate()
+                .filter(rate -> works || health.state() == Health.State.BEHIND)
+                .map(this::reportRate);
+        backlog.firstToExpire(sink.admin()).ifPresent(expiry -> reportExpiry(expiry, timeNeeded, works));
+        backlog.transactions.stream()
+                .min(Comparator.comparing(each -> each.since().orElse(Instant.MAX)))
+                .ifPresent(this::reportTransaction);
+        new RemovedRecords(sink, backlog.ranges, backlog.commits).report(status);
+        reportOffsets();
+        SharedNames.conflict(sink).ifPresent(conflict -> status.add(Notice.Kind.SHARED, conflict, true));
+        QueueRetention.of(sink, !open.areDeadLettersSettled && open.queued > 0).ifPresent(status::add);
 
-        List<Notice> notices = new ArrayList<>();
-        needed.ifPresent(time -> notices.add(rate(backlog, time)));
-        transaction(backlog).ifPresent(notices::add);
-        lost.ifPresent(notices::add);
-        expiry.filter(first -> !works || first.isNear(needed))
-                .ifPresent(first -> notices.add(first.notice(first.isNear(needed))));
-        Optional<Notice> offsets = offsets(sink, backlog);
-        offsets.ifPresent(notices::add);
-        notices.addAll(open.notices());
-        SharedNames.of(sink).ifPresent(notices::add);
-        QueueRetention.of(sink, !open.deadLetters().equals(Optional.of(0L))).ifPresent(notices::add);
-
-        Map<Health.Figure, Number> figures = new EnumMap<>(Health.Figure.class);
-        open.deadLetters().ifPresent(count -> figures.put(Health.Figure.OPEN_DEAD_LETTERS, count));
-        open.inDoubt().ifPresent(count -> figures.put(Health.Figure.REQUESTS_IN_DOUBT, count));
-        expiry.ifPresent(first ->
-                figures.put(Health.Figure.RETENTION_LEFT_SECONDS, first.left().toSeconds()));
-        needed.ifPresent(time -> figures.put(Health.Figure.BACKLOG_SECONDS, time.toSeconds()));
-
-        Health found = health.with(backlog.lag(), notices, figures);
-        if (sink.connector().is("STOPPED") && offsets.filter(Notice::urgent).isPresent()) {
-            return found.withRemedy("before you resume it, see what that would repeat: effectively-once replay "
-                    + sink.name() + " --from beginning");
+        if (sink.connector().is("STOPPED") && status.isUrgent(Notice.Kind.OFFSETS)) {
+            String replay = "effectively-once replay " + sink.name() + " --from beginning";
+            return new Health(health.state(), "", "before you resume it, see what that would repeat: " + replay);
         }
-        if (works && lost.filter(Notice::urgent).isPresent()) {
-            return found.withState(Health.State.LOST);
+        if (works && (status.isUrgent(Notice.Kind.LOST) || open.countFailed)) {
+            Health.State state = status.isUrgent(Notice.Kind.LOST) ? Health.State.LOST : Health.State.CANNOT_KNOW;
+            return new Health(state, health.why(), health.remedy(), health.since());
         }
-        return works && open.isUnanswered() ? found.withState(Health.State.CANNOT_KNOW) : found;
+        return health;
     }
 
-    private static Notice rate(Backlog backlog, Duration needed) {
-        double rate = backlog.rate().orElseThrow();
-        return new Notice(
-                Notice.Kind.RATE,
-                String.format(Locale.ROOT, rate < 10 ? "%.2f" : "%.0f", rate)
-                        + " records a second; those that wait now will be done in about " + Notice.roughly(needed),
-                false);
+    /** Returns the time that the sink needs for its present backlog at this rate. */
+    private Duration reportRate(double rate) {
+        Duration needed = Duration.ofSeconds((long) Math.ceil(backlog.lag() / rate));
+        String text = String.format(Locale.ROOT, rate < 10 ? "%.2f" : "%.0f", rate)
+                + " records a second; those that wait now will be done in about " + Notice.roughly(needed);
+        status.add(Notice.Kind.RATE, text, false);
+        status.gauges.put(ConnectorStatus.Gauge.BACKLOG_SECONDS, needed.toSeconds());
+        return needed;
     }
 
-    private static Optional<Notice> transaction(Backlog backlog) {
-        return backlog.transactions.stream()
-                .min(Comparator.comparing(open -> open.since().orElse(Instant.MAX)))
-                .map(open -> new Notice(
-                        Notice.Kind.TRANSACTION,
-                        open.heldBack().size() + " offsets from "
-                                + open.heldBack().first()
-                                + " on wait for an open transaction"
-                                + open.id().map(id -> " of the producer " + id).orElse(""),
-                        backlog.hangs(open)));
+    /** An unread record is urgent if half of its topic's retention time is over and the sink won't finish its backlog in the rest. */
+    private void reportExpiry(Backlog.Expiry expiry, Optional<Duration> timeNeeded, boolean works) {
+        Duration left = expiry.left();
+        boolean urgent = left.compareTo(expiry.retention().time().orElseThrow().dividedBy(2)) < 0
+                && timeNeeded.filter(time -> time.compareTo(left) < 0).isEmpty();
+        status.gauges.put(ConnectorStatus.Gauge.RETENTION_LEFT_SECONDS, left.toSeconds());
+        if (urgent || !works) {
+            String text = "Kafka may remove the unread record " + expiry.record()
+                    + (left.isZero() ? " at any time" : " in " + Notice.roughly(left))
+                    + (expiry.retention().bySize() && !left.isZero() ? ", or sooner by retention.bytes" : "")
+                    + "; if the sink needs longer, raise the topic's retention.ms";
+            status.add(Notice.Kind.EXPIRES, text, urgent);
+        }
     }
 
-    /** Kafka forgets the offsets of a group that has had no member for some time. */
-    private static Optional<Notice> offsets(Sink sink, Backlog backlog) {
-        if (!sink.connector().hasNoLiveTask()) {
-            return Optional.empty();
-        }
-        if (!backlog.commits.isEmpty()) {
-            return Optional.of(new Notice(
-                    Notice.Kind.OFFSETS,
-                    "Kafka forgets them when no task has run for the brokers' offsets.retention.minutes, a week by default",
-                    false));
-        }
+    private void reportTransaction(Transactions.Open transaction) {
+        OffsetRange heldBack = transaction.heldBack();
+        String text = heldBack.size() + " offsets from " + heldBack.first() + " on wait for an open transaction"
+                + transaction.id().map(id -> " of the producer " + id).orElse("");
+        status.add(Notice.Kind.TRANSACTION, text, backlog.hangs(transaction));
+    }
+
+    /** Warns about the offsets of a sink without tasks, because Kafka deletes the offsets of a group that has had no member for some time. */
+    private void reportOffsets() {
         long records = backlog.ranges.stream().mapToLong(OffsetRange::size).sum();
-        return Optional.of(new Notice(
-                        Notice.Kind.OFFSETS,
-                        "Kafka has none: they have expired, or were never committed. By auto.offset.reset the sink will"
-                                + " read " + backlog.readable() + " of the " + records + " offsets in its topics",
-                        true))
-                .filter(notice -> records > 0);
+        if (sink.connector().hasNoLiveTask() && !backlog.commits.isEmpty()) {
+            String text = "Kafka forgets them when no task has run for the brokers' offsets.retention.minutes";
+            status.add(Notice.Kind.OFFSETS, text + ", a week by default", false);
+        } else if (sink.connector().hasNoLiveTask() && records > 0) {
+            String text = "Kafka has none: they have expired, or were never committed. By auto.offset.reset the sink"
+                    + " will read " + backlog.readable() + " of the " + records + " offsets in its topics";
+            status.add(Notice.Kind.OFFSETS, text, true);
+        }
     }
 }

@@ -1,2 +1,2 @@
-/** Why a connector moves or doesn't. */
+/** Diagnoses for the subcommand {@code status} whether each connector makes progress, and finds the cause and the remedy if it does not. */
 package io.effectivelyonce.cli.status;

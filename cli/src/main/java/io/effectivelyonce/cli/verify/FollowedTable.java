@@ -2,28 +2,24 @@ package io.effectivelyonce.cli.verify;
 
 import io.effectivelyonce.cli.connect.ConfigFiles;
 import io.effectivelyonce.cli.connect.Connector;
-import io.effectivelyonce.cli.connect.DebeziumLogin;
 import io.effectivelyonce.cli.output.CommandException;
-import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.core.config.OptionText;
 import io.effectivelyonce.database.ConnectionConfig;
-import io.effectivelyonce.database.OnDemandConnection;
 import io.effectivelyonce.database.TableName;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /**
- * A source table that a sink follows, found through the Debezium connector that writes the sink's topic.
+ * A source table whose changes Debezium publishes and a sink copies into another table or an index.
  *
- * @param routed the topic as the sink's task gets it
+ * @param routed the name of the topic after the sink's transforms
  */
 record FollowedTable(
         Sink sink, String topic, String routed, Connector debezium, ConnectionConfig login, TableName source) {
@@ -34,127 +30,69 @@ record FollowedTable(
     private static final List<String> CHANGES_COPY =
             List.of("statements", "when.in", "delete.when.in", "routing.from", "pipeline", "http.api.url");
 
-    /** The sink's topics. Its pattern also covers the captured tables of which no record has arrived, so that they have no topic. */
-    static Set<String> topics(Sink sink, List<Connector> connectors) {
+    /** Returns all tables that the sink follows. With {@code topics.regex} they include the captured tables that have no topic yet. */
+    static List<FollowedTable> all(Sink sink, List<Connector> connectors) {
         Set<String> topics = new TreeSet<>(sink.topics());
         Pattern pattern = Pattern.compile(sink.option("topics.regex"));
-        for (Connector source :
-                connectors.stream().filter(FollowedTable::followsTables).toList()) {
-            Matcher beginning = pattern.matcher(prefix(source, sink.cluster()));
+        for (CapturedTables source : sources(sink, connectors)) {
+            Matcher beginning = pattern.matcher(source.topicPrefix());
             if (beginning.matches() || beginning.hitEnd()) {
-                captured(source, sink.cluster()).stream()
-                        .filter(pattern.asMatchPredicate())
-                        .forEach(topics::add);
+                source.topics().stream().filter(pattern.asMatchPredicate()).forEach(topics::add);
             }
         }
-        return topics;
+        return topics.stream().map(topic -> of(sink, topic, connectors)).toList();
     }
 
-    /** The topics of the tables that Debezium captures, before any transform renames them. */
-    static List<String> captured(Connector source, Cluster cluster) {
-        ConnectionConfig login = DebeziumLogin.of(
-                        source.className(), cluster.worker().resolve(source.config()))
-                .orElseThrow(() -> refusal(source + " reads neither PostgreSQL, MySQL nor MariaDB"));
-        String prefix = prefix(source, cluster);
-        try (OnDemandConnection database = new OnDemandConnection(login)) {
-            return SqlTable.names(database, login.database()).stream()
-                    .filter(table -> passes(source.config(), "table", table)
-                            && Stream.of("schema", "database")
-                                    .allMatch(kind -> passes(
-                                            source.config(), kind, table.parts().get(0))))
-                    .map(table -> prefix + table)
-                    .toList();
-        }
+    private static List<CapturedTables> sources(Sink sink, List<Connector> connectors) {
+        return connectors.stream()
+                .filter(CapturedTables::areCapturedBy)
+                .map(debezium -> new CapturedTables(debezium, sink.worker()))
+                .collect(Collectors.toCollection(ArrayList::new));
     }
 
-    static boolean followsTables(Connector connector) {
-        return connector.className().startsWith("io.debezium.") && !OutboxCheck.isFor(connector);
-    }
-
-    /** The table behind a topic, if the sink copies it to a database that has no claims to show what became of the records. */
-    static Optional<FollowedTable> withoutClaims(Sink sink, String topic, List<Connector> connectors) {
-        try {
-            boolean unclaimed = sink.inspector().table().isEmpty()
-                    && sink.inspector().cluster().isEmpty();
-            return unclaimed ? Optional.of(of(sink, topic, connectors)) : Optional.empty();
-        } catch (CommandException e) {
-            return Optional.empty(); // its records count as not checked
-        }
-    }
-
-    /** Refuses, with the reason, what makes the copy something else than the table's rows. */
+    /** Returns the table behind a topic. Throws with the reason if the connectors' options make the copy differ from the table on purpose. */
     static FollowedTable of(Sink sink, String topic, List<Connector> connectors) {
-        Cluster cluster = sink.cluster();
         for (String option : CHANGES_COPY) {
-            if (!OptionText.text(sink.connector().config(), option).isEmpty()) {
-                throw refusal(sink.name() + " has the option " + option);
-            }
+            refuseIf(
+                    !OptionText.text(sink.connector().config(), option).isEmpty(),
+                    sink.name() + " has the option " + option);
         }
-        if (sink.option("delete.mode").equalsIgnoreCase("soft")) {
-            throw refusal(sink.name() + " has delete.mode=soft");
-        }
-        List<Connector> writers = connectors.stream()
-                .filter(FollowedTable::followsTables)
-                .filter(each -> topic.startsWith(prefix(each, cluster)))
-                .toList();
-        if (writers.size() > 1) {
-            // they share a topic.prefix
-            writers = writers.stream()
-                    .filter(each -> passes(
-                            each.config(),
-                            "table",
-                            topic.substring(prefix(each, cluster).length())))
-                    .toList();
-        }
-        if (writers.size() != 1) {
-            throw refusal(writers.size() + " connectors of Debezium write " + topic
-                    + "; name its source, or that one's file, after the sink");
-        }
-        Connector debezium = writers.get(0);
+        refuseIf(sink.option("delete.mode").equalsIgnoreCase("soft"), sink.name() + " has delete.mode=soft");
+        CapturedTables writer = writerOf(topic, sources(sink, connectors));
+        Connector debezium = writer.debezium();
         for (String option : debezium.config().keySet()) {
-            if (CHANGES_ROWS.matcher(option).matches()) {
-                throw refusal(debezium + " has the option " + option);
-            }
+            refuseIf(CHANGES_ROWS.matcher(option).matches(), debezium + " has the option " + option);
         }
-        if (OptionText.text(debezium.config(), "skipped.operations").matches(".*\\b[cud]\\b.*")) {
-            throw refusal(debezium + " leaves out changes by skipped.operations");
-        }
-        if (!Stream.of(debezium, sink.connector())
-                .anyMatch(each -> transforms(each).contains(UNWRAP))) {
-            throw refusal("no " + UNWRAP + " takes the rows out of the change events");
-        }
-        if (!routed(debezium, topic).equals(topic) || transforms(debezium).contains("RegexRouter")) {
-            throw refusal(debezium + " renames its topics");
-        }
-        Optional<ConnectionConfig> login =
-                DebeziumLogin.of(debezium.className(), cluster.worker().resolve(debezium.config()));
+        String skipped = OptionText.text(debezium.config(), "skipped.operations");
+        refuseIf(skipped.matches(".*\\b[cud]\\b.*"), debezium + " leaves out changes by skipped.operations");
+        boolean unwraps = debezium.transform(UNWRAP).isPresent()
+                || sink.connector().transform(UNWRAP).isPresent();
+        refuseIf(!unwraps, "no " + UNWRAP + " takes the rows out of the change events");
+        boolean renames = !routed(debezium, topic).equals(topic)
+                || debezium.transform("RegexRouter").isPresent();
+        refuseIf(renames, debezium + " renames its topics");
         List<String> parts =
-                List.of(topic.substring(prefix(debezium, cluster).length()).split("\\.", -1));
-        if (login.isEmpty() || parts.size() != 2) {
-            throw refusal(topic + " names no table of PostgreSQL, MySQL or MariaDB");
+                List.of(topic.substring(writer.topicPrefix().length()).split("\\.", -1));
+        refuseIf(parts.size() != 2, topic + " names no table of PostgreSQL, MySQL or MariaDB");
+        TableName source = new TableName(parts, writer.login().database().identifiers());
+        return new FollowedTable(sink, topic, routed(sink.connector(), topic), debezium, writer.login(), source);
+    }
+
+    private static CapturedTables writerOf(String topic, List<CapturedTables> sources) {
+        sources.removeIf(each -> !topic.startsWith(each.topicPrefix()));
+        if (sources.size() > 1) {
+            // The connectors share a topic.prefix, so their lists of tables decide.
+            sources.removeIf(each -> !CapturedTables.passes(
+                    each.debezium().config(),
+                    "table",
+                    topic.substring(each.topicPrefix().length())));
         }
-        return new FollowedTable(
-                sink,
-                topic,
-                routed(sink.connector(), topic),
-                debezium,
-                login.get(),
-                new TableName(parts, login.get().database().identifiers()));
+        String remedy = "; name its source, or that one's file, after the sink";
+        refuseIf(sources.size() != 1, sources.size() + " connectors of Debezium write " + topic + remedy);
+        return sources.get(0);
     }
 
-    private static String prefix(Connector debezium, Cluster cluster) {
-        String written = OptionText.text(debezium.config(), "topic.prefix");
-        return cluster.worker().resolve("topic.prefix", written) + ".";
-    }
-
-    private static List<String> transforms(Connector connector) {
-        return OptionText.list(connector.config(), "transforms").stream()
-                .map(name -> OptionText.text(connector.config(), "transforms." + name + ".type"))
-                .map(type -> type.substring(type.lastIndexOf('.') + 1))
-                .toList();
-    }
-
-    /** The topic after the connector's transforms, none of which may do more than unwrap or rename. */
+    /** Returns the topic's name after the connector's transforms. Throws if a transform does more than unwrap change events or rename topics. */
     static String routed(Connector connector, String topic) {
         String routed = topic;
         for (String name : OptionText.list(connector.config(), "transforms")) {
@@ -172,28 +110,26 @@ record FollowedTable(
         return routed;
     }
 
+    static void refuseIf(boolean condition, String reason) {
+        if (condition) {
+            throw refusal(reason);
+        }
+    }
+
     static CommandException refusal(String reason) {
         return CommandException.refused("the copy can't be compared with a source: " + reason);
     }
 
-    /** Whether a name passes Debezium's lists for its kind, such as {@code table.include.list} and {@code table.exclude.list}. */
-    static boolean passes(Map<String, String> options, String kind, Object name) {
-        Predicate<String> matches = pattern -> Pattern.compile(pattern, Pattern.CASE_INSENSITIVE)
-                .matcher(name.toString())
-                .matches();
-        List<String> included = OptionText.list(options, kind + ".include.list");
-        return (included.isEmpty() || included.stream().anyMatch(matches))
-                && OptionText.list(options, kind + ".exclude.list").stream().noneMatch(matches);
-    }
-
-    /** Whether the connectors pass on this column. */
+    /** Returns whether Debezium and the sink both pass on this column, and don't encode its bytes as text. */
     boolean carries(SqlTable.Column column) {
         List<String> fields = OptionText.list(sink.connector().config(), "fields.whitelist");
-        return passes(debezium.config(), "column", source + "." + column.name())
-                && (fields.isEmpty() || fields.contains(column.name()));
+        String binaryMode = debezium.config().getOrDefault("binary.handling.mode", "bytes");
+        return CapturedTables.passes(debezium.config(), "column", source + "." + column.name())
+                && (fields.isEmpty() || fields.contains(column.name()))
+                && (column.kind() != ValueKind.BYTES || binaryMode.equals("bytes"));
     }
 
-    /** How to make Debezium send the table's rows again. Without its offsets it reads only the tables that its options let it. */
+    /** Returns the advice on making Debezium publish all rows again. Deleting its offsets does that only if its snapshot options allow it. */
     String snapshotAdvice() {
         if (!OptionText.text(debezium.config(), "snapshot.mode").matches("(?i)|initial|always|when_needed")
                 || debezium.config().containsKey("snapshot.include.collection.list")) {
@@ -202,13 +138,5 @@ record FollowedTable(
         }
         return "take a new snapshot: PUT %1$s/stop, DELETE %1$s/offsets, PUT %1$s/resume"
                 .formatted("/connectors/" + debezium);
-    }
-
-    /** Whether Debezium sends its values in their usual form. */
-    boolean sendsAsItIs(SqlTable.Column column) {
-        return column.kind() != ValueKind.BYTES
-                || debezium.config()
-                        .getOrDefault("binary.handling.mode", "bytes")
-                        .equals("bytes");
     }
 }

@@ -4,7 +4,7 @@ import io.effectivelyonce.cli.connect.Polling;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Keeps the records or rows that are checked in a second below a number, on average. */
+/** Limits the average number of records or rows that {@code verify} checks per second, by making the caller sleep. */
 final class RateLimit {
     private final long nanosEach;
     private long free = System.nanoTime();
@@ -14,8 +14,8 @@ final class RateLimit {
         this.nanosEach = perSecond.map(rate -> 1_000_000_000L / rate).orElse(0L);
     }
 
-    /** Waits as long as this many take. Time that was spent on something else earns at most a second. */
-    void take(int count) {
+    /** Sleeps for the time that this many records may take. Time spent on other work counts toward that, up to one second. */
+    void acquire(int count) {
         if (nanosEach > 0) {
             long now = System.nanoTime();
             free = Math.max(free - now, -1_000_000_000L) + now + count * nanosEach;

@@ -1,15 +1,15 @@
 package io.effectivelyonce.cli.verify;
 
+import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.Polling;
-import io.effectivelyonce.cli.kafka.OffsetRange;
-import io.effectivelyonce.cli.output.Texts;
-import io.effectivelyonce.cli.sink.Sink;
-import io.effectivelyonce.cli.verify.Tally.Standing;
+import io.effectivelyonce.cli.verify.SqlTable.Column;
+import io.effectivelyonce.cli.verify.SqlTable.TableRow;
+import io.effectivelyonce.cli.verify.Tally.Example;
+import io.effectivelyonce.cli.verify.Tally.Grade;
 import io.effectivelyonce.database.IdentifierSyntax;
 import io.effectivelyonce.database.OnDemandConnection;
-import java.time.Instant;
+import io.effectivelyonce.sink.inspect.SearchCluster;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,58 +21,50 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-import org.apache.kafka.common.TopicPartition;
 
 /**
- * Compares a copy with its source while both are written. A difference counts only if the copy's row hasn't changed although Debezium and
- * the sink have passed the moment at which it was seen.
+ * Compares a copy with its source table while both are being written. A difference counts as wrong only if the copy's row is still the same
+ * after Debezium and the sink have caught up.
  */
 final class RowCheck {
-    /** The differences that are held in memory until they are looked at again. */
+    /** At most this many differing rows are held in memory before they are compared again. */
     private static final int MOST_SUSPECTS = 100_000;
 
     private static final int ROUNDS = 3;
 
-    /** How often the rows that keep changing are sampled, to see the copy take one of the source's states. */
+    /** A row that keeps changing is read this many times, to see whether its copy takes one of the states that the source had. */
     private static final int SAMPLES = 30;
 
-    /** Changes with each write of a row in PostgreSQL, even one that brings back earlier values. */
-    private static final SqlTable.Column WRITE = new SqlTable.Column("xmin", ValueKind.OTHER, "xid");
+    /** PostgreSQL changes this system column with each write of a row, even if the write restores earlier values. */
+    private static final Column XMIN = new Column("xmin", ValueKind.OTHER, "xid");
 
     private enum Result {
-        EQUAL(Standing.CORRECT),
-        CHANGING(Standing.UNCHECKABLE),
-        MISSING(Standing.WRONG),
-        EXTRA(Standing.WRONG),
-        DIFFERENT(Standing.WRONG),
-        CANNOT_KNOW(Standing.DOUBTFUL);
+        EQUAL,
+        CHANGING,
+        MISSING,
+        EXTRA,
+        DIFFERENT,
+        CANNOT_KNOW
+    }
 
-        private final Standing standing;
-
-        Result(Standing standing) {
-            this.standing = standing;
+    /** A column of the source, its counterpart if the copy has one, and the rule by which their values are compared. */
+    private record ColumnPair(Column source, Optional<Column> copy, ValueKind kind) {
+        String inSource(RowPair rows) {
+            return rows.source().values().get(source.name());
         }
 
-        Tally.Outcome outcome() {
-            return new Tally.Outcome(standing, this, Texts.word(this));
+        String inCopy(RowPair rows) {
+            return copy.isPresent() ? rows.copy().values().get(copy.get().name()) : null;
         }
     }
 
-    /** Both sides of one key; either may be absent. */
-    private record Sighting(List<String> key, SqlTable.TableRow source, Copy.CopiedRow copy, List<String> differing) {
-        Result result() {
-            if (source == null || copy == null) {
-                return source != null ? Result.MISSING : copy != null ? Result.EXTRA : Result.EQUAL;
-            }
-            return differing.isEmpty() ? Result.EQUAL : Result.DIFFERENT;
-        }
-    }
+    /** The rows that the source and the copy have for one key. A side without such a row is null. */
+    private record RowPair(List<String> key, TableRow source, TableRow copy) {}
 
-    /** The hashes of both sides at the last look, and whether the copy has changed since the first. */
+    /** The hashes of two differing rows when they were last read, and whether the copy has changed since the difference was first seen. */
     private record Suspect(int source, int copy, boolean copyChanged) {
-        Suspect(Sighting seen, boolean copyChanged) {
-            this(Objects.hashCode(seen.source()), Objects.hashCode(seen.copy()), copyChanged);
+        Suspect(RowPair rows, boolean copyChanged) {
+            this(Objects.hashCode(rows.source()), Objects.hashCode(rows.copy()), copyChanged);
         }
     }
 
@@ -80,12 +72,14 @@ final class RowCheck {
     private final FollowedTable followed;
     private final Tally tally;
     private final SqlTable source;
-    private final List<SqlTable.Column> key;
-    private final Copy copy;
-    private final ChangeLog log;
-    private final Map<SqlTable.Column, ValueKind> compared = new LinkedHashMap<>();
+    private final List<Column> key;
+    private final CopyReader copy;
+    private final CatchUpWaiter waiter;
+    private final List<ColumnPair> compared = new ArrayList<>();
+    private final List<Column> sourceColumns = new ArrayList<>();
+    private final List<Column> copyColumns = new ArrayList<>();
     private final Map<List<String>, Suspect> suspects = new LinkedHashMap<>();
-    private Optional<String> lagging = Optional.empty();
+    private Optional<Connector> lagging = Optional.empty();
 
     private RowCheck(Verification run, FollowedTable followed, OnDemandConnection database, Tally tally) {
         this.run = run;
@@ -93,235 +87,204 @@ final class RowCheck {
         this.tally = tally;
         this.source = new SqlTable(database, followed.source());
         this.key = source.primaryKey();
-        if (key.isEmpty()) {
-            throw FollowedTable.refusal(source + " has no primary key");
-        }
-        this.copy = followed.sink()
-                .inspector()
-                .cluster()
-                .<Copy>map(cluster -> new IndexCopy(followed, cluster, key))
-                .orElseGet(() -> new TableCopy(followed, key));
-        this.log = new ChangeLog(run, followed.debezium(), database);
+        FollowedTable.refuseIf(key.isEmpty(), source + " has no primary key");
+        Optional<SearchCluster> cluster = followed.sink().inspector().cluster();
+        this.copy = cluster.isPresent()
+                ? new IndexCopyReader(followed, cluster.get(), key)
+                : new TableCopyReader(followed, key);
+        this.waiter = new CatchUpWaiter(run, followed.debezium(), database);
     }
 
-    /** @param keys the keys of records, with commas between their values. Without them, or if they can't be looked up, all rows are compared */
+    /** @param keys the record keys of the rows to compare, with commas between their values. If they are absent or unusable, all rows are compared */
     static void run(Verification run, FollowedTable followed, Optional<Set<String>> keys, Tally tally) {
         try (OnDemandConnection database = new OnDemandConnection(followed.login())) {
             RowCheck check = new RowCheck(run, followed, database, tally);
             try (check.copy) {
                 check.chooseColumns();
-                keys.flatMap(check::parsed).ifPresentOrElse(check::compareOnly, check::compareAll);
-                check.settle();
+                keys.flatMap(check::parseKeys).ifPresentOrElse(check::compareOnly, check::compareAll);
+                check.settleSuspects();
             }
         }
     }
 
     private void chooseColumns() {
-        source.columns().stream()
-                .filter(column -> !key.contains(column))
-                .forEach(column -> copy.comparison(column)
-                        .filter(kind -> followed.carries(column) && followed.sendsAsItIs(column))
-                        .ifPresentOrElse(
-                                kind -> compared.put(column, kind),
-                                () -> tally.leaveOut("the column " + column.name())));
+        for (Column column : source.columns()) {
+            Optional<ValueKind> kind = copy.comparison(column).filter(known -> followed.carries(column));
+            if (!key.contains(column) && kind.isEmpty()) {
+                tally.leaveOut("the column " + column.name());
+            } else if (!key.contains(column)) {
+                compared.add(new ColumnPair(column, copy.counterpart(column), kind.get()));
+                sourceColumns.add(column);
+                copy.counterpart(column).ifPresent(copyColumns::add);
+            }
+        }
+        if (followed.source().syntax() == IdentifierSyntax.POSTGRES) {
+            sourceColumns.add(XMIN);
+        }
         if (!copy.followsDeletes()) {
             tally.leaveOut("extra rows, as the sink doesn't delete");
         }
     }
 
-    private Optional<List<List<String>>> parsed(Set<String> texts) {
+    private Optional<List<List<String>>> parseKeys(Set<String> texts) {
         List<List<String>> keys = texts.stream()
-                .map(text -> List.of(key.size() == 1 ? new String[] {text} : text.split(",", -1)))
+                .map(text -> key.size() == 1 ? List.of(text) : List.of(text.split(",", -1)))
                 .toList();
-        return Optional.of(keys)
-                .filter(all -> all.stream().allMatch(each -> SqlTable.fits(key, each))
-                        && key.stream().allMatch(column -> column.kind().isSentAsItsText()));
-    }
-
-    private List<SqlTable.Column> sourceColumns() {
-        boolean postgres = followed.source().syntax() == IdentifierSyntax.POSTGRES;
-        return Stream.concat(compared.keySet().stream(), Stream.of(WRITE).filter(column -> postgres))
-                .toList();
+        boolean usable = keys.stream().allMatch(each -> SqlTable.fits(key, each))
+                && key.stream().allMatch(column -> column.kind().isSentAsItsText());
+        return usable ? Optional.of(keys) : Optional.empty();
     }
 
     private void compareOnly(List<List<String>> keys) {
         tally.leaveOut("rows without a record in the period, which --rows compares");
-        look(keys, this::firstLook);
+        readPairs(keys, this::compareFirstTime);
     }
 
     private void compareAll() {
-        source.pages(key, sourceColumns(), Optional.empty(), SqlTable.PAGE, page -> {
-            Map<List<String>, SqlTable.TableRow> rows = new LinkedHashMap<>();
-            page.forEach(row -> rows.put(row.key(), row));
-            beside(rows.keySet(), rows).forEach(this::firstLook);
-            afterPage("Comparing " + source, tally.total() + suspects.size(), page.size());
+        source.forEachPage(key, sourceColumns, page -> {
+            Map<List<String>, TableRow> copies =
+                    copy.find(copyColumns, page.stream().map(TableRow::key).toList());
+            page.forEach(row -> compareFirstTime(new RowPair(row.key(), row, copies.get(row.key()))));
+            finishPage("Comparing " + source, tally.total() + suspects.size(), page.size());
         });
         if (copy.followsDeletes()) {
             AtomicLong done = new AtomicLong();
-            copy.keys(page -> {
+            copy.forEachKeyPage(page -> {
                 Set<List<String>> present = source.find(key, List.of(), page).keySet();
-                look(page.stream().filter(each -> !present.contains(each)).toList(), sighting -> {
-                    if (sighting.result() == Result.EXTRA) {
-                        firstLook(sighting);
+                readPairs(page.stream().filter(each -> !present.contains(each)).toList(), rows -> {
+                    if (compare(rows) == Result.EXTRA) {
+                        compareFirstTime(rows);
                     }
                 });
-                afterPage("Looking for extra rows in " + copy, done.addAndGet(page.size()), page.size());
+                finishPage("Looking for extra rows in " + copy, done.addAndGet(page.size()), page.size());
             });
         }
     }
 
-    private void afterPage(String activity, long done, int rows) {
-        run.rate.take(rows);
+    private void finishPage(String activity, long done, int rows) {
+        run.rate.acquire(rows);
         run.report.progress(activity, done, Long.MAX_VALUE);
         if (suspects.size() >= MOST_SUSPECTS) {
-            settle();
+            settleSuspects();
         }
     }
 
-    private void firstLook(Sighting seen) {
-        if (seen.result() == Result.EQUAL) {
-            tally.add(Result.EQUAL.outcome(), 1);
-        } else if (seen.result() != Result.EXTRA || copy.followsDeletes()) {
-            suspects.put(seen.key(), new Suspect(seen, false));
+    private void compareFirstTime(RowPair rows) {
+        Result result = compare(rows);
+        if (result == Result.EQUAL) {
+            tally.add(Grade.CORRECT, result, 1);
+        } else if (result != Result.EXTRA || copy.followsDeletes()) {
+            suspects.put(rows.key(), new Suspect(rows, false));
         }
     }
 
-    private void settle() {
+    private void settleSuspects() {
+        List<String> topic = List.of(followed.topic());
         for (int round = 1; round <= ROUNDS && !suspects.isEmpty(); round++) {
-            lagging = lagging.or(this::awaitPipeline);
+            if (lagging.isEmpty() && !waiter.awaitDebezium(topic, () -> true)) {
+                lagging = Optional.of(followed.debezium());
+            } else if (lagging.isEmpty() && !waiter.awaitSink(followed.sink(), topic)) {
+                lagging = Optional.of(followed.sink().connector());
+            }
             boolean last = round == ROUNDS;
-            look(List.copyOf(suspects.keySet()), seen -> decide(seen, last));
+            readPairs(List.copyOf(suspects.keySet()), rows -> compareAgain(rows, last));
         }
-        sampleChanging();
-        tally.add(Result.CHANGING.outcome(), suspects.size());
+        sampleChangingRows();
+        tally.add(Grade.UNCHECKABLE, Result.CHANGING, suspects.size());
         suspects.clear();
     }
 
-    /** A difference is a fault if both sides have stood still for a round, or the copy has for all rounds while the source went on. */
-    private void decide(Sighting seen, boolean lastRound) {
-        Suspect before = suspects.remove(seen.key());
-        boolean copyStands = before.copy() == Objects.hashCode(seen.copy());
-        if (seen.result() == Result.EQUAL) {
-            tally.add(Result.EQUAL.outcome(), seen.source() == null ? 0 : 1);
+    /** A difference is wrong if neither row has changed for one round, or if the copy's row hasn't changed in any round while the source's has. */
+    private void compareAgain(RowPair rows, boolean lastRound) {
+        Suspect before = suspects.remove(rows.key());
+        Suspect now = new Suspect(rows, before.copyChanged() || before.copy() != Objects.hashCode(rows.copy()));
+        Result result = compare(rows);
+        if (result == Result.EQUAL) {
+            tally.add(Grade.CORRECT, result, rows.source() == null ? 0 : 1);
         } else if (lagging.isPresent()) {
-            tally.add(Result.CANNOT_KNOW.outcome(), 1, () -> example(seen));
-        } else if (copyStands
-                && (before.source() == Objects.hashCode(seen.source()) || (lastRound && !before.copyChanged()))) {
-            tally.add(seen.result().outcome(), 1, () -> example(seen));
+            tally.add(Grade.DOUBTFUL, Result.CANNOT_KNOW, 1, example(rows, result));
+        } else if ((now.copy() == before.copy() && now.source() == before.source())
+                || (lastRound && !now.copyChanged())) {
+            tally.add(Grade.WRONG, result, 1, example(rows, result));
         } else {
-            suspects.put(seen.key(), new Suspect(seen, before.copyChanged() || !copyStands));
+            suspects.put(rows.key(), now);
         }
     }
 
-    /** The copy of a row that never stands still is always a little behind. It is right if it shows a state that the source just had. */
-    private void sampleChanging() {
-        Map<List<String>, List<SqlTable.TableRow>> states = new HashMap<>();
+    /** The copy of a row that changes all the time is always a little behind. It counts as equal if it has a state that the source has just had. */
+    private void sampleChangingRows() {
+        Map<List<String>, List<TableRow>> states = new HashMap<>();
         for (int sample = 0; sample < SAMPLES && !suspects.isEmpty(); sample++) {
-            look(suspects.keySet().stream().limit(SqlTable.PAGE).toList(), seen -> {
-                List<SqlTable.TableRow> recent = states.computeIfAbsent(seen.key(), absent -> new ArrayList<>());
-                recent.add(seen.source());
+            readPairs(suspects.keySet().stream().limit(SqlTable.PAGE).toList(), rows -> {
+                List<TableRow> recent = states.computeIfAbsent(rows.key(), absent -> new ArrayList<>());
+                recent.add(rows.source());
                 if (recent.stream()
-                        .anyMatch(row -> sighting(seen.key(), row, seen.copy()).result() == Result.EQUAL)) {
-                    suspects.remove(seen.key());
-                    tally.add(Result.EQUAL.outcome(), 1);
+                        .anyMatch(row -> compare(new RowPair(rows.key(), row, rows.copy())) == Result.EQUAL)) {
+                    suspects.remove(rows.key());
+                    tally.add(Grade.CORRECT, Result.EQUAL, 1);
                 }
             });
             Polling.pause(Polling.PAUSE);
         }
     }
 
-    /** The connector that hasn't passed this moment in time, if one hasn't. */
-    private Optional<String> awaitPipeline() {
-        List<String> topic = List.of(followed.topic());
-        if (!log.awaitPassing(topic, () -> true)) {
-            return Optional.of(followed.debezium().name());
-        }
-        Sink sink = followed.sink();
-        List<OffsetRange> published = run.cluster.reader(false).ranges(topic);
-        Instant deadline = ChangeLog.deadline(sink.worker());
-        while (!hasRead(sink, published)) {
-            if (!run.mayRun(sink.connector()) || Instant.now().isAfter(deadline)) {
-                return Optional.of(sink.name());
-            }
-            run.report.progress("Waiting for " + sink.name() + " to catch up", 0, 1);
-            Polling.pause(ChangeLog.LOOK_EVERY);
-        }
-        return Optional.empty();
-    }
-
-    private static boolean hasRead(Sink sink, List<OffsetRange> published) {
-        Map<TopicPartition, OffsetAndMetadata> commits = sink.commits();
-        Map<TopicPartition, Long> readable =
-                sink.ranges().stream().collect(Collectors.toMap(OffsetRange::partition, OffsetRange::until));
-        return published.stream().allMatch(range -> readable.getOrDefault(range.partition(), 0L) >= range.until())
-                && sink.reader()
-                        .firstOfEach(published.stream()
-                                .map(range -> commits.containsKey(range.partition())
-                                        ? range.notBefore(
-                                                commits.get(range.partition()).offset())
-                                        : range)
-                                .toList())
-                        .isEmpty();
-    }
-
-    private void look(List<List<String>> keys, Consumer<Sighting> action) {
-        for (int from = 0; from < keys.size(); from += SqlTable.PAGE) {
-            List<List<String>> page = keys.subList(from, Math.min(keys.size(), from + SqlTable.PAGE));
-            run.rate.take(page.size());
-            beside(page, source.find(key, sourceColumns(), page)).forEach(action);
+    private void readPairs(List<List<String>> keys, Consumer<RowPair> action) {
+        for (List<List<String>> page : SqlTable.inPages(keys)) {
+            run.rate.acquire(page.size());
+            Map<List<String>, TableRow> sources = source.find(key, sourceColumns, page);
+            Map<List<String>, TableRow> copies = copy.find(copyColumns, page);
+            page.forEach(each -> action.accept(new RowPair(each, sources.get(each), copies.get(each))));
         }
     }
 
-    private List<Sighting> beside(Collection<List<String>> keys, Map<List<String>, SqlTable.TableRow> rows) {
-        Map<List<String>, Copy.CopiedRow> copies = copy.find(List.copyOf(compared.keySet()), keys);
-        return keys.stream()
-                .map(each -> sighting(each, rows.get(each), copies.get(each)))
+    private Result compare(RowPair rows) {
+        if (rows.source() == null || rows.copy() == null) {
+            return rows.source() != null ? Result.MISSING : rows.copy() != null ? Result.EXTRA : Result.EQUAL;
+        }
+        return differences(rows).isEmpty() ? Result.EQUAL : Result.DIFFERENT;
+    }
+
+    private List<ColumnPair> differences(RowPair rows) {
+        return compared.stream()
+                .filter(column -> !column.kind().same(column.inSource(rows), column.inCopy(rows)))
                 .toList();
     }
 
-    private Sighting sighting(List<String> rowKey, SqlTable.TableRow row, Copy.CopiedRow copied) {
-        List<String> differing = new ArrayList<>();
-        if (row != null && copied != null) {
-            compared.forEach((column, kind) -> {
-                if (!kind.same(row.values().get(column.name()), copied.values().get(column.name()))) {
-                    differing.add(column.name());
-                }
-            });
+    private Example example(RowPair rows, Result result) {
+        Map<String, String> values = new LinkedHashMap<>(Map.of("key", String.join(", ", rows.key())));
+        String why = "only the source has it";
+        String first =
+                "make sure that every reader of the topics of " + followed.debezium() + " can take all rows again";
+        String remedy = followed.snapshotAdvice();
+        if (result == Result.EXTRA) {
+            // The source's lack of a row doesn't prove that it was deleted there, so the operator has to decide.
+            why = "only the copy has it";
+            first = "find out whether the source has deleted it, or something else writes " + copy
+                    + " too; --values shows its key";
+            remedy = "only if the source has deleted it, delete it from " + copy;
+        } else if (result == Result.DIFFERENT) {
+            List<ColumnPair> differing = differences(rows);
+            for (ColumnPair column : differing) {
+                values.put("source." + column.source().name(), column.inSource(rows));
+                values.put("copy." + column.source().name(), column.inCopy(rows));
+            }
+            why = "it differs in " + names(differing.stream());
+            String lacking =
+                    names(differing.stream().filter(column -> column.copy().isEmpty()));
+            if (!lacking.isEmpty()) {
+                why = "the copy lacks the column " + lacking + "; " + why;
+                first = "add " + lacking + " to " + copy + " with the source's default, and run verify again."
+                        + " Go on only if rows still differ, and then " + first;
+            }
         }
-        return new Sighting(rowKey, row, copied, differing);
+        if (lagging.isPresent()) {
+            why += ", but " + lagging.get() + " hasn't caught up";
+            return new Example(copy.toString(), "", why, "", "effectively-once status " + lagging.get(), values);
+        }
+        return new Example(copy.toString(), "", why, first, remedy, values);
     }
 
-    /** That the source lacks a row doesn't show that it was deleted there, so deleting it from the copy is left to somebody who knows. */
-    private Tally.Example example(Sighting found) {
-        Map<String, String> values = new LinkedHashMap<>();
-        values.put("key", String.join(", ", found.key()));
-        found.differing().forEach(name -> {
-            values.put("source." + name, found.source().values().get(name));
-            values.put("copy." + name, found.copy().values().get(name));
-        });
-        String why = switch (found.result()) {
-            case MISSING -> "only the source has it";
-            case EXTRA -> "only the copy has it";
-            default -> "it differs in " + String.join(", ", found.differing());
-        };
-        boolean extra = found.result() == Result.EXTRA;
-        String precaution = extra
-                ? "find out whether the source has deleted it, or something else writes " + copy
-                        + " too; --values shows its key"
-                : "make sure that every reader of the topics of " + followed.debezium() + " can take all rows again";
-        String remedy = extra ? "only if the source has deleted it, delete it from " + copy : followed.snapshotAdvice();
-        String lacking = found.differing().stream().filter(copy::lacks).collect(Collectors.joining(", "));
-        if (!lacking.isEmpty()) {
-            why = "the copy lacks the column " + lacking + "; " + why;
-            precaution = "add " + lacking + " to " + copy + " with the source's default, and run verify again."
-                    + " Go on only if rows still differ, and then " + precaution;
-        }
-        return new Tally.Example(
-                copy.toString(),
-                Optional.empty(),
-                why + lagging.map(name -> ", but " + name + " hasn't caught up").orElse(""),
-                Optional.of(precaution).filter(text -> lagging.isEmpty()),
-                lagging.map(name -> "effectively-once status " + name).orElse(remedy),
-                values);
+    private static String names(Stream<ColumnPair> columns) {
+        return columns.map(column -> column.source().name()).collect(Collectors.joining(", "));
     }
 }

@@ -1,6 +1,5 @@
 package io.effectivelyonce.cli.verify;
 
-import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.evidence.Judgement;
 import io.effectivelyonce.cli.evidence.RecordEvidence;
 import io.effectivelyonce.cli.evidence.RecordState;
@@ -8,15 +7,14 @@ import io.effectivelyonce.cli.evidence.RepairAdvice;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
-import io.effectivelyonce.cli.kafka.Retention;
+import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.cli.status.Health;
 import io.effectivelyonce.cli.status.RemovedRecords;
 import io.effectivelyonce.cli.status.SharedNames;
-import io.effectivelyonce.cli.verify.Tally.Outcome;
-import io.effectivelyonce.cli.verify.Tally.Standing;
-import java.time.Duration;
+import io.effectivelyonce.cli.verify.Tally.Example;
+import io.effectivelyonce.cli.verify.Tally.Grade;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -28,12 +26,10 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/** Checks the records that a sink got or handled in a period, and all older ones that are still open. The {@link SinkEvidence} judges each. */
+/** Checks the records that a sink has received or handled in a period, and all older records that are still unsettled. */
 final class SinkCheck {
-    /** If a followed table has more changed keys than this, all its rows are compared. */
+    /** If more keys of a followed table have changed than this, all rows of the table are compared. */
     private static final int MOST_KEYS = 100_000;
-
-    private static final Duration CLOCK_SKEW = Duration.ofMinutes(10);
 
     private final Verification run;
     private final Sink sink;
@@ -52,8 +48,8 @@ final class SinkCheck {
     }
 
     /** Returns whether the sink's topics have ever had a record. */
-    boolean run(List<Connector> pipeline) {
-        SharedNames.of(sink).ifPresent(shared -> tally.fail("the records that another connector takes", shared.text()));
+    boolean run() {
+        SharedNames.conflict(sink).ifPresent(why -> tally.fail("the records that another connector takes", why));
         List<OffsetRange> all = sink.ranges();
         if (sink.topics().isEmpty()) {
             tally.fail("all of it", "No topic matches its topics.regex");
@@ -68,7 +64,9 @@ final class SinkCheck {
             } else if (end.getAsLong() == 0) {
                 tally.leaveOut("the topic " + topic + ", which has never had a record");
             }
-            FollowedTable.withoutClaims(sink, topic, pipeline).ifPresent(table -> followed.put(topic, table));
+            // Without a table that can be compared, the records of such a sink count as not checked.
+            CommandException.valueOr(() -> copiedWithoutClaims(topic), Optional.<FollowedTable>empty())
+                    .ifPresent(table -> followed.put(topic, table));
         }
         new RemovedRecords(sink, all, sink.commits())
                 .lost()
@@ -111,14 +109,22 @@ final class SinkCheck {
         return all.stream().anyMatch(range -> range.until() > 0);
     }
 
-    /** Lets a partition's range also cover the older records that the sink has yet to read, or has handled only in the period. */
+    /** Returns the source table of a topic if the sink copies it into a database without claims, so that only comparing rows can check it. */
+    private Optional<FollowedTable> copiedWithoutClaims(String topic) {
+        boolean hasEvidence = sink.inspector().table().isPresent()
+                || sink.inspector().cluster().isPresent();
+        return hasEvidence ? Optional.empty() : Optional.of(FollowedTable.of(sink, topic, run.pipeline));
+    }
+
+    /** Extends a partition's range backwards to the older records that the sink has yet to read, or has handled only during the period. */
     private OffsetRange widened(OffsetRange period, OffsetRange whole, SinkEvidence evidence) {
         String topic = whole.partition().topic();
         if (since.isAfter(Instant.EPOCH)
                 && whole.from() > 0
                 && period.from() <= whole.from()
-                && Retention.of(topic, sink.admin())
-                        .filter(retention -> retention.reaches(since))
+                && sink.admin()
+                        .retention(topic)
+                        .filter(each -> each.keepsAllSince(since))
                         .isEmpty()) {
             tally.fail(
                     "the beginning of the period in " + topic,
@@ -138,20 +144,17 @@ final class SinkCheck {
     }
 
     private void lost(OffsetRange gap, String when) {
+        String why = "Kafka removed this " + when + ", and no command can repair this";
+        String remedy = "effectively-once acknowledge " + sink.name();
         tally.add(
-                new Outcome(Standing.WRONG, Health.State.LOST, "missing"),
+                Grade.WRONG,
+                Health.State.LOST,
                 gap.size(),
-                () -> new Tally.Example(
-                        gap.text(),
-                        Optional.empty(),
-                        "Kafka removed this " + when + ", and no command can repair this",
-                        Optional.of(RemovedRecords.REMEDY),
-                        "effectively-once acknowledge " + sink.name(),
-                        Map.of()));
+                new Example(gap.text(), "", why, RemovedRecords.REMEDY, remedy));
     }
 
     private void count(RecordEvidence record) {
-        run.rate.take(1);
+        run.rate.acquire(1);
         ConsumerRecord<byte[], byte[]> raw = record.raw();
         Judgement judgement = record.judgement();
         if (judgement.gap() == Judgement.Gap.UNRECORDED && followed.containsKey(raw.topic())) {
@@ -161,7 +164,7 @@ final class SinkCheck {
             }
             return;
         }
-        if (superseded.take(record)) {
+        if (superseded.intercept(record)) {
             return;
         }
         if (judgement.gap() == Judgement.Gap.UNRECORDED
@@ -169,57 +172,44 @@ final class SinkCheck {
                 && record.consumer().isPresent()) {
             tally.leaveOut("records from before the rows of its table, which began later or has lost its older rows");
         }
-        Outcome outcome = outcome(record, judgement);
-        if (outcome.standing() == Standing.WRONG
-                || outcome.standing() == Standing.DOUBTFUL
-                || outcome.word() == RecordState.REJECTED) {
-            Map<String, String> values = new TreeMap<>();
-            values.put("key", Texts.of(raw.key()));
-            values.put("value", Texts.of(raw.value()));
-            tally.add(
-                    outcome,
-                    1,
-                    () -> new Tally.Example(
-                            record.position().toString(),
-                            record.id(),
-                            judgement.why(),
-                            new RepairAdvice(record).precaution(sink.name()),
-                            new RepairAdvice(record).remedy(sink.name()).orElse(""),
-                            values));
+        RecordState state = judgement.state();
+        boolean overdue = raw.timestamp() < since.toEpochMilli();
+        boolean claimedEarlier = record.at()
+                .filter(since.minus(Verification.CLOCK_SKEW)::isAfter)
+                .isPresent();
+        Grade grade = grade(record, judgement, overdue);
+        if (state == RecordState.APPLIED && record.isClaimed() && claimedEarlier && !overdue) {
+            // The claim belongs to a record from before the period, whose value was not compared with this one.
+            tally.add(Grade.PENDING, RecordState.DUPLICATE, 1);
+        } else if (grade == Grade.WRONG || grade == Grade.DOUBTFUL || state == RecordState.REJECTED) {
+            tally.add(grade, state, 1, example(record, raw));
         } else {
-            tally.add(outcome, 1);
+            tally.add(grade, state, 1);
         }
     }
 
-    private Outcome outcome(RecordEvidence record, Judgement judgement) {
-        RecordState state = judgement.state();
-        boolean overdue = record.raw().timestamp() < since.toEpochMilli();
-        if (state == RecordState.APPLIED
-                && record.isClaimed()
-                && !overdue
-                && record.at().filter(since.minus(CLOCK_SKEW)::isAfter).isPresent()) {
-            // its claim is that of a record from before the period, with whose value it was not compared
-            return new Outcome(Standing.PENDING, RecordState.DUPLICATE, "duplicate");
-        }
-        return switch (state) {
-            case APPLIED, DUPLICATE, SUPERSEDED, FILTERED, DISMISSED ->
-                new Outcome(Standing.CORRECT, state, Texts.word(state));
-            case REJECTED -> new Outcome(overdue ? Standing.WRONG : Standing.CORRECT, state, "rejected");
-            case NOT_READ_YET -> new Outcome(overdue ? Standing.WRONG : Standing.PENDING, state, "waiting");
-            case FAILED -> new Outcome(Standing.WRONG, state, "waiting");
-            case CONFLICTING -> new Outcome(Standing.WRONG, state, "duplicate");
+    private Grade grade(RecordEvidence record, Judgement judgement, boolean overdue) {
+        return switch (judgement.state()) {
+            case APPLIED, DUPLICATE, SUPERSEDED, FILTERED, DISMISSED -> Grade.CORRECT;
+            case REJECTED -> overdue ? Grade.WRONG : Grade.CORRECT;
+            case NOT_READ_YET -> overdue ? Grade.WRONG : Grade.PENDING;
+            case FAILED, CONFLICTING -> Grade.WRONG;
             case NOT_APPLIED, UNKNOWN, CANNOT_KNOW ->
                 switch (judgement.gap()) {
-                    case MISSING -> new Outcome(Standing.WRONG, state, "missing");
+                    case MISSING -> Grade.WRONG;
                     case UNRECORDED ->
-                        new Outcome(
-                                sink.connector().hasNoLiveTask() && !record.isPassed()
-                                        ? Standing.DOUBTFUL
-                                        : Standing.UNCHECKABLE,
-                                state,
-                                "cannot-know");
-                    case NONE -> new Outcome(Standing.DOUBTFUL, state, "cannot-know");
+                        sink.connector().hasNoLiveTask() && !record.isPassed() ? Grade.DOUBTFUL : Grade.UNCHECKABLE;
+                    case NONE -> Grade.DOUBTFUL;
                 };
         };
+    }
+
+    private Example example(RecordEvidence record, ConsumerRecord<byte[], byte[]> raw) {
+        Map<String, String> values = new TreeMap<>();
+        values.put("key", Texts.of(raw.key()));
+        values.put("value", Texts.of(raw.value()));
+        String first = new RepairAdvice(record).precaution(sink.name()).orElse("");
+        String remedy = new RepairAdvice(record).remedy(sink.name()).orElse("");
+        return new Example(record.position().toString(), record.id().orElse(""), record.why(), first, remedy, values);
     }
 }

@@ -6,6 +6,7 @@ import io.effectivelyonce.database.IdentifierSyntax;
 import io.effectivelyonce.database.OnDemandConnection;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
+import io.effectivelyonce.mysql.MySqlCatalog;
 import java.math.BigDecimal;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -15,7 +16,6 @@ import java.sql.Statement;
 import java.sql.Types;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -28,13 +28,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A table of PostgreSQL, MySQL or MariaDB, read as text. Each page is a statement of its own, so no snapshot is held. */
+/** Reads a table of PostgreSQL, MySQL or MariaDB, with all values as text. Each page is a separate statement, so no long transaction stays open. */
 final class SqlTable {
     static final int PAGE = 1_000;
 
     record Column(String name, ValueKind kind, String type) {}
 
-    /** The values are by the names of their columns; null is SQL's null. */
+    /** A row with its key and its values by column name. A null value stands for SQL's NULL. */
     record TableRow(List<String> key, Map<String, String> values) {}
 
     private static final String POSTGRES_KEY = """
@@ -84,22 +84,26 @@ final class SqlTable {
         });
     }
 
-    /** All tables of the database. */
+    /** Returns the names of all tables in the database, except the server's own. */
     static List<TableName> names(OnDemandConnection database, Database kind) {
         String sql = kind.identifiers() == IdentifierSyntax.POSTGRES ? POSTGRES_TABLES : MYSQL_TABLES;
-        return database.run(
-                "listing the tables",
-                connection -> Sql.query(
-                        connection,
-                        sql,
-                        row -> new TableName(List.of(row.getString(1), row.getString(2)), kind.identifiers())));
+        Sql.RowReader<TableName> name =
+                row -> new TableName(List.of(row.getString(1), row.getString(2)), kind.identifiers());
+        return database.run("listing the tables", connection -> Sql.query(connection, sql, name));
+    }
+
+    /** Splits keys into lists that are short enough for one statement. */
+    static <T> List<List<T>> inPages(List<T> keys) {
+        return IntStream.iterate(0, from -> from < keys.size(), from -> from + PAGE)
+                .mapToObj(from -> keys.subList(from, Math.min(keys.size(), from + PAGE)))
+                .toList();
     }
 
     List<Column> columns() {
         return columns;
     }
 
-    /** The one with this name, or else one that differs only in case. */
+    /** Returns the column with this name, or else a column whose name differs only in case. */
     Optional<Column> column(String wanted) {
         return Stream.concat(
                         columns.stream().filter(column -> column.name().equals(wanted)),
@@ -107,65 +111,64 @@ final class SqlTable {
                 .findFirst();
     }
 
-    /** Empty if it has none. */
+    /** Returns no columns if the table has no primary key. */
     List<Column> primaryKey() {
         return keyColumns(POSTGRES_KEY, "Key_name = 'PRIMARY'");
     }
 
-    /** The columns with which an index begins. */
-    List<Column> indexed() {
+    /** Returns the columns that are the first column of an index. */
+    List<Column> indexedColumns() {
         return keyColumns(POSTGRES_INDEXED, "Seq_in_index = 1 AND Column_name IS NOT NULL");
     }
 
     private List<Column> keyColumns(String inPostgres, String inMySql) {
+        String show = "SHOW KEYS FROM " + name.sql() + " WHERE " + inMySql;
         List<String> names = run(connection -> postgres
                 ? Sql.texts(connection, inPostgres, name.sql())
-                : Sql.query(
-                        connection,
-                        "SHOW KEYS FROM " + name.sql() + " WHERE " + inMySql,
-                        row -> row.getString("Column_name")));
+                : Sql.query(connection, show, row -> row.getString("Column_name")));
         return names.stream().map(each -> column(each).orElseThrow()).toList();
     }
 
-    /** The server's estimate of its rows. */
-    long size() {
-        String inMySql = "SELECT max(table_rows) FROM information_schema.tables WHERE table_name = ?";
-        return run(connection -> postgres
-                        ? Sql.text(connection, POSTGRES_SIZE, name.sql(), name.sql())
-                        : Sql.text(
-                                connection,
-                                inMySql,
-                                name.parts().get(name.parts().size() - 1)))
-                .map(Long::parseLong)
-                .orElse(0L);
+    long estimatedRows() {
+        String inMySql = "SELECT coalesce(table_rows, 0) FROM information_schema.tables" + MySqlCatalog.OF_TABLE;
+        List<String> estimate = run(connection -> postgres
+                ? Sql.texts(connection, POSTGRES_SIZE, name.sql(), name.sql())
+                : MySqlCatalog.about(connection, name, inMySql));
+        return estimate.isEmpty() ? 0 : Long.parseLong(estimate.get(0));
     }
 
-    /** Whether the column of some row compares so with the value. */
-    boolean has(Column column, String operator, String value) {
+    /** Returns whether the table has a row for which {@code column operator value} is true. */
+    boolean hasRow(Column column, String operator, String value) {
         String where = " WHERE " + sql(column) + " " + operator + " ? LIMIT 1";
         return !select(List.of(column), List.of(), where, List.of(argument(column, value)))
                 .isEmpty();
     }
 
-    /** Passes on the rows in the server's order of this unique key, beginning at a value of its first column if one is given. */
-    void pages(
+    void forEachPage(List<Column> key, List<Column> wanted, Consumer<List<TableRow>> action) {
+        forEachPage(key, wanted, Optional.empty(), PAGE, action);
+    }
+
+    /** Passes the rows to the action in pages, ordered by a unique key. If {@code from} is given, it is the least value of the key's first column. */
+    void forEachPage(
             List<Column> key, List<Column> wanted, Optional<String> from, int size, Consumer<List<TableRow>> action) {
         String order = " ORDER BY " + joined(key, this::sql) + " LIMIT " + size;
-        String first = from.isPresent() ? " WHERE " + sql(key.get(0)) + " >= ?" : "";
-        List<TableRow> page = select(
-                key,
-                wanted,
-                first + order,
-                from.map(text -> argument(key.get(0), text)).stream().toList());
-        while (!page.isEmpty()) {
-            action.accept(page);
-            List<Object> arguments = new ArrayList<>();
-            String after = after(key, page.get(page.size() - 1).values(), arguments);
-            page = page.size() < size ? List.of() : select(key, wanted, " WHERE " + after + order, arguments);
+        String where = from.isPresent() ? " WHERE " + sql(key.get(0)) + " >= ?" : "";
+        List<Object> arguments = new ArrayList<>();
+        from.ifPresent(text -> arguments.add(argument(key.get(0), text)));
+        while (true) {
+            List<TableRow> page = select(key, wanted, where + order, arguments);
+            if (!page.isEmpty()) {
+                action.accept(page);
+            }
+            if (page.size() < size) {
+                return;
+            }
+            arguments.clear();
+            where = " WHERE " + after(key, page.get(size - 1).values(), arguments);
         }
     }
 
-    /** MySQL uses no index to compare rows. */
+    /** Returns the condition for the rows after the given one. For MySQL it compares column by column, because MySQL uses no index for a row comparison. */
     private String after(List<Column> key, Map<String, String> last, List<Object> arguments) {
         if (postgres) {
             key.forEach(column -> arguments.add(argument(column, last.get(column.name()))));
@@ -181,7 +184,7 @@ final class SqlTable {
                 + after(key.subList(1, key.size()), last, arguments) + ")";
     }
 
-    /** The rows with these canonical keys. They are looked up, because servers sort keys differently. */
+    /** Returns the rows with these canonical keys. Two tables are compared by lookups and not by merging, because servers sort keys differently. */
     Map<List<String>, TableRow> find(List<Column> key, List<Column> wanted, Collection<List<String>> keys) {
         List<List<String>> possible =
                 keys.stream().filter(each -> fits(key, each)).toList();
@@ -191,9 +194,8 @@ final class SqlTable {
         List<Object> arguments = new ArrayList<>();
         possible.forEach(each ->
                 IntStream.range(0, key.size()).forEach(i -> arguments.add(argument(key.get(i), each.get(i)))));
-        String one = "(" + joined(key, column -> "?") + ")";
-        String where = " WHERE (" + joined(key, this::sql) + ") IN ("
-                + String.join(", ", Collections.nCopies(possible.size(), one)) + ")";
+        String tuples = Sql.repeated(possible.size(), "(" + Sql.repeated(key.size(), "?") + ")");
+        String where = " WHERE (" + joined(key, this::sql) + ") IN (" + tuples + ")";
         Map<List<String>, TableRow> stored = new HashMap<>();
         select(key, wanted, where, arguments).forEach(row -> stored.put(unpadded(key, row.key()), row));
         return possible.stream()
@@ -202,7 +204,7 @@ final class SqlTable {
                         each -> each, each -> stored.get(unpadded(key, each)), (first, second) -> first));
     }
 
-    /** The key without the spaces that its columns ignore. */
+    /** Removes the trailing spaces from those parts of a key whose columns have a fixed length. */
     static List<String> unpadded(List<Column> key, List<String> parts) {
         return IntStream.range(0, parts.size())
                 .mapToObj(i -> key.get(i).kind().unpadded(parts.get(i)))
@@ -239,7 +241,7 @@ final class SqlTable {
             }
             try (PreparedStatement query = connection.prepareStatement(sql)) {
                 for (int i = 0; i < arguments.size(); i++) {
-                    // a text takes the type of its column
+                    // A string is sent without a type, so that the server gives it the column's type.
                     query.setObject(
                             i + 1, arguments.get(i), arguments.get(i) instanceof String ? Types.OTHER : Types.BINARY);
                 }
@@ -265,7 +267,7 @@ final class SqlTable {
         return new TableRow(parts, values);
     }
 
-    /** A cast would lose the padding of PostgreSQL's {@code char}, and all but six digits of MySQL's {@code float}. */
+    /** Returns the SQL that reads a column as text. A plain cast would lose the padding of PostgreSQL's {@code char} and digits of MySQL's {@code float}. */
     private String asText(Column column) {
         String value = sql(column);
         return switch (column.kind()) {
@@ -277,7 +279,7 @@ final class SqlTable {
         };
     }
 
-    /** Debezium sends a time with a zone in UTC, which PostgreSQL takes for another value. */
+    /** Returns the SQL for a column. A {@code timetz} is converted to UTC as Debezium does, because PostgreSQL treats the same time in two zones as unequal. */
     private String sql(Column column) {
         String quoted = "t." + name.syntax().quoted(column.name());
         return column.type().equals("timetz") ? "(" + quoted + " AT TIME ZONE 'UTC')::time" : quoted;

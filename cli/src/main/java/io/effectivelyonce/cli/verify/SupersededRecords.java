@@ -5,16 +5,17 @@ import io.effectivelyonce.cli.evidence.RecordState;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.sink.Sink;
-import io.effectivelyonce.cli.verify.Tally.Outcome;
-import io.effectivelyonce.cli.verify.Tally.Standing;
+import io.effectivelyonce.cli.verify.Tally.Example;
+import io.effectivelyonce.cli.verify.Tally.Grade;
 import io.effectivelyonce.sink.inspect.WriteSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.kafka.common.TopicPartition;
 
-/** Counts a record whose document is newer as correct only if a newer record of that document exists, because an edit raises the version too. */
+/** Checks the records whose document in the index has a higher version. Such a record is correct only if a newer record explains that version, which a manual edit raises too. */
 final class SupersededRecords {
     private static final int MOST_DOCUMENTS = 100_000;
 
@@ -22,7 +23,7 @@ final class SupersededRecords {
 
     private final Sink sink;
     private final Tally tally;
-    /** The newest record of each document, while no newer one is known. */
+    /** The newest superseded record of each document, for as long as no newer record of that document has been seen. */
     private final Map<Set<Object>, Held> held = new LinkedHashMap<>();
 
     SupersededRecords(Sink sink, Tally tally) {
@@ -30,8 +31,8 @@ final class SupersededRecords {
         this.tally = tally;
     }
 
-    /** Must see every record. Returns whether this class counts it. */
-    boolean take(RecordEvidence record) {
+    /** Must be called for every record of the period. Returns true if the record is superseded, in which case this class counts it. */
+    boolean intercept(RecordEvidence record) {
         boolean superseded = record.hasNewerDocument();
         if (superseded || !held.isEmpty()) {
             Optional<WriteSet> writes = sink.records().writeSet(record.corrected());
@@ -45,13 +46,13 @@ final class SupersededRecords {
 
     private void hold(RecordEvidence record, WriteSet writes) {
         if (held.containsKey(writes.touches())) {
-            tally.add(outcome(Standing.CORRECT), 1);
+            tally.add(Grade.CORRECT, RecordState.SUPERSEDED, 1);
         } else if (held.size() < MOST_DOCUMENTS) {
             held.put(
                     writes.touches(),
                     new Held(record.position(), writes.version().orElseThrow(), record.why()));
         } else {
-            tally.add(outcome(Standing.PENDING), 1);
+            tally.add(Grade.PENDING, RecordState.SUPERSEDED, 1);
         }
     }
 
@@ -59,28 +60,25 @@ final class SupersededRecords {
         Held older = held.get(newer.touches());
         if (older != null && older.version() < newer.version().orElseThrow()) {
             held.remove(newer.touches());
-            tally.add(outcome(Standing.CORRECT), 1);
+            tally.add(Grade.CORRECT, RecordState.SUPERSEDED, 1);
         }
     }
 
-    /** Looks for the newer records among those that have arrived meanwhile, and then in the period, where a late event follows them. */
+    /** Searches for the newer records, first among those that have arrived during the check, and then in the period, where they may precede a late event. */
     void settle(List<OffsetRange> period) {
         if (held.isEmpty()) {
             return;
         }
+        Map<TopicPartition, Long> read = OffsetRange.ends(period);
         search(sink.ranges().stream()
-                .map(now -> now.notBefore(period.stream()
-                        .filter(read -> read.partition().equals(now.partition()))
-                        .mapToLong(OffsetRange::until)
-                        .max()
-                        .orElse(0)))
+                .map(now -> now.notBefore(read.getOrDefault(now.partition(), 0L)))
                 .toList());
         search(period);
-        // any other kind of version may come from a record before the period, or from the first load of the index
+        // A version that isn't an offset may also come from a record before the period, or from the index's first load.
         if (sink.option("version.from").equals("offset")) {
-            held.values().forEach(each -> tally.add(outcome(Standing.WRONG), 1, () -> example(each)));
+            held.values().forEach(each -> tally.add(Grade.WRONG, RecordState.SUPERSEDED, 1, example(each)));
         } else if (!held.isEmpty()) {
-            tally.add(outcome(Standing.PENDING), held.size());
+            tally.add(Grade.PENDING, RecordState.SUPERSEDED, held.size());
             tally.leaveOut("documents that are newer than their records of the period, after a late event or an edit");
         }
     }
@@ -92,18 +90,11 @@ final class SupersededRecords {
         });
     }
 
-    private Tally.Example example(Held record) {
-        return new Tally.Example(
-                record.position().toString(),
-                Optional.empty(),
-                record.why()
-                        + ", and no newer record writes it: the document was edited, or its key has moved to lower offsets",
-                Optional.of("read the document in the index, and compare it with what the next command prints"),
-                "effectively-once preview " + sink.name() + " --record " + record.position(),
-                Map.of());
-    }
-
-    private static Outcome outcome(Standing standing) {
-        return new Outcome(standing, RecordState.SUPERSEDED, "superseded");
+    private Example example(Held record) {
+        String why = record.why()
+                + ", and no newer record writes it: the document was edited, or its key has moved to lower offsets";
+        String first = "read the document in the index, and compare it with what the next command prints";
+        String preview = "effectively-once preview " + sink.name() + " --record " + record.position();
+        return new Example(record.position().toString(), "", why, first, preview);
     }
 }

@@ -9,88 +9,101 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** All that was found about one connector or table. The counts, the last line and the exit code of a run follow from its tallies alone. */
+/** The results of {@code verify} for one connector or table. The totals, the last line and the exit code of a run follow from its tallies alone. */
 final class Tally {
-    private static final int EXAMPLES = 3;
+    private static final int MOST_EXAMPLES = 3;
 
-    /** How an outcome counts. The last three are the ways of being not checked. */
-    enum Standing {
+    /** Says how an outcome counts in the totals. The last three constants all count as not checked. */
+    enum Grade {
         CORRECT,
         WRONG,
-        /** It is on its way, or a run over another period can check it. */
+        /** The record or row is still on its way, or a run over another period can check it. */
         PENDING,
-        /** A healthy pipeline leaves no evidence of it either. */
+        /** Even a healthy pipeline leaves no evidence of the record or row. */
         UNCHECKABLE,
-        /** There should be evidence, so somebody has to look. */
+        /** Evidence that should exist is missing, so the run fails and an operator has to look. */
         DOUBTFUL
     }
 
     /**
-     * @param word the word that every command has for the outcome
-     * @param column the member of the JSON that counts it, which may count other outcomes too
+     * One record or row that {@code verify} prints with advice. The id and the precaution may be empty.
+     *
+     * @param precaution the check that an operator must make before following the remedy
+     * @param values the contents of the record or row, which are printed only with {@code --values}
      */
-    record Outcome(Standing standing, Enum<?> word, String column) {}
+    record Example(String where, String id, String why, String precaution, String remedy, Map<String, String> values) {
+        Example(String where, String id, String why, String precaution, String remedy) {
+            this(where, id, why, precaution, remedy, Map.of());
+        }
+    }
 
-    /** @param values contents of the record or row, which are printed only on request */
-    record Example(
-            String where,
-            Optional<String> id,
-            String why,
-            Optional<String> precaution,
-            String remedy,
-            Map<String, String> values) {}
+    private record Outcome(Grade grade, String word) {
+        /** Returns the member of the JSON that counts this outcome. The released JSON has fewer members than the text has words. */
+        String member() {
+            return switch (word) {
+                case "published" -> "applied";
+                case "conflicting" -> "duplicate";
+                case "quarantined" -> "rejected";
+                case "not-pending" -> "filtered";
+                case "not-read-yet", "failed" -> "waiting";
+                case "not-applied", "lost", "marked", "unknown", "cannot-know" ->
+                    grade == Grade.WRONG ? "missing" : "cannot-know";
+                default -> word;
+            };
+        }
+    }
 
-    final String name;
-
+    private final String name;
     private final String connector;
     private final Map<Outcome, Long> counts = new LinkedHashMap<>();
     private final Map<Outcome, List<Example>> examples = new LinkedHashMap<>();
     private final Set<String> leftOut = new LinkedHashSet<>();
     private final Set<String> problems = new LinkedHashSet<>();
 
-    /** @param connector the same as the name, or the sink that follows the table */
+    /** @param connector for a table, the name of the sink that copies it; otherwise the same as the name */
     Tally(String name, String connector) {
         this.name = name;
         this.connector = connector;
     }
 
-    void add(Outcome outcome, long count) {
+    void add(Grade grade, Enum<?> outcome, long count) {
         if (count > 0) {
-            counts.merge(outcome, count, Long::sum);
+            counts.merge(new Outcome(grade, Texts.word(outcome)), count, Long::sum);
         }
     }
 
-    void add(Outcome outcome, long count, Supplier<Example> example) {
-        add(outcome, count);
-        List<Example> known = examples.computeIfAbsent(outcome, absent -> new ArrayList<>());
-        if (known.size() < EXAMPLES) {
-            known.add(example.get());
+    void add(Grade grade, Enum<?> outcome, long count, Example example) {
+        add(grade, outcome, count);
+        List<Example> known =
+                examples.computeIfAbsent(new Outcome(grade, Texts.word(outcome)), key -> new ArrayList<>());
+        if (known.size() < MOST_EXAMPLES) {
+            known.add(example);
         }
     }
 
-    /** Names something that can't be checked in a healthy pipeline either. */
+    /** Names a part of the pipeline that can't be checked even if it is healthy. The run can still succeed. */
     void leaveOut(String what) {
         leftOut.add(what);
     }
 
-    /** Names something that should have been checked and wasn't, with the reason. The run is not green then. */
+    /** Names a part of the pipeline that should have been checked and wasn't, with the reason. The run then exits with 1. */
     void fail(String what, String why) {
         leaveOut(what);
         problems.add(why);
     }
 
-    long count(Standing... standings) {
-        return sum(outcome -> List.of(standings).contains(outcome.standing()));
+    long count(Grade... grades) {
+        return sum(outcome -> List.of(grades).contains(outcome.grade()));
     }
 
     long total() {
-        return count(Standing.values());
+        return count(Grade.values());
     }
 
     private long sum(Predicate<Outcome> chosen) {
@@ -98,35 +111,32 @@ final class Tally {
     }
 
     boolean needsAttention() {
-        return !problems.isEmpty() || count(Standing.WRONG, Standing.DOUBTFUL) > 0;
+        return !problems.isEmpty() || count(Grade.WRONG, Grade.DOUBTFUL) > 0;
     }
 
-    /** Everything that was not checked, as in {@code orders (2 not-read-yet, the column tags)}. */
+    /** Lists everything that was not checked, as in {@code orders (2 not-read-yet, the column tags)}. */
     Optional<String> omissions() {
         Stream<String> counted = counts.keySet().stream()
-                .filter(outcome -> outcome.standing().compareTo(Standing.WRONG) > 0)
-                .map(outcome -> counts.get(outcome) + " " + Texts.word(outcome.word()));
-        return Optional.of(Stream.concat(counted, leftOut.stream()).collect(Collectors.joining(", ")))
-                .filter(text -> !text.isEmpty())
-                .map(text -> name + " (" + text + ")");
+                .filter(outcome -> outcome.grade().compareTo(Grade.WRONG) > 0)
+                .map(outcome -> counts.get(outcome) + " " + outcome.word());
+        String all = Stream.concat(counted, leftOut.stream()).collect(Collectors.joining(", "));
+        return all.isEmpty() ? Optional.empty() : Optional.of(name + " (" + all + ")");
     }
 
-    Row row(String heading, List<String> columns) {
-        Map<String, Long> words = new TreeMap<>();
-        counts.forEach((outcome, count) -> words.merge(Texts.word(outcome.word()), count, Long::sum));
+    /** @param members the names of the counts that the JSON has, even if they are zero */
+    Row row(String heading, List<String> members) {
+        Map<String, Long> byWord = new TreeMap<>();
+        counts.forEach((outcome, count) -> byWord.merge(outcome.word(), count, Long::sum));
+        StringJoiner outcomes = new StringJoiner(", ");
+        byWord.forEach((word, count) -> outcomes.add(count + " " + word));
         Row row = new Row()
                 .cell(heading, name)
                 .cell("total", total())
-                .cell("correct", count(Standing.CORRECT))
-                .cell("wrong", count(Standing.WRONG))
-                .cell("not-checked", total() - count(Standing.CORRECT, Standing.WRONG))
-                .cell(
-                        "outcomes",
-                        words.keySet().stream()
-                                .map(word -> words.get(word) + " " + word)
-                                .collect(Collectors.joining(", ")));
-        columns.forEach(
-                column -> row.field(column, sum(outcome -> outcome.column().equals(column))));
+                .cell("correct", count(Grade.CORRECT))
+                .cell("wrong", count(Grade.WRONG))
+                .cell("not-checked", total() - count(Grade.CORRECT, Grade.WRONG))
+                .cell("outcomes", outcomes);
+        members.forEach(member -> row.field(member, sum(each -> each.member().equals(member))));
         return row.below("note", String.join(". ", problems))
                 .field("note", String.join(". ", problems.isEmpty() ? leftOut : problems));
     }
@@ -137,12 +147,12 @@ final class Tally {
                     Row row = new Row()
                             .cell(heading, heading.equals("connector") ? connector : name)
                             .cell("outcome", outcome.word())
-                            .field("outcome", outcome.column())
+                            .field("outcome", outcome.member())
                             .field("state", outcome.word())
                             .cell("where", example.where())
-                            .cell("id", example.id())
+                            .cell("id", example.id().isEmpty() ? null : example.id())
                             .below("why", example.why())
-                            .below("first", example.precaution())
+                            .below("first", example.precaution().isEmpty() ? null : example.precaution())
                             .below("do", example.remedy());
                     return withValues ? row.below("values", example.values()) : row;
                 }));

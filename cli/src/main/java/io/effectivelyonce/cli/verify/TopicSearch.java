@@ -1,93 +1,94 @@
 package io.effectivelyonce.cli.verify;
 
+import io.effectivelyonce.cli.kafka.KafkaAdmin;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
+import io.effectivelyonce.cli.kafka.Retention;
 import io.effectivelyonce.cli.kafka.TopicReader;
 import io.effectivelyonce.cli.outbox.OutboxTopics;
 import io.effectivelyonce.cli.outbox.OutboxTopics.RowOutcome;
-import io.effectivelyonce.cli.verify.OutboxRows.OutboxEvent;
-import io.effectivelyonce.cli.verify.Tally.Outcome;
-import io.effectivelyonce.cli.verify.Tally.Standing;
+import io.effectivelyonce.cli.verify.OutboxReader.OutboxEvent;
+import io.effectivelyonce.cli.verify.Tally.Example;
+import io.effectivelyonce.cli.verify.Tally.Grade;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
-/** Looks for outbox rows in their topics, counts those that it finds, and removes them from the sought ones. No record is read twice. */
+/** Searches the topics of an outbox for the records of a set of rows. It counts each row that it finds, and removes the row from the set. */
 final class TopicSearch {
-    static final Outcome WAITING = new Outcome(Standing.PENDING, RowOutcome.WAITING, "waiting");
+    /**
+     * Describes which records Kafka may have removed from a topic.
+     *
+     * @param until the newest timestamp that a record may have had if Kafka removed it from the beginning of a partition
+     */
+    record Removals(boolean byCompaction, long until) {}
 
-    private static final Outcome PUBLISHED = new Outcome(Standing.CORRECT, RowOutcome.PUBLISHED, "applied");
-    private static final Outcome QUARANTINED = new Outcome(Standing.CORRECT, RowOutcome.QUARANTINED, "rejected");
+    /** The rows that have not been found yet, by their event ids. */
+    final Map<String, OutboxEvent> sought = new LinkedHashMap<>();
+    /** The time of the oldest row found in each topic. Older rows may have gone to an earlier topic of that name, or through another relay. */
+    final Map<String, Instant> oldestFound = new TreeMap<>();
 
-    /** A record has the time of another clock than its row. */
-    static final Duration CLOCK_SKEW = Duration.ofMinutes(10);
-
-    private static final BinaryOperator<Instant> EARLIER = BinaryOperator.minBy(Comparator.naturalOrder());
-
-    final Set<String> topics;
-
-    private final Map<String, OutboxEvent> sought;
-    private final Map<String, Instant> oldestFound;
     private final Verification run;
     private final OutboxTopics outbox;
     private final Tally tally;
+    private final Set<String> topics = new HashSet<>();
     private final Map<TopicPartition, Long> starts = new HashMap<>();
     private final Map<TopicPartition, Long> ends = new HashMap<>();
+    private final Map<String, Removals> removals = new HashMap<>();
 
-    /** The search begins at the time of the oldest row. It notes in {@code oldestFound} the time of the oldest that each topic has. */
-    TopicSearch(
-            Verification run,
-            OutboxTopics outbox,
-            Map<String, OutboxEvent> sought,
-            Map<String, Instant> oldestFound,
-            Duration tolerance,
-            Tally tally) {
+    TopicSearch(Verification run, OutboxTopics outbox, Tally tally) {
         this.run = run;
         this.outbox = outbox;
-        this.sought = sought;
-        this.oldestFound = oldestFound;
         this.tally = tally;
-        this.topics = Stream.concat(
-                        sought.values().stream().map(OutboxEvent::topic),
-                        Stream.ofNullable(outbox.router().get("quarantine.topic")))
-                .filter(topic -> topic.matches("[\\w.-]{1,249}"))
-                .collect(Collectors.toSet());
+    }
+
+    /** Starts a new search at the time of the oldest sought row, less the tolerance of that time. Returns the topics to be searched. */
+    Set<String> begin(Duration tolerance) {
+        Stream.of(starts, ends, removals).forEach(Map::clear);
+        topics.clear();
+        topics.add(outbox.quarantine());
+        sought.values().forEach(event -> topics.add(event.topic()));
+        topics.removeIf(topic -> !topic.matches("[\\w.-]{1,249}"));
         Instant first = sought.values().stream()
                 .map(event -> event.time().orElse(Instant.EPOCH))
                 .min(Comparator.naturalOrder())
                 .orElseThrow();
-        run.cluster
-                .reader(true)
-                .ranges(topics, first.minus(tolerance).minus(CLOCK_SKEW))
-                .forEach(range -> starts.put(range.partition(), range.from()));
+        Instant since = first.minus(tolerance).minus(Verification.CLOCK_SKEW);
+        run.cluster.reader(true).ranges(topics, since).forEach(range -> starts.put(range.partition(), range.from()));
         ends.putAll(starts);
+        return topics;
     }
 
-    /** Reads what is new in the topics, and returns whether rows are still sought. */
+    /** Reads the committed records that this search hasn't read yet, and returns whether any row is still sought. */
     boolean searchNew() {
-        search(true, range -> range.notBefore(ends.getOrDefault(range.partition(), 0L)))
-                .forEach(range -> ends.put(range.partition(), range.until()));
+        ends.putAll(OffsetRange.ends(search(true, this::unread)));
         return !sought.isEmpty();
     }
 
-    /** Rows that lie behind an open transaction are waiting. Older records are read only for the rows that would otherwise be reported. */
+    /** Also finds rows in or behind an open transaction, which count as waiting. Older records are read only if rows are still missing. */
     void searchLast(boolean alsoOlder) {
         searchNew();
-        search(false, range -> range.notBefore(ends.getOrDefault(range.partition(), 0L)));
+        search(false, this::unread);
         if (alsoOlder) {
             search(true, range -> range.before(starts.getOrDefault(range.partition(), 0L)));
         }
+    }
+
+    private OffsetRange unread(OffsetRange partition) {
+        return partition.notBefore(ends.getOrDefault(partition.partition(), 0L));
     }
 
     private List<OffsetRange> search(boolean committed, UnaryOperator<OffsetRange> part) {
@@ -97,29 +98,45 @@ final class TopicSearch {
         TopicReader reader = run.cluster.reader(committed);
         List<OffsetRange> ranges = reader.ranges(topics).stream().map(part).toList();
         reader.readWhile(ranges, batch -> {
-            run.rate.take(batch.size());
-            batch.forEach(record ->
-                    outbox.idOf(record).map(sought::remove).ifPresent(event -> count(event, record, committed)));
+            run.rate.acquire(batch.size());
+            for (ConsumerRecord<byte[], byte[]> record : batch) {
+                outbox.idOf(record).map(sought::remove).ifPresent(event -> count(event, record, committed));
+            }
             return !sought.isEmpty();
         });
         return ranges;
     }
 
     private void count(OutboxEvent event, ConsumerRecord<byte[], byte[]> record, boolean committed) {
-        oldestFound.merge(record.topic(), event.time().orElse(Instant.MAX), EARLIER);
-        if (committed && OutboxTopics.faultOf(record).isPresent()) {
-            tally.add(
-                    QUARANTINED,
-                    1,
-                    () -> new Tally.Example(
-                            RecordPosition.of(record).toString(),
-                            Optional.of(event.id()),
-                            "it is in the quarantine; the header outbox.fault.reason says why",
-                            Optional.empty(),
-                            "write a corrected row, unless somebody has done so",
-                            Map.of()));
+        oldestFound.merge(record.topic(), event.time().orElse(Instant.MAX), BinaryOperator.minBy(Instant::compareTo));
+        if (!committed) {
+            tally.add(Grade.PENDING, RowOutcome.WAITING, 1);
+        } else if (OutboxTopics.faultOf(record).isEmpty()) {
+            tally.add(Grade.CORRECT, RowOutcome.PUBLISHED, 1);
         } else {
-            tally.add(committed ? PUBLISHED : WAITING, 1);
+            String why = "it is in the quarantine; the header outbox.fault.reason says why";
+            String remedy = "write a corrected row, unless somebody has done so";
+            Example example = new Example(RecordPosition.of(record).toString(), event.id(), why, "", remedy);
+            tally.add(Grade.CORRECT, RowOutcome.QUARANTINED, 1, example);
         }
+    }
+
+    Removals removals(String topic) {
+        return removals.computeIfAbsent(topic, this::readRemovals);
+    }
+
+    /** Reads the topic's first records instead of its retention, because the retention may have been shorter, and operators can delete records. */
+    private Removals readRemovals(String topic) {
+        KafkaAdmin admin = run.cluster.admin(outbox.connector());
+        if (!admin.topics().contains(topic)) {
+            return new Removals(false, Long.MIN_VALUE);
+        }
+        TopicReader reader = run.cluster.reader(true);
+        List<OffsetRange> trimmed = new ArrayList<>(reader.ranges(List.of(topic)));
+        trimmed.removeIf(range -> range.from() == 0);
+        List<ConsumerRecord<byte[], byte[]>> first = reader.firstOfEach(trimmed);
+        long newest = first.stream().mapToLong(ConsumerRecord::timestamp).max().orElse(Long.MIN_VALUE);
+        boolean compacts = admin.retention(topic).filter(Retention::compacts).isPresent();
+        return new Removals(compacts, first.size() < trimmed.size() ? Long.MAX_VALUE : newest);
     }
 }

@@ -20,22 +20,22 @@ import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** How the values of a column are compared, whichever server has them. All come as text, bytes as hexadecimal digits. */
+/** The rules by which the values of a column are compared between servers. All values arrive as text, and bytes as hexadecimal digits. */
 enum ValueKind {
-    /** Booleans too, which MySQL keeps as numbers. */
+    /** Exact numbers. Booleans belong here too, because MySQL stores them as numbers. */
     NUMBER,
     FLOAT,
     DOUBLE,
     TEXT,
-    /** Text of a fixed length, whose trailing spaces mean nothing. */
+    /** Text of a fixed length, whose trailing spaces are ignored. */
     PADDED,
     UUID,
     BYTES,
-    /** A date is its midnight. A timestamp without a zone is in UTC, as Debezium takes it. */
+    /** Timestamps and dates. A date stands for its midnight, and a timestamp without a zone is taken as UTC, as Debezium does. */
     TIMESTAMP,
     TIME,
     JSON,
-    /** Comparable only with the same type of the same kind of server. */
+    /** Any other type. Its values can be compared only with the same type on the same kind of server. */
     OTHER;
 
     private static final Pattern MOMENT = Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)(?:[ T]([\\d:.]+)(Z|[+-][\\d:]+)?)?");
@@ -75,7 +75,7 @@ enum ValueKind {
         return this == TIMESTAMP || this == TIME;
     }
 
-    /** Whether a record's key shows such a value as the database does. */
+    /** Returns whether a value of this kind has the same text in a record's key as in the database. */
     boolean isSentAsItsText() {
         return this == NUMBER || this == TEXT || this == PADDED || this == UUID;
     }
@@ -84,13 +84,10 @@ enum ValueKind {
         return this == PADDED ? text.replaceFirst("(?<! ) +$", "") : text;
     }
 
-    /** One spelling for each value, apart from padding. Empty for a text that is no value of this kind. */
+    /** Returns the one spelling that all texts of a value share, apart from padding; empty if the text is no value of this kind. */
     Optional<String> canonical(String text) {
         return switch (this) {
-            case NUMBER, FLOAT, DOUBLE ->
-                Optional.of(text)
-                        .filter(special -> special.matches("NaN|-?Infinity"))
-                        .or(() -> number(text));
+            case NUMBER, FLOAT, DOUBLE -> number(text);
             case UUID -> Optional.of(text.toLowerCase(Locale.ROOT)).filter(UUID_TEXT.asMatchPredicate());
             case BYTES ->
                 Optional.of(text.toLowerCase(Locale.ROOT))
@@ -105,6 +102,7 @@ enum ValueKind {
 
     private static Optional<String> number(String text) {
         return switch (text) {
+            case "NaN", "Infinity", "-Infinity" -> Optional.of(text);
             case "true" -> Optional.of("1");
             case "false" -> Optional.of("0");
             default ->
@@ -115,7 +113,7 @@ enum ValueKind {
         };
     }
 
-    /** Empty for infinity, and for a date that the calendar lacks. */
+    /** Parses a date or a timestamp. Returns empty for infinity, and for an invalid date such as MySQL's 0000-00-00. */
     static Optional<Instant> instant(String text) {
         try {
             return Optional.of(MOMENT.matcher(text))
@@ -128,7 +126,7 @@ enum ValueKind {
         }
     }
 
-    /** Whether both are exactly one value of this kind. Null is SQL's null. */
+    /** Returns whether two texts stand for exactly the same value of this kind. A null argument stands for SQL's NULL. */
     boolean same(String source, String copy) {
         if (this == JSON) {
             return Objects.equals(tree(source), tree(copy)) || (copy != null && copy.equals(tree(source)));
@@ -137,7 +135,7 @@ enum ValueKind {
             return Objects.equals(source, copy);
         }
         if (this == TIMESTAMP && source.endsWith("infinity")) {
-            // a server without infinities gets the end or the beginning of its calendar
+            // The sinks write the last or the first day of the calendar to a server that has no infinite times.
             return copy.matches(source.startsWith("-") ? "(0000|0001|1000)-01-01.*" : "9999-12-31.*");
         }
         return exact(source).isPresent() && exact(source).equals(exact(copy));

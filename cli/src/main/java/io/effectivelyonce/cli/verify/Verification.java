@@ -1,14 +1,16 @@
 package io.effectivelyonce.cli.verify;
 
+import io.effectivelyonce.cli.connect.ConfigFiles;
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Report;
+import io.effectivelyonce.cli.output.Row;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.Sink;
-import io.effectivelyonce.cli.verify.Tally.Standing;
+import io.effectivelyonce.cli.verify.Tally.Grade;
 import io.effectivelyonce.core.config.OptionText;
-import java.math.BigInteger;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -17,141 +19,129 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 
-/** One run of {@code verify}. It finds what there is to check for each connector, and draws the conclusion from the tallies. */
+/** One run of {@code verify}. It chooses the check for each connector, and derives the last line and the exit code from the results. */
 public final class Verification {
-    private static final List<String> OF_RECORDS =
+    private static final List<String> RECORD_COUNTS =
             List.of("applied duplicate superseded filtered rejected dismissed waiting missing cannot-know".split(" "));
-    private static final List<String> OF_ROWS =
+    private static final List<String> ROW_COUNTS =
             List.of("equal changing missing extra different cannot-know".split(" "));
+
+    /** The clocks of the databases, the brokers and the producers may differ by this much. */
+    static final Duration CLOCK_SKEW = Duration.ofMinutes(10);
 
     final Cluster cluster;
     final Report report;
     final RateLimit rate;
+    /** The connectors that the operator has named, followed by all others that Connect has. */
+    final List<Connector> pipeline = new ArrayList<>();
 
-    private final boolean values;
+    private final boolean withValues;
+    private final List<Tally> connectors = new ArrayList<>();
     private final List<Tally> tables = new ArrayList<>();
-    private final List<Connector> pipeline = new ArrayList<>();
+    private final List<String> uncheckedConnectors = new ArrayList<>();
+    private boolean hasSeenEvents;
 
-    public Verification(Cluster cluster, Report report, Optional<Integer> perSecond, boolean values) {
+    public Verification(Cluster cluster, Report report, Optional<Integer> perSecond, boolean withValues) {
         this.cluster = cluster;
         this.report = report;
         this.rate = new RateLimit(perSecond);
-        this.values = values;
+        this.withValues = withValues;
     }
 
-    /** Checks the outbox rows and records of a period, and returns whether the run is green. Sources come first, as in the pipeline. */
-    public boolean records(List<String> names, Instant since) {
-        List<Connector> chosen = cluster.connectors(names);
-        List<Connector> others = cluster.deployed().stream()
-                .filter(other -> chosen.stream().noneMatch(each -> each.name().equals(other.name())))
-                .toList();
+    /** Checks the outbox rows and the records of a period, first for the sources and then for the sinks. Returns whether the run has succeeded. */
+    public boolean checkEvents(List<String> names, Instant since) {
+        List<Connector> chosen = new ArrayList<>(cluster.connectors(names));
+        chosen.sort(Comparator.comparing(each -> !each.readsOutbox()));
         pipeline.addAll(chosen);
-        pipeline.addAll(others);
-        List<String> leftOut = new ArrayList<>();
-        others.forEach(other -> leftOut.add(other + " (not named)"));
-        List<Tally> tallies = new ArrayList<>();
-        AtomicBoolean everUsed = new AtomicBoolean();
-        for (Connector connector : chosen.stream()
-                .sorted(Comparator.comparing(each -> !OutboxCheck.isFor(each)))
-                .toList()) {
+        for (Connector other : cluster.deployed()) {
+            if (chosen.stream().noneMatch(each -> each.name().equals(other.name()))) {
+                pipeline.add(other);
+                uncheckedConnectors.add(other + " (not named)");
+            }
+        }
+        for (Connector connector : chosen) {
             Optional<Sink> sink = cluster.asSink(connector);
-            if (sink.isPresent() || OutboxCheck.isFor(connector)) {
-                tallies.add(tally(connector.name(), connector.name(), tally -> {
-                    if (!connector.failures().isEmpty()) {
-                        tally.fail(
-                                "what waits behind its failure",
-                                "It has failed; see: effectively-once status " + connector);
-                    }
-                    boolean used = sink.isPresent()
-                            ? new SinkCheck(this, sink.get(), tally, since).run(pipeline)
-                            : OutboxCheck.run(this, connector, since, tally);
-                    everUsed.compareAndSet(false, used);
-                }));
+            if (sink.isPresent() || connector.readsOutbox()) {
+                connectors.add(
+                        tally(connector.name(), connector.name(), tally -> check(connector, sink, since, tally)));
             } else if (names.isEmpty()) {
-                leftOut.add(connector + " (" + omitted(connector) + ")");
+                uncheckedConnectors.add(connector + " (" + omissions(connector) + ")");
             } else {
                 throw CommandException.usage(connector + " is neither a sink of Effectively Once nor the source of an"
                         + " outbox; to check a followed table, name its sink and add --rows");
             }
         }
-        report.table(
-                "connectors",
-                tallies.stream().map(each -> each.row("connector", OF_RECORDS)).toList());
-        // a connector that was asked for by name has to be checked; in a whole pipeline, one that records nothing is
-        // only named
-        boolean blind = !everUsed.get()
-                || (names.isEmpty() ? isBlind(tallies) : tallies.stream().anyMatch(each -> isBlind(List.of(each))));
+        report.table("connectors", rows(connectors, "connector", RECORD_COUNTS));
+        // Each named connector must be checkable. In a whole pipeline, one that leaves no evidence is only listed.
+        boolean uncheckable = names.isEmpty() ? isUncheckable(connectors) : isAnyUncheckable(connectors);
         String period = since.equals(Instant.EPOCH) ? "" : " since " + since.truncatedTo(ChronoUnit.SECONDS);
-        return conclude(tallies, leftOut, blind, period, "Everything is accounted for.");
+        return conclude(uncheckable || !hasSeenEvents, period, "Everything is accounted for.");
     }
 
-    /** What is left out of a connector that is neither an outbox nor one of our sinks. */
-    private String omitted(Connector connector) {
-        if (!FollowedTable.followsTables(connector)) {
+    private void check(Connector connector, Optional<Sink> sink, Instant since, Tally tally) {
+        if (!connector.failures().isEmpty()) {
+            tally.fail("what waits behind its failure", "It has failed; see: effectively-once status " + connector);
+        }
+        hasSeenEvents |= sink.isPresent()
+                ? new SinkCheck(this, sink.get(), tally, since).run()
+                : OutboxCheck.run(this, connector, since, tally);
+    }
+
+    /** Describes what is left unchecked of a connector that is neither the source of an outbox nor one of our sinks. */
+    private String omissions(Connector connector) {
+        if (!CapturedTables.areCapturedBy(connector)) {
             return "neither an outbox nor a sink of Effectively Once";
         }
-        String changes = "changes that never reached Kafka";
-        try {
-            return FollowedTable.captured(connector, cluster).stream()
-                    .filter(topic -> !hasReader(FollowedTable.routed(connector, topic)))
-                    .map(topic -> ", the table of " + topic + ", which no known sink reads")
-                    .reduce(changes, String::concat);
-        } catch (CommandException | KafkaException e) {
-            return changes + ", any table that no sink reads";
-        }
+        Supplier<String> unread = () -> new CapturedTables(connector, cluster.worker())
+                .topics().stream()
+                        .filter(topic -> !hasReader(FollowedTable.routed(connector, topic)))
+                        .map(topic -> ", the table of " + topic + ", which no known sink reads")
+                        .collect(Collectors.joining());
+        return "changes that never reached Kafka" + CommandException.valueOr(unread, ", any table that no sink reads");
     }
 
-    /** Whether any connector of the pipeline subscribes to the topic. */
+    /** Returns whether a connector of the pipeline subscribes to the topic. A subscription that can't be resolved here doesn't count. */
     boolean hasReader(String topic) {
-        return pipeline.stream().anyMatch(connector -> subscribes(connector, topic));
+        return pipeline.stream().anyMatch(each -> CommandException.valueOr(() -> subscribes(each, topic), false));
     }
 
     private boolean subscribes(Connector connector, String topic) {
-        try {
-            Map<String, String> options = cluster.worker()
-                    .resolve(Map.of(
-                            "topics", OptionText.text(connector.config(), "topics"),
-                            "topics.regex", OptionText.text(connector.config(), "topics.regex")));
-            return OptionText.list(options, "topics").contains(topic) || topic.matches(options.get("topics.regex"));
-        } catch (CommandException | KafkaException e) {
-            return false; // the topic is then named as left out
-        }
+        Map<String, String> options = cluster.worker().resolve(ConfigFiles.under("topics", connector.config()));
+        return OptionText.list(options, "").contains(topic) || topic.matches(OptionText.text(options, ".regex"));
     }
 
-    /** Compares a sink's tables or indices with their sources, and returns whether the run is green. Further names are those of sources. */
-    public boolean rows(List<String> names) {
+    /** Compares the tables or indices of the first named connector with their sources, which the other names may give. Returns whether they are equal. */
+    public boolean checkRows(List<String> names) {
         Sink sink = cluster.sink(names.get(0));
-        List<Connector> sources = cluster.connectors(names.subList(1, names.size()));
-        // all are mapped first, so that a refusal comes at once
-        List<FollowedTable> followed = FollowedTable.topics(sink, sources).stream()
-                .map(topic -> FollowedTable.of(sink, topic, sources))
-                .toList();
+        // All source tables are looked up first, so that a refusal doesn't come after a long comparison.
+        List<FollowedTable> followed = FollowedTable.all(sink, cluster.connectors(names.subList(1, names.size())));
         if (followed.isEmpty()) {
             throw CommandException.refused("no topic matches topics.regex of " + sink.name());
         }
         followed.forEach(table -> compare(table, Optional.empty()));
-        boolean blind = sum(tables, Standing.values()) == 0 || tables.stream().anyMatch(each -> isBlind(List.of(each)));
-        return conclude(List.of(), List.of(), blind, "", "The copy equals its source.");
+        return conclude(
+                sum(tables, Grade.values()) == 0 || isAnyUncheckable(tables), "", "The copy equals its source.");
     }
 
-    /** Compares the rows with these keys, or all rows. */
+    /** Compares the rows with these keys, or all rows if no keys are given. */
     void compare(FollowedTable table, Optional<Set<String>> keys) {
-        tables.add(
-                tally(table.source().toString(), table.sink().name(), tally -> RowCheck.run(this, table, keys, tally)));
+        String name = table.source().toString();
+        tables.add(tally(name, table.sink().name(), tally -> RowCheck.run(this, table, keys, tally)));
     }
 
-    /** False if Connect says that it doesn't run now. Of a file nothing is known. */
+    /** Returns false if Connect reports that the connector has failed, or is stopped or paused. A connector from a file is assumed to run. */
     boolean mayRun(Connector connector) {
         Connector now = connector.status().isPresent() ? cluster.connect().connector(connector.name()) : connector;
         return now.failures().isEmpty() && !now.is("STOPPED") && !now.is("PAUSED");
     }
 
-    /** What can't be asked about one connector must not hide the others. */
+    /** Runs a check. If the check fails, the failure becomes part of its tally, so that it doesn't hide the other connectors' results. */
     private static Tally tally(String name, String connector, Consumer<Tally> check) {
         Tally tally = new Tally(name, connector);
         try {
@@ -165,51 +155,49 @@ public final class Verification {
         return tally;
     }
 
-    /** Whether there was something to check, and none of it could be. */
-    private static boolean isBlind(List<Tally> tallies) {
-        return sum(tallies, Standing.CORRECT, Standing.WRONG) == 0 && sum(tallies, Standing.UNCHECKABLE) > 0;
+    /** Returns whether there were records or rows, and none of them could be checked. */
+    private static boolean isUncheckable(List<Tally> tallies) {
+        return sum(tallies, Grade.CORRECT, Grade.WRONG) == 0 && sum(tallies, Grade.UNCHECKABLE) > 0;
     }
 
-    private static long sum(List<Tally> tallies, Standing... standings) {
-        return tallies.stream().mapToLong(each -> each.count(standings)).sum();
+    private static boolean isAnyUncheckable(List<Tally> tallies) {
+        return tallies.stream().map(List::of).anyMatch(Verification::isUncheckable);
     }
 
-    private boolean conclude(
-            List<Tally> connectors, List<String> otherStages, boolean blind, String period, String complete) {
+    private static long sum(List<Tally> tallies, Grade... grades) {
+        return tallies.stream().mapToLong(each -> each.count(grades)).sum();
+    }
+
+    private static List<Row> rows(List<Tally> tallies, String heading, List<String> members) {
+        return tallies.stream().map(each -> each.row(heading, members)).toList();
+    }
+
+    private boolean conclude(boolean uncheckable, String period, String verdictIfComplete) {
         if (!tables.isEmpty()) {
-            report.table(
-                    "tables",
-                    tables.stream().map(each -> each.row("table", OF_ROWS)).toList());
+            report.table("tables", rows(tables, "table", ROW_COUNTS));
         }
         List<Tally> all = Stream.concat(connectors.stream(), tables.stream()).toList();
         String heading = connectors.isEmpty() ? "table" : "connector";
         report.table(
                 "examples",
-                all.stream().flatMap(each -> each.examples(heading, values)).toList());
-        List<String> leftOut = Stream.concat(
-                        all.stream().flatMap(each -> each.omissions().stream()), otherStages.stream())
-                .toList();
-        long correct = sum(all, Standing.CORRECT);
-        long wrong = sum(all, Standing.WRONG);
-        long unchecked = sum(all, Standing.values()) - correct - wrong;
+                all.stream().flatMap(each -> each.examples(heading, withValues)).toList());
+        List<String> leftOut = new ArrayList<>();
+        all.forEach(each -> each.omissions().ifPresent(leftOut::add));
+        leftOut.addAll(uncheckedConnectors);
+        long correct = sum(all, Grade.CORRECT);
+        long wrong = sum(all, Grade.WRONG);
+        long unchecked = sum(all, Grade.values()) - correct - wrong;
         boolean alarm = all.stream().anyMatch(Tally::needsAttention);
-        String verdict = leftOut.isEmpty() ? complete : "Nothing wrong was found.";
-        if (alarm || blind) {
+        String verdict = leftOut.isEmpty() ? verdictIfComplete : "Nothing wrong was found.";
+        if (alarm || uncheckable) {
             verdict = alarm || correct > 0 ? "This needs attention." : "Nothing was checked.";
         }
-        report.json(
-                "summary",
-                Map.of(
-                        "correct",
-                        BigInteger.valueOf(correct),
-                        "wrong",
-                        BigInteger.valueOf(wrong),
-                        "not-checked",
-                        BigInteger.valueOf(unchecked),
-                        "left-out",
-                        leftOut));
+        Row counts = new Row().cell("correct", correct).cell("wrong", wrong).cell("not-checked", unchecked);
+        Map<String, Object> summary = counts.json();
+        summary.put("left-out", leftOut);
+        report.json("summary", summary);
         report.note(correct + " correct, " + wrong + " wrong, " + unchecked + " not checked" + period + ". " + verdict
                 + (leftOut.isEmpty() ? "" : " Left out: " + String.join("; ", leftOut) + "."));
-        return !alarm && !blind;
+        return !alarm && !uncheckable;
     }
 }

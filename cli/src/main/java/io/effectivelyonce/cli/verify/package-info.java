@@ -1,2 +1,2 @@
-/** Accounts for outbox rows and records, and compares copies with their sources. Only reads. */
+/** Implements the subcommand {@code verify}, which accounts for outbox rows and records and compares copies with their source tables. It only reads. */
 package io.effectivelyonce.cli.verify;

@@ -45,7 +45,7 @@ class HttpStatusIT extends AbstractCommandIT {
             await().atMost(LIMIT)
                     .untilAsserted(() -> run("status NAME")
                             .exits(1)
-                            .prints("stuck", "the server answers with a status of 500 or above: " + server)
+                            .prints("stuck", "the server responds with a status of 500 or above: " + server)
                             .hides("is down"));
         }
     }

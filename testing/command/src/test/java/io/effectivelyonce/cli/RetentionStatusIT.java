@@ -186,7 +186,7 @@ class RetentionStatusIT extends AbstractOffsetsIT {
         awaitStatus("idle");
         run("status NAME --verbose")
                 .exits(0)
-                .prints("loses a letter when its event is 7 d old", "--add-config retention.ms=-1");
+                .prints("loses a dead letter when its event is 7 d old", "--add-config retention.ms=-1");
 
         pay(100);
         await().atMost(LIMIT).until(() -> committed() == 2);

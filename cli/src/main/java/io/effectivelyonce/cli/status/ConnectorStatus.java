@@ -1,0 +1,86 @@
+package io.effectivelyonce.cli.status;
+
+import io.effectivelyonce.cli.connect.Connector;
+import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.output.Row;
+import io.effectivelyonce.cli.output.Texts;
+import io.effectivelyonce.cli.sink.Cluster;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.apache.kafka.common.KafkaException;
+
+/** Collects the findings of {@code status} about one connector: its health, its lag, further notices and metrics. */
+public final class ConnectorStatus {
+    /** The gauges that are known for some connectors. The constants' names appear in the JSON and in the Prometheus output. */
+    enum Gauge {
+        OPEN_DEAD_LETTERS,
+        REQUESTS_IN_DOUBT,
+        RETENTION_LEFT_SECONDS,
+        BACKLOG_SECONDS
+    }
+
+    final Connector connector;
+    final Map<Notice.Kind, Notice> notices = new EnumMap<>(Notice.Kind.class);
+    final Map<Gauge, Long> gauges = new EnumMap<>(Gauge.class);
+    final Health health;
+    Optional<Long> lag = Optional.empty();
+
+    /** Queries the connector's servers. A failure goes to the handler, so that it doesn't hide the status of other connectors. */
+    public ConnectorStatus(Cluster cluster, Connector connector, Consumer<RuntimeException> onFailure) {
+        this.connector = connector;
+        this.health = diagnose(cluster, onFailure);
+    }
+
+    private Health diagnose(Cluster cluster, Consumer<RuntimeException> onFailure) {
+        try {
+            return cluster.asSink(connector)
+                    .map(sink -> new SinkStatus(sink, this).check())
+                    .orElseGet(() -> SourceHealth.of(this, cluster.worker()));
+        } catch (CommandException | KafkaException e) {
+            onFailure.accept(e);
+            return ConnectHealth.of(connector)
+                    .orElse(new Health(Health.State.CANNOT_KNOW, Texts.messageOf(e), "repair that, and ask again"));
+        }
+    }
+
+    void add(Notice.Kind kind, String text, boolean urgent) {
+        add(new Notice(kind, text, urgent));
+    }
+
+    /** Notices of one kind are joined, because each kind is one line of the text and one member of the JSON. */
+    void add(Notice notice) {
+        notices.merge(notice.kind(), notice, Notice::join);
+    }
+
+    boolean isUrgent(Notice.Kind kind) {
+        return notices.containsKey(kind) && notices.get(kind).urgent();
+    }
+
+    public boolean isFine() {
+        return health.remedy().isEmpty() && notices.values().stream().noneMatch(Notice::urgent);
+    }
+
+    /** Returns the connector's row of the output. A healthy connector gets a single line, unless advice is requested. */
+    public Row row(boolean withAdvice) {
+        List<String> tasks = connector.taskStates();
+        String running = Collections.frequency(tasks, "RUNNING") + "/" + tasks.size();
+        Row row = new Row()
+                .cell("connector", connector)
+                .cell("state", health.state())
+                .cell("tasks", connector.status().map(known -> running))
+                .cell("lag", lag)
+                .cell("since", health.since());
+        if (withAdvice || !isFine() || notices.values().stream().anyMatch(Notice::isAlwaysShown)) {
+            row.below("why", health.why()).below("do", health.remedy());
+            notices.values().stream()
+                    .filter(notice -> withAdvice || notice.isAlwaysShown() || notice.kind() == Notice.Kind.RATE)
+                    .forEach(notice -> row.below(Texts.word(notice.kind()), notice.text()));
+        }
+        gauges.forEach((gauge, value) -> row.field(Texts.word(gauge), value));
+        return row;
+    }
+}

@@ -1,0 +1,49 @@
+package io.effectivelyonce.cli.verify;
+
+import io.effectivelyonce.cli.connect.Connector;
+import io.effectivelyonce.cli.connect.SourceDatabase;
+import io.effectivelyonce.cli.connect.WorkerConfig;
+import io.effectivelyonce.core.config.OptionText;
+import io.effectivelyonce.database.ConnectionConfig;
+import io.effectivelyonce.database.OnDemandConnection;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/** The tables whose changes a Debezium connector publishes, according to its include and exclude lists, and the names of their topics. */
+record CapturedTables(Connector debezium, WorkerConfig worker) {
+    /** Returns whether the connector is Debezium and publishes the changes of ordinary tables, as opposed to the events of an outbox. */
+    static boolean areCapturedBy(Connector connector) {
+        return connector.className().startsWith("io.debezium.") && !connector.readsOutbox();
+    }
+
+    /** Returns whether a name passes Debezium's lists for its kind, such as {@code table.include.list} and {@code table.exclude.list}. */
+    static boolean passes(Map<String, String> options, String kind, Object name) {
+        Predicate<String> matches = pattern -> name.toString().matches("(?i)" + pattern);
+        List<String> included = OptionText.list(options, kind + ".include.list");
+        return (included.isEmpty() || included.stream().anyMatch(matches))
+                && OptionText.list(options, kind + ".exclude.list").stream().noneMatch(matches);
+    }
+
+    String topicPrefix() {
+        return worker.resolve("topic.prefix", OptionText.text(debezium.config(), "topic.prefix")) + ".";
+    }
+
+    ConnectionConfig login() {
+        return SourceDatabase.login(debezium, worker)
+                .orElseThrow(() -> FollowedTable.refusal(debezium + " reads neither PostgreSQL, MySQL nor MariaDB"));
+    }
+
+    /** Queries the database for the captured tables, and returns the names that their topics have before any transform. */
+    List<String> topics() {
+        Map<String, String> options = debezium.config();
+        try (OnDemandConnection database = new OnDemandConnection(login())) {
+            return SqlTable.names(database, login().database()).stream()
+                    .filter(table -> passes(options, "table", table))
+                    .filter(table -> passes(options, "schema", table.parts().get(0)))
+                    .filter(table -> passes(options, "database", table.parts().get(0)))
+                    .map(table -> topicPrefix() + table)
+                    .toList();
+        }
+    }
+}

@@ -1,0 +1,141 @@
+package io.effectivelyonce.cli.verify;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.effectivelyonce.cli.connect.Connector;
+import io.effectivelyonce.cli.connect.Polling;
+import io.effectivelyonce.cli.kafka.OffsetRange;
+import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.database.OnDemandConnection;
+import io.effectivelyonce.database.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLSyntaxErrorException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.apache.kafka.common.TopicPartition;
+
+/** Waits until Debezium or a sink has processed all changes that exist now. Before that, a missing row may simply be on its way. */
+record CatchUpWaiter(Verification run, Connector debezium, OnDemandConnection database) {
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+
+    /** If Debezium doesn't confirm its position, it counts as caught up once its topics have had no new record for this long. */
+    private static final Duration QUIET = Duration.ofSeconds(10);
+
+    private static final String POSITION =
+            "SELECT (CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_flush_lsn() END)::text";
+    private static final String SLOT = """
+            SELECT CASE WHEN NOT active THEN 'BEHIND' WHEN confirmed_flush_lsn >= ?::text::pg_lsn THEN 'CONFIRMED'
+                WHEN (SELECT sent_lsn FROM pg_stat_replication WHERE pid = active_pid) >= ?::text::pg_lsn THEN 'SENT'
+                ELSE 'BEHIND' END FROM pg_replication_slots WHERE slot_name = ?""";
+    private static final String SENT_ALL = """
+            SELECT 1 FROM information_schema.processlist WHERE command LIKE 'Binlog Dump%' AND state LIKE '%has sent all%'
+                AND user = substring_index(user(), '@', 1)""";
+
+    /** The progress of a position in the database's log: not yet sent to Debezium, sent, or confirmed by Debezium as published. */
+    private enum Progress {
+        BEHIND,
+        SENT,
+        CONFIRMED
+    }
+
+    /** Returns whether Debezium has published all that its database has committed so far. Also returns true as soon as the wait isn't needed. */
+    boolean awaitDebezium(Collection<String> topics, BooleanSupplier needed) {
+        boolean postgres = debezium.className().contains("Postgres");
+        Supplier<Progress> progress = postgres ? inPostgres() : inMySql();
+        boolean confirms = postgres && debezium.config().containsKey("heartbeat.action.query");
+        Map<List<OffsetRange>, Instant> firstSeen = new HashMap<>();
+        return await(debezium, () -> {
+            Progress now = needed.getAsBoolean() ? progress.get() : Progress.CONFIRMED;
+            if (now != Progress.SENT || confirms) {
+                firstSeen.clear();
+                return now == Progress.CONFIRMED;
+            }
+            Instant quietSince = firstSeen.computeIfAbsent(ends(topics), changed -> Instant.now());
+            return quietSince.plus(QUIET).isBefore(Instant.now());
+        });
+    }
+
+    /** Returns whether the sink has committed all records that the topics have now, including those of open transactions. */
+    boolean awaitSink(Sink sink, Collection<String> topics) {
+        List<OffsetRange> published = ends(topics);
+        return await(sink.connector(), () -> {
+            Map<TopicPartition, Long> committed = sink.offsets().committed();
+            Map<TopicPartition, Long> readable = OffsetRange.ends(sink.ranges());
+            List<OffsetRange> unread = published.stream()
+                    .map(range -> range.notBefore(committed.getOrDefault(range.partition(), 0L)))
+                    .toList();
+            return published.stream().allMatch(range -> readable.getOrDefault(range.partition(), 0L) >= range.until())
+                    && sink.reader().firstOfEach(unread).isEmpty();
+        });
+    }
+
+    private List<OffsetRange> ends(Collection<String> topics) {
+        return run.cluster.reader(false).ranges(topics);
+    }
+
+    /** Gives up after two offset commits and a minute, or as soon as the connector doesn't run. */
+    private boolean await(Connector connector, BooleanSupplier hasCaughtUp) {
+        Duration limit = run.cluster.worker().commitInterval().multipliedBy(2).plusSeconds(60);
+        Instant deadline = Instant.now().plus(limit);
+        while (!hasCaughtUp.getAsBoolean()) {
+            if (!run.mayRun(connector) || Instant.now().isAfter(deadline)) {
+                return false;
+            }
+            run.report.progress("Waiting for " + connector + " to catch up", 0, 1);
+            Polling.pause(POLL_INTERVAL);
+        }
+        return true;
+    }
+
+    /** Without a replication slot, a running connector is about to create one, and a stopped one will never publish the changes. */
+    private Supplier<Progress> inPostgres() {
+        String slot = run.cluster.worker().resolve(debezium.config()).getOrDefault("slot.name", "debezium");
+        String position = query(POSITION).orElseThrow();
+        return () -> query(SLOT, position, position, slot)
+                .map(Progress::valueOf)
+                .orElse(run.mayRun(debezium) ? Progress.BEHIND : Progress.CONFIRMED);
+    }
+
+    private Supplier<Progress> inMySql() {
+        BinlogPosition position = database.run("reading the position of the binary log", BinlogPosition::current);
+        return () -> {
+            if (debezium.status().isPresent()
+                    && run.cluster.connect().offsets(debezium.name()).stream().anyMatch(position::isReachedBy)) {
+                return Progress.CONFIRMED;
+            }
+            return query(SENT_ALL).isPresent() ? Progress.SENT : Progress.BEHIND;
+        };
+    }
+
+    private Optional<String> query(String sql, Object... arguments) {
+        return database.run("reading how far " + debezium + " is", connection -> Sql.text(connection, sql, arguments));
+    }
+
+    private record BinlogPosition(String file, long offset) {
+        static BinlogPosition current(Connection connection) throws SQLException {
+            Sql.RowReader<BinlogPosition> reader = row -> new BinlogPosition(row.getString(1), row.getLong(2));
+            try {
+                return Sql.query(connection, "SHOW BINARY LOG STATUS", reader).get(0);
+            } catch (SQLSyntaxErrorException e) {
+                // MariaDB and MySQL before 8.2 have only the older statement.
+                return Sql.query(connection, "SHOW MASTER STATUS", reader).get(0);
+            }
+        }
+
+        boolean isReachedBy(JsonNode stored) {
+            String other = stored.path("file").asText();
+            int order = other.length() == file.length() ? other.compareTo(file) : other.length() - file.length();
+            boolean inSnapshot = !stored.path("snapshot").asText("false").equals("false")
+                    && !stored.path("snapshot_completed").asBoolean();
+            return !inSnapshot
+                    && (order > 0 || (order == 0 && stored.path("pos").asLong() >= offset));
+        }
+    }
+}

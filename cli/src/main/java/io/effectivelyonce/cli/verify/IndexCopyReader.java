@@ -1,0 +1,183 @@
+package io.effectivelyonce.cli.verify;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.cli.verify.SqlTable.Column;
+import io.effectivelyonce.cli.verify.SqlTable.TableRow;
+import io.effectivelyonce.core.config.OptionText;
+import io.effectivelyonce.sink.inspect.SearchCluster;
+import io.effectivelyonce.sink.json.JsonObjects;
+import io.effectivelyonce.sink.selector.CompositeId;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/** Reads the index into which the Elasticsearch sink copies a source table. A document's id joins the values of the key's columns, sorted by name. */
+final class IndexCopyReader implements CopyReader {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String SCROLL = "10m";
+    private static final Pattern ID_PART = Pattern.compile("(?s)(?:^|\\|)((?:[^|\\\\]|\\\\.)*+)");
+
+    private final Sink sink;
+    private final SearchCluster cluster;
+    private final String index;
+    private final List<Column> key;
+    /** The columns of the primary key in the order in which a document's id has their values. */
+    private final List<Column> idParts;
+
+    IndexCopyReader(FollowedTable followed, SearchCluster cluster, List<Column> key) {
+        this.sink = followed.sink();
+        this.cluster = cluster;
+        this.index = index(sink, followed.routed());
+        this.key = key;
+        this.idParts = key.stream().sorted(Comparator.comparing(Column::name)).toList();
+        if (!sink.option("document.id.from").matches("|key") || Boolean.parseBoolean(sink.option("key.ignore"))) {
+            throw FollowedTable.refusal("the ids of its documents aren't the records' keys");
+        }
+        for (Column column : key) {
+            if (column.type().matches("(?i)bool.*") || !column.kind().isSentAsItsText()) {
+                throw FollowedTable.refusal("a key of the type " + column.type() + " can't be found as an id");
+            }
+        }
+    }
+
+    private static String index(Sink sink, String topic) {
+        String format = sink.option("index.name.format");
+        String lower = topic.toLowerCase(Locale.ROOT);
+        String index = OptionText.list(sink.connector().config(), "topic.index.map").stream()
+                .map(entry -> entry.split("\\s*:\\s*", 2))
+                .filter(entry -> entry[0].equals(topic))
+                .map(entry -> entry[1])
+                .findFirst()
+                .orElse((format.isEmpty() ? lower : format)
+                        .replace("${topic}", lower)
+                        .replace("${topic.table}", lower.substring(lower.lastIndexOf('.') + 1)));
+        FollowedTable.refuseIf(index.contains("${"), "index.name.format depends on the record");
+        return index;
+    }
+
+    @Override
+    public Optional<Column> counterpart(Column source) {
+        return Optional.of(source);
+    }
+
+    @Override
+    public Optional<ValueKind> comparison(Column source) {
+        boolean numeric = sink.option("date.format").equalsIgnoreCase("numeric");
+        return Optional.of(source.kind()).filter(kind -> kind != ValueKind.OTHER && !(numeric && kind.isTemporal()));
+    }
+
+    @Override
+    public Map<List<String>, TableRow> find(List<Column> columns, Collection<List<String>> keys) {
+        Map<String, List<String>> byId = new HashMap<>();
+        keys.forEach(each -> byId.put(CompositeId.of(reordered(each, key, idParts)), each));
+        Map<List<String>, TableRow> rows = new HashMap<>();
+        for (JsonNode document :
+                post(path("_mget"), Map.of("ids", List.copyOf(byId.keySet()))).path("docs")) {
+            String error = document.at("/error/type").asText();
+            if (!error.isEmpty() && !error.equals("index_not_found_exception")) {
+                throw new CommandException("index " + index + " can't be read (" + error + ")");
+            }
+            if (document.path("found").asBoolean()) {
+                List<String> found = byId.get(document.get("_id").asText());
+                rows.put(found, new TableRow(found, values(document, columns)));
+            }
+        }
+        return rows;
+    }
+
+    private Map<String, String> values(JsonNode document, List<Column> columns) {
+        if (!document.has("_source")) {
+            throw new CommandException("index " + index + " keeps no _source");
+        }
+        Map<String, String> values = new HashMap<>();
+        values.put("_version", document.path("_version").asText());
+        columns.forEach(column ->
+                values.put(column.name(), text(column, document.get("_source").path(column.name()))));
+        return values;
+    }
+
+    private static String text(Column column, JsonNode value) {
+        if (column.kind() == ValueKind.BYTES && value.isTextual()) {
+            try {
+                return HexFormat.of().formatHex(value.binaryValue());
+            } catch (IOException e) {
+                return value.asText();
+            }
+        }
+        return value.isContainerNode() ? value.toString() : value.asText(null);
+    }
+
+    /** Uses a scroll, because that is the only way to list all ids that every version of Elasticsearch and OpenSearch has. */
+    @Override
+    public void forEachKeyPage(Consumer<List<List<String>>> action) {
+        Map<String, Object> search = Map.of("size", SqlTable.PAGE, "_source", false, "sort", List.of("_doc"));
+        JsonNode page = post(path("_search?scroll=" + SCROLL), search);
+        while (page.has("hits")) {
+            if (page.at("/_shards/failed").asInt() > 0) {
+                throw new CommandException("a shard of " + index + " doesn't respond");
+            }
+            List<String> ids = page.at("/hits/hits").findValuesAsText("_id");
+            String scroll = page.path("_scroll_id").asText();
+            if (ids.isEmpty()) {
+                cluster.ask("DELETE", "/_search/scroll", JsonObjects.text(Map.of("scroll_id", scroll)));
+                return;
+            }
+            action.accept(ids.stream().map(this::keyOf).toList());
+            page = post("/_search/scroll", Map.of("scroll", SCROLL, "scroll_id", scroll));
+            if (page.isEmpty()) {
+                throw new CommandException("the search through " + index + " has expired; raise --rate");
+            }
+        }
+    }
+
+    /** Splits a document's id into a primary key. An id that no key could produce stays in one piece, so that it matches no source row. */
+    private List<String> keyOf(String id) {
+        List<String> parts = ID_PART.matcher(id)
+                .results()
+                .map(part -> part.group(1).replaceAll("(?s)\\\\(.)", "$1"))
+                .toList();
+        boolean composite = key.size() > 1
+                && parts.size() == key.size()
+                && CompositeId.of(parts).equals(id);
+        return composite ? reordered(parts, idParts, key) : List.of(id);
+    }
+
+    private static List<String> reordered(List<String> values, List<Column> from, List<Column> to) {
+        return values.size() == from.size()
+                ? to.stream().map(from::indexOf).map(values::get).toList()
+                : values;
+    }
+
+    private String path(String rest) {
+        return "/" + URLEncoder.encode(index, StandardCharsets.UTF_8) + "/" + rest;
+    }
+
+    /** Returns an empty object if the index doesn't exist. */
+    private JsonNode post(String path, Map<String, Object> request) {
+        return JSON.valueToTree(
+                cluster.ask("POST", path, JsonObjects.text(request)).orElse(Map.of()));
+    }
+
+    @Override
+    public boolean followsDeletes() {
+        return sink.option("behavior.on.null.values").equalsIgnoreCase("delete");
+    }
+
+    @Override
+    public String toString() {
+        return index;
+    }
+}

@@ -1,0 +1,115 @@
+package io.effectivelyonce.cli.verify;
+
+import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.cli.verify.SqlTable.Column;
+import io.effectivelyonce.cli.verify.SqlTable.TableRow;
+import io.effectivelyonce.core.config.OptionGroup;
+import io.effectivelyonce.core.config.OptionText;
+import io.effectivelyonce.database.ConnectionConfig;
+import io.effectivelyonce.database.DatabaseOptions;
+import io.effectivelyonce.database.OnDemandConnection;
+import io.effectivelyonce.database.TableName;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.config.ConfigDef;
+
+/** Reads the database table into which the JDBC sink copies a source table. */
+final class TableCopyReader implements CopyReader {
+    private final Sink sink;
+    private final OnDemandConnection database;
+    private final SqlTable table;
+    private final List<Column> key;
+    private final Optional<Column> version;
+
+    TableCopyReader(FollowedTable followed, List<Column> sourceKey) {
+        this.sink = followed.sink();
+        Set<String> fields = Set.copyOf(OptionText.list(sink.connector().config(), "pk.fields"));
+        boolean hasSourceKey = fields.isEmpty()
+                ? sink.option("pk.mode").equalsIgnoreCase("record_key")
+                : fields.equals(sourceKey.stream().map(Column::name).collect(Collectors.toSet()));
+        FollowedTable.refuseIf(!hasSourceKey, "pk.mode and pk.fields don't name the source's primary key");
+        ConnectionConfig login = login(sink);
+        List<String> name = sink.inspector().tableOf(followed.routed()).orElseThrow();
+        this.database = new OnDemandConnection(login);
+        this.table = new SqlTable(database, new TableName(name, login.database().identifiers()));
+        this.key = sourceKey.stream().map(this::keyColumn).toList();
+        this.version = table.column(sink.option("version.column"));
+    }
+
+    private static ConnectionConfig login(Sink sink) {
+        Map<String, String> config = sink.worker().resolve(sink.connector().config());
+        ConfigDef options = new ConfigDef();
+        DatabaseOptions.define(new OptionGroup(options, "Connection"), "", "");
+        Map<String, String> driver = DatabaseOptions.driverProperties(config, sink::isOption);
+        return DatabaseOptions.connection(new AbstractConfig(options, config, false), driver, "effectively-once");
+    }
+
+    private Column keyColumn(Column source) {
+        Column own = counterpart(source)
+                .orElseThrow(() -> new CommandException(table + " lacks the key's column " + source.name()));
+        boolean asText = own.kind().isSentAsItsText() && source.kind().isSentAsItsText();
+        boolean exact = own.kind() == source.kind()
+                && own.kind() != ValueKind.FLOAT
+                && comparison(source).isPresent();
+        FollowedTable.refuseIf(
+                !asText && !exact, "a key of the type " + source.type() + " can't be looked up as " + own.type());
+        return own;
+    }
+
+    @Override
+    public Optional<Column> counterpart(Column source) {
+        return table.column(source.name());
+    }
+
+    @Override
+    public Optional<ValueKind> comparison(Column source) {
+        Optional<Column> own = counterpart(source);
+        ValueKind kind = own.orElse(source).kind();
+        if (source.kind() == ValueKind.OTHER) {
+            return own.filter(same -> same.type().equals(source.type())).map(same -> ValueKind.OTHER);
+        }
+        if ((source.kind().isTemporal() && kind == ValueKind.NUMBER)
+                || (source.kind() == ValueKind.BYTES) != (kind == ValueKind.BYTES)) {
+            return Optional.empty();
+        }
+        // A column that reformats, rounds or pads the source's values decides how they are compared.
+        boolean pads = kind == ValueKind.PADDED && source.kind() == ValueKind.TEXT;
+        return Optional.of(kind == ValueKind.JSON || kind == ValueKind.FLOAT || pads ? kind : source.kind());
+    }
+
+    @Override
+    public Map<List<String>, TableRow> find(List<Column> columns, Collection<List<String>> keys) {
+        return table.find(key, Stream.concat(columns.stream(), version.stream()).toList(), keys);
+    }
+
+    @Override
+    public void forEachKeyPage(Consumer<List<List<String>>> action) {
+        Function<TableRow, List<String>> keyOf = row -> SqlTable.unpadded(key, row.key());
+        table.forEachPage(
+                key, List.of(), page -> action.accept(page.stream().map(keyOf).toList()));
+    }
+
+    @Override
+    public boolean followsDeletes() {
+        return Boolean.parseBoolean(sink.option("delete.enabled"));
+    }
+
+    @Override
+    public void close() {
+        database.close();
+    }
+
+    @Override
+    public String toString() {
+        return table.toString();
+    }
+}
