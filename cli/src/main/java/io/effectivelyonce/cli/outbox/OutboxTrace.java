@@ -98,7 +98,8 @@ public final class OutboxTrace {
                 "its row doesn't meet pending.condition, or is pending but has a mark" + noRecord
                         + "; look at the row's status";
         };
-        RowOutcome outcome = state == OutboxRowStatus.EXCLUDED ? RowOutcome.NOT_PENDING : RowOutcome.valueOf(state.name());
+        RowOutcome outcome =
+                state == OutboxRowStatus.EXCLUDED ? RowOutcome.NOT_PENDING : RowOutcome.valueOf(state.name());
         add(Optional.of(id), outcome, Optional.empty(), why);
     }
 

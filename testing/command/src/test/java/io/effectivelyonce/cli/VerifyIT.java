@@ -16,6 +16,8 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plants faults between an outbox and a sink. {@code verify} must find each, and its remedy must work. */
 class VerifyIT extends AbstractVerifyIT {
@@ -420,12 +422,15 @@ class VerifyIT extends AbstractVerifyIT {
         assertThat(amounts()).containsExactly("700");
     }
 
-    @Test
-    void theAdviceOnARejectedPaymentBeforeAnotherOfItsCustomerLosesNeither() throws Exception {
+    /** Payments that only add commute. One that also overwrites a column may undo a later one, and needs a decision. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theAdviceOnARejectedPaymentBeforeAnotherOfItsCustomerLosesNeither(boolean overwrites) throws Exception {
         jdbcSink();
         useQueue();
-        sql("alter table NAME add customer text primary key; insert into NAME values (0, 'ann')");
-        set("statements.pay.sql=update NAME set amount = amount + :amount where customer = :customer");
+        sql("alter table NAME add customer text primary key, add latest int; insert into NAME values (0, 'ann')");
+        set("statements.pay.sql=update NAME set amount = amount + :amount" + (overwrites ? ", latest = :amount" : "")
+                + " where customer = :customer");
         send("ann", "{\"customer\":\"ann\",\"amount\":700}");
         send("ann", "{\"customer\":\"ann\",\"amount\":5}");
         deploy();
@@ -433,8 +438,10 @@ class VerifyIT extends AbstractVerifyIT {
         sql("alter table NAME drop constraint small");
 
         Run found = verify("NAME", 0, "applied=1 rejected=1");
-        run("dead-letters redrive NAME --all --execute").exits(1).prints("such as a payment, is lost unless you force");
-        follow(found, " --force", 0);
+        if (overwrites) {
+            run("dead-letters redrive NAME --all --execute").exits(1).prints("is lost unless you force");
+        }
+        follow(found, overwrites ? " --force" : "", 0);
 
         assertThat(amounts()).containsExactly("705");
         verify("NAME", 0, "applied=2");

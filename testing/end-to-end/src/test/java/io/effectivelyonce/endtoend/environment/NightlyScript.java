@@ -27,7 +27,7 @@ public final class NightlyScript {
     public static String run(ConnectWorker worker) throws IOException, InterruptedException {
         Path root = Checkout.find().root();
         Map<String, String> variables = worker.commandEnvironment();
-        String page = Files.readString(root.resolve("docs/operating/verify.md"));
+        String page = Files.readString(root.resolve("docs/operating/monitoring.md"));
         int begin = page.indexOf("#!/bin/sh");
         String script = page.substring(begin, page.indexOf("```", begin))
                 .replace("http://localhost:8083", worker.url())
