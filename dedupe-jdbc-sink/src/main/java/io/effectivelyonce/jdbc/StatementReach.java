@@ -1,11 +1,11 @@
 package io.effectivelyonce.jdbc;
 
 import io.effectivelyonce.jdbc.config.StatementConfig;
-import io.effectivelyonce.jdbc.sql.Expression;
 import io.effectivelyonce.jdbc.sql.ParsedSql;
 import io.effectivelyonce.jdbc.sql.TableStatement;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.sink.inspect.WriteSet;
+import io.effectivelyonce.sql.Expression;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -62,8 +62,7 @@ final class StatementReach {
     }
 
     private static boolean onlyInserts(ParsedSql sql) {
-        return sql.verb().equals("INSERT")
-                && !new Expression(sql.tokens()).names().contains("update");
+        return sql.verb().equals("INSERT") && !sql.expression().names().contains("update");
     }
 
     /** Each column is set to itself, plus or minus something. */
@@ -77,21 +76,11 @@ final class StatementReach {
 
     /** The condition has {@code column < value} or {@code value > column}, for a column that the statement sets. */
     private static boolean comparesVersions(TableStatement statement) {
-        Expression rest = statement.condition();
-        if (rest.find("OR") < rest.size()) {
-            return false;
-        }
-        while (!rest.isEmpty()) {
-            Expression part = rest.part(0, rest.find("AND"));
-            if (lowerSide(part)
-                    .column(statement.alias())
-                    .filter(statement.assignments()::containsKey)
-                    .isPresent()) {
-                return true;
-            }
-            rest = rest.part(part.size() + 1, rest.size());
-        }
-        return false;
+        Expression condition = statement.condition();
+        return !condition.contains("OR")
+                && condition.conjuncts().stream()
+                        .flatMap(part -> lowerSide(part).column(statement.alias()).stream())
+                        .anyMatch(statement.assignments()::containsKey);
     }
 
     /** The side of a comparison that has to be lower; empty for any other condition. Each sign is a token of its own. */

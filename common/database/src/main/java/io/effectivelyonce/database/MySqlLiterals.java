@@ -2,6 +2,7 @@ package io.effectivelyonce.database;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.effectivelyonce.sql.SqlTokenizer;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.HexFormat;
@@ -25,9 +26,13 @@ public final class MySqlLiterals {
             return sql;
         }
         StringBuilder text = new StringBuilder(sql.length() + 16 * arguments.length);
+        SqlTokenizer tokenizer = SqlTokenizer.forMySql(sql);
         int from = 0;
         for (Object argument : arguments) {
-            int placeholder = nextPlaceholder(sql, from);
+            int placeholder = tokenizer.readToPlaceholder();
+            if (placeholder < 0) {
+                throw new IllegalArgumentException("The statement has fewer placeholders than arguments");
+            }
             text.append(sql, from, placeholder);
             if (placeholder > 0 && Character.isLetterOrDigit(sql.charAt(placeholder - 1))) {
                 text.append(' ');
@@ -82,42 +87,5 @@ public final class MySqlLiterals {
 
     private static String hexadecimal(byte[] bytes) {
         return "x'" + HexFormat.of().formatHex(bytes) + "'";
-    }
-
-    private static int nextPlaceholder(String sql, int from) {
-        int at = from;
-        while (at < sql.length()) {
-            char c = sql.charAt(at);
-            if (c == '?') {
-                return at;
-            }
-            at = switch (c) {
-                case '\'', '"', '`' -> afterQuotes(sql, at);
-                case '#' -> after("\n", sql, at);
-                case '-' -> startsLineComment(sql, at) ? after("\n", sql, at) : at + 1;
-                case '/' -> sql.startsWith("/*", at) ? after("*/", sql, at + 2) : at + 1;
-                default -> at + 1;
-            };
-        }
-        throw new IllegalArgumentException("The statement has fewer placeholders than arguments");
-    }
-
-    private static boolean startsLineComment(String sql, int at) {
-        return sql.startsWith("--", at) && (at + 2 == sql.length() || sql.charAt(at + 2) <= ' ');
-    }
-
-    /** Strings in the statement may contain backslash escapes, because no session begins with the mode NO_BACKSLASH_ESCAPES. */
-    private static int afterQuotes(String sql, int opening) {
-        char quote = sql.charAt(opening);
-        int at = opening + 1;
-        while (at < sql.length() && sql.charAt(at) != quote) {
-            at += sql.charAt(at) == '\\' && quote != '`' ? 2 : 1;
-        }
-        return at + 1;
-    }
-
-    private static int after(String end, String sql, int from) {
-        int found = sql.indexOf(end, from);
-        return found < 0 ? sql.length() : found + end.length();
     }
 }

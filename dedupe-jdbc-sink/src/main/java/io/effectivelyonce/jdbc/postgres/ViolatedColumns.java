@@ -4,7 +4,7 @@ import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.row.RowChange;
-import io.effectivelyonce.jdbc.sql.MentionedNames;
+import io.effectivelyonce.jdbc.sql.OmittedColumns;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -52,6 +52,6 @@ record ViolatedColumns(Optional<RowChange> change, List<StatementRun> runs) {
                 .orElseGet(() -> runs.stream()
                         .map(StatementRun::statement)
                         .distinct()
-                        .noneMatch(statement -> new MentionedNames(statement.sql()).leaveOut(table, column, position)));
+                        .noneMatch(statement -> OmittedColumns.omits(statement.sql(), table, column, position)));
     }
 }

@@ -3,6 +3,8 @@ package io.effectivelyonce.jdbc.sql;
 import io.effectivelyonce.sink.selector.Selector;
 import io.effectivelyonce.sink.selector.SelectorRoot;
 import io.effectivelyonce.sink.selector.SelectorSyntaxException;
+import io.effectivelyonce.sql.SqlSyntaxException;
+import io.effectivelyonce.sql.Token;
 import java.util.Arrays;
 
 /**
@@ -66,8 +68,10 @@ public sealed interface NamedParameter {
         return Arrays.stream(SelectorRoot.values()).anyMatch(root -> root.word().equals(word));
     }
 
-    /** {@link #parse(String)}, with the position in the statement. */
-    static NamedParameter parseAt(int position, String text) {
+    /** Parses the token of a parameter. An error names the token's position in the statement. */
+    static NamedParameter of(Token token) {
+        int position = token.position();
+        String text = token.source().substring(1);
         try {
             return parse(text);
         } catch (SelectorSyntaxException e) {

@@ -1,29 +1,37 @@
 package io.effectivelyonce.jdbc.sql;
 
 import io.effectivelyonce.database.IdentifierSyntax;
+import io.effectivelyonce.sql.Expression;
+import io.effectivelyonce.sql.SqlSyntaxException;
+import io.effectivelyonce.sql.SqlTokenizer;
+import io.effectivelyonce.sql.Token;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 
-/**
- * A configured statement, split into tokens. Parameters are always bound: the text sent to the server
- * never depends on a record.
- */
+/** One statement of the configuration, split into tokens, with its named parameters. */
 public final class ParsedSql {
+    /** Transaction control would separate the claim from the rows written, and settings would affect later events. */
+    private static final List<String> POSTGRES_VERBS =
+            List.of("INSERT", "UPDATE", "DELETE", "MERGE", "SELECT", "WITH", "CALL", "VALUES");
 
+    private static final List<String> MYSQL_VERBS =
+            List.of("INSERT", "REPLACE", "UPDATE", "DELETE", "SELECT", "WITH", "CALL");
+
+    private final String text;
+    private final Expression all;
     private final List<NamedParameter> parameters;
-    private final String verb;
-    private final String end;
-    private final List<Token> tokens;
 
-    /** @param end the spaces, comments and semicolon after the last token */
-    ParsedSql(List<Token> tokens, List<NamedParameter> parameters, String verb, String end) {
-        this.tokens = List.copyOf(tokens);
-        this.parameters = List.copyOf(parameters);
-        this.verb = verb;
-        this.end = end;
+    private ParsedSql(String text, Expression all) {
+        this.text = text;
+        this.all = all;
+        this.parameters = all.tokens().stream()
+                .filter(Token::isParameter)
+                .map(NamedParameter::of)
+                .toList();
     }
 
     /**
@@ -32,22 +40,73 @@ public final class ParsedSql {
      * @throws SqlSyntaxException with the position of the problem
      */
     public static ParsedSql parse(String sql, IdentifierSyntax syntax) {
-        SqlLexer lexer = switch (syntax) {
-            case POSTGRES -> new PostgresLexer(sql);
-            case MYSQL -> new MySqlLexer(sql);
-        };
-        return lexer.parse();
+        boolean mySql = syntax == IdentifierSyntax.MYSQL;
+        SqlTokenizer tokenizer = mySql ? SqlTokenizer.forMySql(sql) : SqlTokenizer.forPostgres(sql);
+        Expression all = new Expression(List.copyOf(tokenizer.readAll()));
+        for (int at = 0; at < all.size(); at++) {
+            refuseIf(
+                    all.has(at - 1, ";") && !all.has(at, ";"),
+                    all.tokens().get(at),
+                    "text follows the semicolon; give each statement a name and an sql option of its own");
+            if (mySql) {
+                checkForMySql(sql, all.tokens().get(at));
+            } else {
+                checkForPostgres(all, at);
+            }
+        }
+        Expression statement = new Expression(
+                all.tokens().stream().filter(token -> !token.is(";")).toList());
+        checkVerb(statement, mySql ? MYSQL_VERBS : POSTGRES_VERBS);
+        return new ParsedSql(sql, statement);
     }
 
-    /** The parameters in order of appearance; a name that occurs twice is listed twice. */
+    private static void checkVerb(Expression statement, List<String> verbs) {
+        if (statement.isEmpty()) {
+            throw new SqlSyntaxException(0, "there is no statement");
+        }
+        refuseIf(
+                verbs.stream().noneMatch(verb -> statement.has(0, verb)),
+                statement.tokens().get(0),
+                "a statement starts with " + String.join(", ", verbs.subList(0, verbs.size() - 1)) + " or "
+                        + verbs.get(verbs.size() - 1));
+    }
+
+    private static void checkForMySql(String sql, Token token) {
+        refuseIf(token.is("?"), token, "name the parameter, as in :quantity");
+        refuseIf(
+                token.source().startsWith("/*"), token, "the server would execute this comment; write it as plain SQL");
+        // The server reads two minus signs here, but a driver may read a comment.
+        refuseIf(
+                sql.startsWith("--", token.position()),
+                token,
+                "write a space after -- for a comment, or between two minus signs");
+    }
+
+    private static void checkForPostgres(Expression all, int at) {
+        Token token = all.tokens().get(at);
+        boolean operandFollows = at + 1 < all.size() && !all.has(at + 1, ",", ")", ";");
+        refuseIf(
+                token.is("?") && !operandFollows,
+                token,
+                "name the parameter, as in :quantity; a question mark alone is taken for an operator");
+        refuseIf(token.is("$"), token, "parameters have names here, as in :quantity; numbers can't be bound");
+    }
+
+    private static void refuseIf(boolean wrong, Token token, String problem) {
+        if (wrong) {
+            throw new SqlSyntaxException(token.position(), problem);
+        }
+    }
+
+    /** Returns the parameters in order of appearance. A name that occurs twice is listed twice. */
     public List<NamedParameter> parameters() {
         return parameters;
     }
 
     /**
-     * The parameters with these names.
+     * Returns the parameters that have these names.
      *
-     * @param names as in the statement, with or without the colon; {@code *} for all
+     * @param names the names as in the statement, with or without the colon, or {@code *} for all parameters
      * @throws IllegalArgumentException if the statement has no such parameter
      */
     public Set<NamedParameter> named(List<String> names) {
@@ -57,58 +116,55 @@ public final class ParsedSql {
         Set<NamedParameter> found = new HashSet<>();
         for (String name : names) {
             String bare = name.startsWith(":") ? name.substring(1) : name;
-            NamedParameter parameter = NamedParameter.parse(bare);
-            parameters.stream()
-                    .filter(candidate -> candidate.toString().equals(parameter.toString()))
-                    .forEach(found::add);
-            if (found.stream().noneMatch(candidate -> candidate.toString().equals(parameter.toString()))) {
+            String wanted = NamedParameter.parse(bare).toString();
+            List<NamedParameter> matches = parameters.stream()
+                    .filter(each -> each.toString().equals(wanted))
+                    .toList();
+            if (matches.isEmpty()) {
                 throw new IllegalArgumentException("the statement has no parameter :" + bare);
             }
+            found.addAll(matches);
         }
         return found;
     }
 
+    /** Returns the whole statement without its semicolon. */
+    public Expression expression() {
+        return all;
+    }
+
     public List<Token> tokens() {
-        return tokens;
+        return all.tokens();
     }
 
-    /** The first word of the statement, in capitals. */
+    /** Returns the first word of the statement, in capitals. */
     public String verb() {
-        return verb;
+        return tokens().get(0).source().toUpperCase(Locale.ROOT);
     }
 
-    /** The statement in the driver's syntax. */
+    /** Returns the statement with a JDBC placeholder for each parameter. */
     public String driverText() {
-        StringBuilder text = new StringBuilder();
-        boolean afterParameter = false;
-        for (Token token : tokens) {
-            // without a space the driver would mistake the parameter for the operator after it
-            String questionMark = afterParameter && token.gap().isEmpty() ? " ??" : "??";
-            text.append(token.gap()).append(token.isParameter() ? "?" : token.is("?") ? questionMark : token.source());
-            afterParameter = token.isParameter();
-        }
-        return text.append(end).toString();
+        return bareDriverText() + text.substring(all.last().end());
     }
 
-    /** The statement with another text in place of each parameter. */
-    String withParametersAs(String other) {
-        return text(token -> token.isParameter() ? other : token.source());
-    }
-
-    private String text(Function<Token, String> source) {
-        return tokens.stream().map(token -> token.gap() + source.apply(token)).collect(Collectors.joining("", "", end));
-    }
-
-    /** The same up to its last token. The driver would take a comment after the semicolon for a second statement. */
+    /** Returns {@link #driverText} up to its last token. The driver would take a comment after the semicolon for a second statement. */
     public String bareDriverText() {
-
-        String text = driverText();
-        return text.substring(0, text.length() - end.length());
+        Map<Token, String> replacements = new HashMap<>();
+        for (int at = 0; at < all.size(); at++) {
+            Token token = tokens().get(at);
+            if (token.isParameter()) {
+                // Without a space, the driver would take the placeholder for a part of the operator ? after it.
+                boolean touchesOperator =
+                        all.has(at + 1, "?") && tokens().get(at + 1).gap().isEmpty();
+                replacements.put(token, touchesOperator ? "? " : "?");
+            }
+        }
+        return all.driverText(replacements);
     }
 
-    /** The statement as it was configured. */
+    /** Returns the statement as it was configured. */
     @Override
     public String toString() {
-        return text(Token::source);
+        return text;
     }
 }

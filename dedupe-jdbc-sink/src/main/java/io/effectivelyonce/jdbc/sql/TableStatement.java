@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.sql;
 
+import io.effectivelyonce.sql.Expression;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -74,7 +75,7 @@ public record TableStatement(
     /** The columns that equal a parameter in every row that fulfils the condition, each with the parameter's index. */
     public Map<String, Integer> equalities() {
         Map<String, Integer> parameters = new HashMap<>();
-        if (condition.find("OR", "BETWEEN") == condition.size()) {
+        if (!condition.contains("OR", "BETWEEN")) {
             for (Expression part : condition.split("AND")) {
                 List<Expression> sides = part.split("=");
                 for (int i = 0; sides.size() == 2 && i < 2; i++) {

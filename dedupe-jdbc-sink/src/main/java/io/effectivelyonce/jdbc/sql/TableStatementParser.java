@@ -2,6 +2,8 @@ package io.effectivelyonce.jdbc.sql;
 
 import static io.effectivelyonce.jdbc.sql.NotCombinableException.refuseIf;
 
+import io.effectivelyonce.sql.Expression;
+import io.effectivelyonce.sql.Token;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +19,7 @@ final class TableStatementParser {
     private String alias;
 
     TableStatementParser(ParsedSql sql) {
-        this.all = new Expression(sql.tokens());
+        this.all = sql.expression();
         this.rest = all;
     }
 
@@ -120,9 +122,9 @@ final class TableStatementParser {
 
     private List<Expression> list() throws NotCombinableException {
         expect("(");
-        List<Expression> items = until(")").split(",");
+        Expression items = until(")");
         expect(")");
-        return items;
+        return items.isEmpty() ? List.of() : items.split(",");
     }
 
     private Expression until(String... words) {

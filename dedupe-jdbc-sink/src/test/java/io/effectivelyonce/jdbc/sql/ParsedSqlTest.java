@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.effectivelyonce.database.IdentifierSyntax;
+import io.effectivelyonce.sql.SqlSyntaxException;
 import java.util.List;
+import java.util.stream.Collectors;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
@@ -96,6 +98,18 @@ class ParsedSqlTest {
                 .hasMessageContaining(message);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '^', textBlock = """
+            SELECT ?                  | position 8: name the parameter
+            SELECT 1 --1              | position 10: write a space after --
+            SELECT /*!50000 1 */      | position 8: the server would execute this comment
+            SELECT /*M!100000 1 */ 1  | position 8: the server would execute this comment
+            VALUES ROW (1)            | position 1: a statement starts with INSERT, REPLACE
+            """)
+    void whatMySqlAndItsDriversReadDifferentlyIsRefused(String sql, String message) {
+        assertThatThrownBy(() -> ParsedSql.parse(sql, IdentifierSyntax.MYSQL)).hasMessageContaining(message);
+    }
+
     @Property(tries = 2_000, seed = "22")
     void joiningThePartsOfAStatementRestoresIt(@ForAll("snippets") List<String> snippets) {
         String sql = "SELECT " + String.join("", snippets);
@@ -105,7 +119,11 @@ class ParsedSqlTest {
         } catch (SqlSyntaxException refused) {
             return;
         }
-        assertThat(template.toString()).isEqualTo(sql);
+        String joined = template.tokens().stream()
+                .map(token -> token.gap() + token.source())
+                .collect(Collectors.joining());
+        assertThat(joined)
+                .isEqualTo(sql.substring(0, template.expression().last().end()));
     }
 
     @Property(tries = 1_000, seed = "22")

@@ -1,20 +1,17 @@
 package io.effectivelyonce.source.config;
 
-import java.util.ArrayList;
+import io.effectivelyonce.sql.Expression;
+import io.effectivelyonce.sql.SqlTokenizer;
+import io.effectivelyonce.sql.Token;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 
 /** A condition or a list of assignments that the user has written. It is read only far enough to find its parts and their columns. */
 public record SqlFragment(String text) {
     private static final int LONGEST = 10_000;
-    private static final Pattern TOKEN = Pattern.compile(
-            "(?:'[^']*+')++|(?:\"[^\"]*+\")++|(?:`[^`]*+`)++|[\\p{L}_][\\p{L}\\p{N}_$]*+|\\d[\\d.]*+|--|/\\*|::|#>|\\S");
-    private static final Set<String> REFUSED = Set.of(";", "--", "/*", "#", "?", "$", "'", "\"", "`");
 
     /** The words that may stand in the condition of an index, because their result depends on the row alone. */
     private static final Set<String> CONSTANT_WORDS =
@@ -29,51 +26,64 @@ public record SqlFragment(String text) {
             throw new IllegalArgumentException("has a backslash before a quote; write the quote twice instead");
         }
         SqlFragment fragment = new SqlFragment(text.strip());
-        int depth = 0;
-        for (String token : fragment.tokens()) {
-            depth += token.equals("(") ? 1 : token.equals(")") ? -1 : 0;
-            if (REFUSED.contains(token) || depth < 0) {
-                throw new IllegalArgumentException("has a stray " + token
-                        + "; write a part of one statement, with closed quotes and without comments or parameters");
-            }
-        }
-        if (depth != 0) {
-            throw new IllegalArgumentException("has a parenthesis that isn't closed");
-        }
+        fragment.check();
         return fragment;
     }
 
-    private List<String> tokens() {
-        return TOKEN.matcher(text).results().map(MatchResult::group).toList();
-    }
-
-    /** The conditions that must all hold. */
-    public List<SqlFragment> conjuncts() {
-        return split("or").size() > 1 ? List.of(this) : split("and");
-    }
-
-    /** The single assignments of a list. */
-    public List<SqlFragment> assignments() {
-        return split(",");
-    }
-
-    private List<SqlFragment> split(String separator) {
-        List<SqlFragment> parts = new ArrayList<>();
+    private void check() {
         int depth = 0;
-        int start = 0;
-        boolean inBetween = false;
-        for (MatchResult token : TOKEN.matcher(text).results().toList()) {
-            String word = token.group().toLowerCase(Locale.ROOT);
-            depth += word.matches("[(\\[]|case") ? 1 : word.matches("[)\\]]|end") ? -1 : 0;
-            if (depth == 0 && (word.equals("between") || (inBetween && word.equals("and")))) {
-                inBetween = !inBetween;
-            } else if (depth == 0 && word.equals(separator)) {
-                parts.add(new SqlFragment(text.substring(start, token.start()).strip()));
-                start = token.end();
+        int end = 0;
+        for (Token token : expression().tokens()) {
+            depth += token.is("(") ? 1 : token.is(")") ? -1 : 0;
+            boolean mySqlComment = token.is("#") && !text.startsWith("#>", token.position());
+            if (token.is(";", "?") || token.source().startsWith("$") || mySqlComment || depth < 0) {
+                throw stray(token.source().substring(0, 1));
             }
+            refuseComment(token.gap());
+            end = token.end();
         }
-        parts.add(new SqlFragment(text.substring(start).strip()));
-        return parts;
+        refuseComment(text.substring(end));
+        if (depth != 0) {
+            throw new IllegalArgumentException("has a parenthesis that isn't closed");
+        }
+    }
+
+    private static void refuseComment(String betweenTokens) {
+        if (!betweenTokens.isBlank()) {
+            throw stray(betweenTokens.strip().substring(0, 2));
+        }
+    }
+
+    private static IllegalArgumentException stray(String text) {
+        return new IllegalArgumentException("has a stray " + text
+                + "; write a part of one statement, with closed quotes and without comments or parameters");
+    }
+
+    /** The databases would split the text differently only at comments, dollar quotes and escaped quotes, and those are refused. */
+    private Expression expression() {
+        return new Expression(SqlTokenizer.forPostgres(text).readAll());
+    }
+
+    private List<String> tokens() {
+        return expression().tokens().stream().map(Token::source).toList();
+    }
+
+    /** Returns the conditions that must all hold. */
+    public List<SqlFragment> conjuncts() {
+        return expression().conjuncts().stream().map(this::fragmentOf).toList();
+    }
+
+    /** Returns the single assignments of a list. */
+    public List<SqlFragment> assignments() {
+        return expression().split(",").stream().map(this::fragmentOf).toList();
+    }
+
+    private SqlFragment fragmentOf(Expression part) {
+        return new SqlFragment(
+                part.isEmpty()
+                        ? ""
+                        : text.substring(
+                                part.tokens().get(0).position(), part.last().end()));
     }
 
     public boolean mentions(String column) {
@@ -87,10 +97,11 @@ public record SqlFragment(String text) {
 
     /** The expression that one of the assignments gives the column. */
     public Optional<SqlFragment> valueOf(String column) {
-        return assignments().stream()
-                .filter(one -> one.assigns(column) && one.text.contains("="))
+        return expression().split(",").stream()
+                .filter(one ->
+                        one.contains("=", ":=") && means(one.tokens().get(0).source(), column))
                 .findFirst()
-                .map(one -> new SqlFragment(one.text.split("=", 2)[1].strip()));
+                .map(one -> fragmentOf(one.from(one.find("=", ":=") + 1)));
     }
 
     /** Whether the expression is one text, whole number or boolean, perhaps with a cast. */

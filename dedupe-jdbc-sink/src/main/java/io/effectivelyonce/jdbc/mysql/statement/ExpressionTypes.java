@@ -8,8 +8,8 @@ import io.effectivelyonce.jdbc.mysql.statement.MySqlSyntax.Call;
 import io.effectivelyonce.jdbc.mysql.value.MySqlParameter;
 import io.effectivelyonce.jdbc.mysql.value.MySqlParameter.Use;
 import io.effectivelyonce.jdbc.mysql.value.MySqlType;
-import io.effectivelyonce.jdbc.sql.Expression;
-import io.effectivelyonce.jdbc.sql.Token;
+import io.effectivelyonce.sql.Expression;
+import io.effectivelyonce.sql.Token;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
@@ -59,8 +59,7 @@ final class ExpressionTypes {
             return known;
         }
         for (Expression other : others) {
-            Optional<MySqlType> type =
-                    probe.typeOf(MySqlSyntax.tail(other, other.has(0, "ANY", "SOME", "ALL") ? 1 : 0));
+            Optional<MySqlType> type = probe.typeOf(other.from(other.has(0, "ANY", "SOME", "ALL") ? 1 : 0));
             if (type.isPresent()) {
                 return type.get().name().equals("json") ? known : new MySqlParameter(type.get(), Use.EQUALS);
             }
@@ -169,8 +168,7 @@ final class ExpressionTypes {
                 firstType(arguments);
             case "if" -> firstType(arguments.subList(1, arguments.size()));
             case "cast" ->
-                Optional.of(MySqlFunctions.cast(
-                                MySqlSyntax.tail(call.inside(), call.inside().find("AS") + 1)))
+                Optional.of(MySqlFunctions.cast(call.inside().from(call.inside().find("AS") + 1)))
                         .filter(cast -> !cast.isUnknown())
                         .map(MySqlParameter::type);
             default -> MySqlFunctions.result(call.name());

@@ -3,10 +3,10 @@ package io.effectivelyonce.jdbc.mysql.statement;
 import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.sharing.BatchRestriction;
 import io.effectivelyonce.jdbc.sharing.BatchRestriction.Need;
-import io.effectivelyonce.jdbc.sql.Expression;
 import io.effectivelyonce.jdbc.sql.TableStatement;
-import io.effectivelyonce.jdbc.sql.Token;
 import io.effectivelyonce.mysql.MySqlGrants;
+import io.effectivelyonce.sql.Expression;
+import io.effectivelyonce.sql.Token;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 record Footprint(StatementConfig config, Expression all, Optional<TableStatement> plain, List<CatalogTable> tables) {
 
     static Footprint of(Connection connection, StatementConfig config, MySqlGrants grants) throws SQLException {
-        Expression all = new Expression(config.sql().tokens());
+        Expression all = config.sql().expression();
         List<CatalogTable> tables = new ArrayList<>();
         for (NamedTable table : all.has(0, "CALL") ? List.<NamedTable>of() : NamedTable.in(all)) {
             CatalogTable.read(connection, table.name(), grants).ifPresent(tables::add);

@@ -2,10 +2,10 @@ package io.effectivelyonce.jdbc.mysql.statement;
 
 import static io.effectivelyonce.jdbc.sql.NotCombinableException.refuseIf;
 
-import io.effectivelyonce.jdbc.sql.Expression;
 import io.effectivelyonce.jdbc.sql.NotCombinableException;
 import io.effectivelyonce.jdbc.sql.TableStatement;
-import io.effectivelyonce.jdbc.sql.Token;
+import io.effectivelyonce.sql.Expression;
+import io.effectivelyonce.sql.Token;
 import java.util.List;
 
 /** An INSERT whose row of values can be repeated. The server handles the rows one after the other, each with its constraints. */

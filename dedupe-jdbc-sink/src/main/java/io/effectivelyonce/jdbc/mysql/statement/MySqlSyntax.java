@@ -1,10 +1,8 @@
 package io.effectivelyonce.jdbc.mysql.statement;
 
-import io.effectivelyonce.jdbc.sql.Expression;
-import java.util.ArrayList;
+import io.effectivelyonce.sql.Expression;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntPredicate;
 
 /** Takes the parts of a statement apart, by the precedence of MySQL's operators. The server has accepted the statement. */
 final class MySqlSyntax {
@@ -13,64 +11,24 @@ final class MySqlSyntax {
     /** A function with its arguments; a pair of parentheses has no name. */
     record Call(String name, Expression inside) {
         List<Expression> arguments() {
-            return split(inside, ",");
+            return inside.split(",");
         }
     }
 
     private MySqlSyntax() {}
 
-    static Expression tail(Expression all, int index) {
-        return all.part(index, all.size());
-    }
-
-    /** The parts between these words, outside of parentheses and CASE. */
-    static List<Expression> split(Expression all, String... words) {
-        return split(all, at -> all.has(at, words));
-    }
-
-    private static List<Expression> split(Expression all, IntPredicate separates) {
-        List<Expression> parts = new ArrayList<>();
-        int begin = 0;
-        for (int at = 0; at < all.size(); at = after(all, at)) {
-            if (!all.has(at - 1, ".") && separates.test(at)) {
-                parts.add(all.part(begin, at));
-                begin = at + 1;
-            }
-        }
-        parts.add(tail(all, begin));
-        return parts;
-    }
-
-    /** The index after a token, or after the parentheses or the CASE that it opens. */
-    static int after(Expression all, int at) {
-        if (!all.has(at, "(", "CASE")) {
-            return at + 1;
-        }
-        String closing = all.has(at, "(") ? ")" : "END";
-        int next = at + 1;
-        while (next < all.size() && !all.has(next, closing)) {
-            next = after(all, next);
-        }
-        return Math.min(next + 1, all.size());
-    }
-
-    /** The conditions that AND, OR and XOR join, also as signs. */
+    /** Returns the conditions that AND, OR and XOR join, and that {@code &&} and {@code ||} join. */
     static List<Expression> conditions(Expression all) {
-        boolean[] inBetween = {false};
-        return split(all, at -> {
-            boolean ofBetween = inBetween[0] && all.has(at, "AND");
-            inBetween[0] = !ofBetween && (inBetween[0] || all.has(at, "BETWEEN"));
-            return !ofBetween && (all.has(at, "AND", "OR", "XOR") || (all.has(at, "&", "|") && isDoubled(all, at)));
-        });
+        return all.split(
+                at -> all.joinsByAnd(at) || all.has(at, "OR", "XOR") || (all.has(at, "&", "|") && isDoubled(all, at)));
     }
 
     /** The operands of a comparison or of BETWEEN; one if it is neither. */
     static List<Expression> compared(Expression all) {
-        return split(
-                        all,
-                        at -> all.has(at, "BETWEEN", "AND")
-                                || (all.has(at, "NOT") && all.has(at + 1, "BETWEEN"))
-                                || compares(all, at))
+        return all
+                .split(at -> all.has(at, "BETWEEN", "AND")
+                        || (all.has(at, "NOT") && all.has(at + 1, "BETWEEN"))
+                        || compares(all, at))
                 .stream()
                 .filter(part -> !part.isEmpty())
                 .toList();
@@ -83,7 +41,7 @@ final class MySqlSyntax {
             return true;
         }
         StringBuilder signs = new StringBuilder();
-        for (int at = 0; at < all.size(); at = after(all, at)) {
+        for (int at = 0; at < all.size(); at = all.after(at)) {
             signs.append(compares(all, at) ? all.tokens().get(at).source() : "");
         }
         return signs.toString().matches("(<=>|<>|!=|=)+");
@@ -102,19 +60,19 @@ final class MySqlSyntax {
 
     /** The operands of plus and minus. A sign has an empty one before it. */
     static List<Expression> summands(Expression all) {
-        return split(
-                all, at -> all.has(at, "+", "-") && !all.has(at + 1, ">") && !all.has(at - 1, "INTERVAL", "*", "/"));
+        return all.split(
+                at -> all.has(at, "+", "-") && !all.has(at + 1, ">") && !all.has(at - 1, "INTERVAL", "*", "/"));
     }
 
     static List<Expression> factors(Expression all) {
-        return split(all, "*", "/", "%", "DIV", "MOD");
+        return all.split("*", "/", "%", "DIV", "MOD");
     }
 
     /** The call, if the whole expression is one. The name is in lower case, unless a database qualifies it. */
     static Optional<Call> call(Expression all) {
         int open = all.has(0, "(") ? 0 : all.has(1, ".") ? 3 : 1;
         if (!all.has(open, "(")
-                || after(all, open) != all.size()
+                || all.after(open) != all.size()
                 || (open > 0 && !all.tokens().get(0).isName())) {
             return Optional.empty();
         }
@@ -132,9 +90,10 @@ final class MySqlSyntax {
 
     /** The items of the first SELECT of a query, with their aliases. */
     static List<Expression> items(Expression query) {
-        Expression rest = tail(query, query.find("SELECT") + 1);
-        rest = tail(rest, rest.has(0, "DISTINCT", "ALL") ? 1 : 0);
-        return split(rest.part(0, rest.find("FROM", "WHERE", "UNION", "ON", "LIMIT", "ORDER", "INTO")), ",");
+        Expression rest = query.from(query.find("SELECT") + 1);
+        rest = rest.from(rest.has(0, "DISTINCT", "ALL") ? 1 : 0);
+        return rest.part(0, rest.find("FROM", "WHERE", "UNION", "ON", "LIMIT", "ORDER", "INTO"))
+                .split(",");
     }
 
     /** An item of a SELECT without its alias. */
@@ -145,7 +104,7 @@ final class MySqlSyntax {
         }
         boolean bareAlias = last > 0
                 && item.tokens().get(last).isName()
-                && item.find("INTERVAL") == item.size()
+                && !item.contains("INTERVAL")
                 && !item.has(last, "END")
                 && (item.has(last - 1, ")", "END")
                         || item.tokens().get(last - 1).isParameter());

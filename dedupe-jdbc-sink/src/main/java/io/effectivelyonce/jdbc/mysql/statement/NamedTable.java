@@ -2,7 +2,7 @@ package io.effectivelyonce.jdbc.mysql.statement;
 
 import io.effectivelyonce.database.IdentifierSyntax;
 import io.effectivelyonce.database.TableName;
-import io.effectivelyonce.jdbc.sql.Expression;
+import io.effectivelyonce.sql.Expression;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;

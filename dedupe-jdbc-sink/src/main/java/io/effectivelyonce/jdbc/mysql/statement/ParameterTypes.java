@@ -1,7 +1,5 @@
 package io.effectivelyonce.jdbc.mysql.statement;
 
-import static io.effectivelyonce.jdbc.mysql.statement.MySqlSyntax.split;
-import static io.effectivelyonce.jdbc.mysql.statement.MySqlSyntax.tail;
 import static io.effectivelyonce.jdbc.mysql.value.MySqlParameter.UNKNOWN;
 
 import io.effectivelyonce.jdbc.mysql.statement.MySqlSyntax.Call;
@@ -9,9 +7,9 @@ import io.effectivelyonce.jdbc.mysql.statement.TypeProbe.Part;
 import io.effectivelyonce.jdbc.mysql.value.MySqlParameter;
 import io.effectivelyonce.jdbc.mysql.value.MySqlParameter.Use;
 import io.effectivelyonce.jdbc.mysql.value.MySqlType;
-import io.effectivelyonce.jdbc.sql.Expression;
 import io.effectivelyonce.jdbc.sql.ParsedSql;
-import io.effectivelyonce.jdbc.sql.Token;
+import io.effectivelyonce.sql.Expression;
+import io.effectivelyonce.sql.Token;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -68,7 +66,7 @@ final class ParameterTypes {
     private final List<MySqlParameter> found;
 
     /** The innermost WITH clause around the part that is being visited. */
-    private Expression with = new Expression(List.of());
+    private Expression with = Expression.NONE;
 
     private ParameterTypes(Connection connection, Expression whole, int parameters) throws SQLException {
         this.whole = whole;
@@ -81,7 +79,7 @@ final class ParameterTypes {
 
     /** Returns how to bind each parameter, in the order of the parameters. */
     static List<MySqlParameter> of(Connection connection, ParsedSql sql) throws SQLException {
-        Expression all = new Expression(sql.tokens());
+        Expression all = sql.expression();
         ParameterTypes walk =
                 new ParameterTypes(connection, all, sql.parameters().size());
         // The statement is visited twice, because it may use a subquery's columns before it defines them, or after.
@@ -97,7 +95,7 @@ final class ParameterTypes {
 
     private void statement(Expression all) throws SQLException {
         if (all.has(0, "CALL")) {
-            for (Call call : MySqlSyntax.call(tail(all, 1)).stream().toList()) {
+            for (Call call : MySqlSyntax.call(all.from(1)).stream().toList()) {
                 routine(call, true, UNKNOWN);
             }
         } else if (all.has(0, "INSERT", "REPLACE")) {
@@ -109,25 +107,25 @@ final class ParameterTypes {
 
     private void insert(Expression all) throws SQLException {
         int at = StatementCheck.afterTarget(all);
-        at = all.has(at, "PARTITION") ? MySqlSyntax.after(all, at + 1) : at;
+        at = all.has(at, "PARTITION") ? all.after(at + 1) : at;
         List<String> columns = List.of();
-        if (all.has(at, "(") && !MySqlSyntax.isQuery(tail(all, at + 1))) {
-            columns = split(all.part(at + 1, MySqlSyntax.after(all, at) - 1), ",").stream()
+        if (all.has(at, "(") && !MySqlSyntax.isQuery(all.from(at + 1))) {
+            columns = all.part(at + 1, all.after(at) - 1).split(",").stream()
                     .filter(name -> !name.isEmpty())
-                    .map(name -> name.tokens().get(name.size() - 1).name())
+                    .map(name -> name.last().name())
                     .toList();
-            at = MySqlSyntax.after(all, at);
+            at = all.after(at);
         }
         List<MySqlParameter> row = catalog.inserted(columns).stream()
                 .map(type -> new MySqlParameter(type, Use.DIRECT))
                 .toList();
-        Expression rest = tail(all, at);
+        Expression rest = all.from(at);
         if (rest.has(0, "VALUES", "VALUE")) {
             int end = rest.find("AS", "ON", "RETURNING");
-            for (Expression values : split(rest.part(1, end), ",")) {
+            for (Expression values : rest.part(1, end).split(",")) {
                 row(values, row);
             }
-            clauses(tail(rest, end), List.of());
+            clauses(rest.from(end), List.of());
         } else {
             clauses(rest, row);
         }
@@ -140,12 +138,12 @@ final class ParameterTypes {
         with = verb > 0 ? all.part(0, verb) : outer;
         int duplicate = all.find("DUPLICATE");
         Expression query = all.part(verb, all.has(duplicate + 1, "KEY") ? duplicate - 1 : all.find("RETURNING"));
-        Expression tables = tail(query, query.has(0, "UPDATE") ? 1 : query.find("FROM") + 1);
+        Expression tables = query.from(query.has(0, "UPDATE") ? 1 : query.find("FROM") + 1);
         if (!tables.isEmpty()) {
             probe.addFromClause(new Part(with, tables.part(0, tables.find(AFTER_TABLES))));
         }
         int begin = 0;
-        for (int at = 0; at <= all.size(); at = MySqlSyntax.after(all, at)) {
+        for (int at = 0; at <= all.size(); at = all.after(at)) {
             if (at == all.size() || beginsClause(all, at)) {
                 clause(all.part(begin, at), selected, new Part(with, query));
                 begin = at;
@@ -173,11 +171,11 @@ final class ParameterTypes {
                 }
             }
         } else {
-            for (Expression part : split(tail(clause, 1), ",")) {
+            for (Expression part : clause.from(1).split(",")) {
                 int equals = part.find("=", ":=");
                 if (clause.has(0, "SET", "UPDATE") && equals < part.size()) {
                     MySqlType column = catalog.assigned(part.part(0, equals));
-                    visit(tail(part, equals + 1), new MySqlParameter(column, Use.DIRECT));
+                    visit(part.from(equals + 1), new MySqlParameter(column, Use.DIRECT));
                 } else if (clause.has(0, "USING") && part.has(0, "(") && part.has(part.size() - 1, ")")) {
                     for (Expression name : ExpressionTypes.columns(part)) {
                         visit(name, types.equal(List.of(name)));
@@ -208,7 +206,7 @@ final class ParameterTypes {
     private void item(Expression item, MySqlParameter expected) throws SQLException {
         Expression value = MySqlSyntax.unaliased(item);
         Optional<MySqlParameter> ofAlias = value.size() < item.size() && expected.isUnknown()
-                ? derived.expectedOf(item.tokens().get(item.size() - 1).name())
+                ? derived.expectedOf(item.last().name())
                 : Optional.empty();
         visit(value, ofAlias.orElse(expected).through(Use.PASSED));
     }
@@ -245,12 +243,12 @@ final class ParameterTypes {
         } else if (MySqlSyntax.conditions(part).size() > 1) {
             visitAll(MySqlSyntax.conditions(part), UNKNOWN);
         } else if (part.has(0, "NOT", "DISTINCT")) {
-            visit(tail(part, 1), UNKNOWN);
+            visit(part.from(1), UNKNOWN);
         } else if (MySqlSyntax.compared(part).size() > 1) {
             comparison(MySqlSyntax.compared(part), MySqlSyntax.isEquality(part));
         } else if (in < part.size()) {
             List<Expression> operands = new ArrayList<>(List.of(part.part(0, in - (part.has(in - 1, "NOT") ? 1 : 0))));
-            Expression list = tail(part, in + 1);
+            Expression list = part.from(in + 1);
             operands.addAll(MySqlSyntax.call(list)
                     .filter(call -> !MySqlSyntax.isQuery(call.inside()))
                     .map(Call::arguments)
@@ -293,14 +291,14 @@ final class ParameterTypes {
         if (summands.size() > 1) {
             visitAll(summands, types.summand(summands, expected));
         } else if (part.has(0, "INTERVAL")) {
-            visit(part.part(1, part.size() - 1), MySqlFunctions.amountOf(tail(part, part.size() - 1)));
+            visit(part.part(1, part.size() - 1), MySqlFunctions.amountOf(part.from(part.size() - 1)));
         } else if (MySqlSyntax.factors(part).size() > 1) {
 
             for (Expression each : MySqlSyntax.factors(part)) {
-                visit(tail(each, each.has(0, "-") ? 1 : 0), ExpressionTypes.FACTOR);
+                visit(each.from(each.has(0, "-") ? 1 : 0), ExpressionTypes.FACTOR);
             }
-        } else if (part.has(0, "CASE") && MySqlSyntax.after(part, 0) == part.size()) {
-            branches(split(part.part(1, part.size() - 1), "WHEN", "THEN", "ELSE"), expected);
+        } else if (part.has(0, "CASE") && part.after(0) == part.size()) {
+            branches(part.part(1, part.size() - 1).split("WHEN", "THEN", "ELSE"), expected);
         } else if (call.isPresent()) {
             function(part, call.get(), expected);
         } else {
@@ -311,29 +309,29 @@ final class ParameterTypes {
     /** A name, a literal, or a form that isn't known, whose parentheses may hold known ones. */
     private void other(Expression part, MySqlParameter expected) throws SQLException {
         if (part.size() == 1 || (part.size() == 3 && part.has(1, "."))) {
-            derived.addUse(part.tokens().get(part.size() - 1).name(), expected);
+            derived.addUse(part.last().name(), expected);
         }
         MySqlParameter inner = insideOf(part, expected);
-        for (int at = 0; at < part.size(); at = MySqlSyntax.after(part, at)) {
+        for (int at = 0; at < part.size(); at = part.after(at)) {
             if (inner.becomesInteger() && part.tokens().get(at).isName()) {
                 derived.addIntegerUse(part.tokens().get(at).name());
             }
             boolean called = at > 0 && part.tokens().get(at - 1).isName() && part.has(at, "(");
             if (part.has(at, "(", "CASE") || part.tokens().get(at).isParameter()) {
-                visit(part.part(called ? at - 1 : at, MySqlSyntax.after(part, at)), inner);
+                visit(part.part(called ? at - 1 : at, part.after(at)), inner);
             }
         }
     }
 
     /** A test passes no value on, and the operators for bits round theirs. */
     private static MySqlParameter insideOf(Expression form, MySqlParameter expected) {
-        if (form.find("COLLATE") < form.size()) {
+        if (form.contains("COLLATE")) {
             return MySqlFunctions.STRING;
         }
-        if (form.find("IS", "LIKE", "REGEXP", "RLIKE", "MEMBER") < form.size()) {
+        if (form.contains("IS", "LIKE", "REGEXP", "RLIKE", "MEMBER")) {
             return UNKNOWN;
         }
-        return form.find("|", "&", "^") < form.size() ? MySqlParameter.TOWARDS_INTEGER : expected.throughUnknownForm();
+        return form.contains("|", "&", "^") ? MySqlParameter.TOWARDS_INTEGER : expected.throughUnknownForm();
     }
 
     /** @param parts the operand of CASE, which may be empty, then tests and results in turn, and then the result of ELSE, if there is one */
@@ -378,10 +376,12 @@ final class ParameterTypes {
             }
             case "cast", "convert" -> {
                 int end = call.inside().find("AS", ",", "USING");
-                visit(call.inside().part(0, end), MySqlFunctions.cast(tail(call.inside(), end + 1)));
+                visit(
+                        call.inside().part(0, end),
+                        MySqlFunctions.cast(call.inside().from(end + 1)));
             }
             case "field" -> comparison(arguments, true);
-            case "extract" -> visit(tail(first, first.find("FROM") + 1), MySqlFunctions.TIME);
+            case "extract" -> visit(first.from(first.find("FROM") + 1), MySqlFunctions.TIME);
             case "timestampadd" -> {
                 for (int i = 1; i < arguments.size(); i++) {
                     visit(arguments.get(i), i == 1 ? MySqlFunctions.amountOf(first) : MySqlFunctions.TIME);

@@ -1,7 +1,7 @@
 package io.effectivelyonce.jdbc.mysql.statement;
 
-import io.effectivelyonce.jdbc.sql.Expression;
-import io.effectivelyonce.jdbc.sql.Token;
+import io.effectivelyonce.sql.Expression;
+import io.effectivelyonce.sql.Token;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

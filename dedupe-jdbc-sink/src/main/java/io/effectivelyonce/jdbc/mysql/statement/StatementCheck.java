@@ -3,9 +3,9 @@ package io.effectivelyonce.jdbc.mysql.statement;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.config.StatementOptions;
-import io.effectivelyonce.jdbc.sql.Expression;
 import io.effectivelyonce.jdbc.sql.ParsedSql;
 import io.effectivelyonce.mysql.MySqlCatalog;
+import io.effectivelyonce.sql.Expression;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -19,7 +19,7 @@ public final class StatementCheck {
 
     /** The problem and its remedy. Throws if the server refuses the statement. */
     public static Optional<String> problem(Connection connection, StatementConfig statement) throws SQLException {
-        Expression all = new Expression(statement.sql().tokens());
+        Expression all = statement.sql().expression();
         if (all.has(afterVerb(all), "IGNORE")) {
             return Optional.of("statement '" + statement
                     + "' has IGNORE, with which the server cuts or replaces invalid values and skips rows;"
@@ -53,7 +53,7 @@ public final class StatementCheck {
 
     /** The first table that a statement changes, if it names one. */
     public static Optional<TableName> target(ParsedSql sql) {
-        Expression all = new Expression(sql.tokens());
+        Expression all = sql.expression();
         int at = afterVerb(all);
         if (all.has(0, "SELECT", "CALL")
                 || at >= all.size()

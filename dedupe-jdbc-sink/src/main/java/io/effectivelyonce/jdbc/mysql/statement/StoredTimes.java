@@ -1,8 +1,8 @@
 package io.effectivelyonce.jdbc.mysql.statement;
 
 import io.effectivelyonce.jdbc.sharing.BatchRestriction;
-import io.effectivelyonce.jdbc.sql.Expression;
 import io.effectivelyonce.jdbc.sql.TableStatement;
+import io.effectivelyonce.sql.Expression;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -4,13 +4,13 @@ import static io.effectivelyonce.jdbc.sql.NotCombinableException.refuseIf;
 
 import io.effectivelyonce.jdbc.mysql.value.Collations;
 import io.effectivelyonce.jdbc.mysql.value.MySqlType;
-import io.effectivelyonce.jdbc.sql.Expression;
 import io.effectivelyonce.jdbc.sql.NotCombinableException;
 import io.effectivelyonce.jdbc.sql.TableStatement;
-import io.effectivelyonce.jdbc.sql.Token;
 import io.effectivelyonce.jdbc.statement.IncrementSums;
 import io.effectivelyonce.jdbc.statement.KeySort;
 import io.effectivelyonce.mysql.MySqlSessions;
+import io.effectivelyonce.sql.Expression;
+import io.effectivelyonce.sql.Token;
 import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -87,11 +87,11 @@ final class SummedUpdate {
     private void checkForm() throws NotCombinableException {
         Expression all = statement.all();
         refuseIf(
-                all.find("LIMIT", "ORDER", "XOR", "|", "&") < all.size()
+                all.contains("LIMIT", "ORDER", "XOR", "|", "&")
                         || all.tokens().stream()
                                 .anyMatch(token -> token.source().startsWith("\""))
                         || all.calls().contains("uuid")
-                        || MySqlSyntax.split(all, ",").size() != changed.size(),
+                        || all.split(",").size() != changed.size(),
                 "it has more than plain assignments and conditions");
         refuseIf(
                 readsChanged(statement.condition()) || Footprint.readsClock(statement.condition()),

@@ -4,9 +4,9 @@ import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.mysql.value.MySqlType;
-import io.effectivelyonce.jdbc.sql.Expression;
-import io.effectivelyonce.jdbc.sql.Token;
 import io.effectivelyonce.mysql.MySqlSessions;
+import io.effectivelyonce.sql.Expression;
+import io.effectivelyonce.sql.Token;
 import java.sql.Connection;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
@@ -148,7 +148,7 @@ final class TypeProbe {
         int at = 0;
         while (at < part.size()) {
             Token token = part.tokens().get(at);
-            int afterCall = MySqlSyntax.after(part, part.has(at + 1, ".") ? at + 3 : at + 1);
+            int afterCall = part.after(part.has(at + 1, ".") ? at + 3 : at + 1);
             Optional<MySqlSyntax.Call> call = MySqlSyntax.call(part.part(at, Math.min(afterCall, part.size())));
             text.append(token.gap());
             if (token.isName()

@@ -1,10 +1,10 @@
 package io.effectivelyonce.jdbc.postgres.statement;
 
 import io.effectivelyonce.database.Sql;
-import io.effectivelyonce.jdbc.sql.Expression;
 import io.effectivelyonce.jdbc.sql.NotCombinableException;
 import io.effectivelyonce.jdbc.sql.TableStatement;
 import io.effectivelyonce.postgres.Catalog;
+import io.effectivelyonce.sql.Expression;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collections;

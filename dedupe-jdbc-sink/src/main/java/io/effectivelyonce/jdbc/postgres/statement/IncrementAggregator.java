@@ -3,12 +3,12 @@ package io.effectivelyonce.jdbc.postgres.statement;
 import static io.effectivelyonce.database.IdentifierSyntax.POSTGRES;
 import static io.effectivelyonce.jdbc.sql.NotCombinableException.refuseIf;
 
-import io.effectivelyonce.jdbc.sql.Expression;
 import io.effectivelyonce.jdbc.sql.NotCombinableException;
 import io.effectivelyonce.jdbc.sql.TableStatement;
-import io.effectivelyonce.jdbc.sql.Token;
 import io.effectivelyonce.jdbc.statement.IncrementSums;
 import io.effectivelyonce.postgres.PostgresTableDescription;
+import io.effectivelyonce.sql.Expression;
+import io.effectivelyonce.sql.Token;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;

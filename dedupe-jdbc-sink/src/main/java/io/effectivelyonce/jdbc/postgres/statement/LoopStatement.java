@@ -4,8 +4,7 @@ import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.config.StatementConfig.ExpectedRows;
 import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
 import io.effectivelyonce.jdbc.postgres.encoding.ValueEncoder;
-import io.effectivelyonce.jdbc.sql.Expression;
-import io.effectivelyonce.jdbc.sql.Token;
+import io.effectivelyonce.sql.Token;
 import java.util.Collections;
 import java.util.List;
 
@@ -69,7 +68,7 @@ public final class LoopStatement {
         // could commit half of an event. EXECUTE also parses its statement each time, so that 'now' doesn't stay the
         // time of the first event.
         boolean dynamic = statement.sql().verb().equals("CALL")
-                || new Expression(statement.sql().tokens()).hasRelativeTime();
+                || statement.sql().expression().hasRelativeTime();
         StringBuilder text = new StringBuilder();
         for (Token token : statement.sql().tokens()) {
             int index = token.parameter();

@@ -11,15 +11,15 @@ import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
 import io.effectivelyonce.jdbc.sharing.BatchRestriction;
 import io.effectivelyonce.jdbc.sharing.TransactionPerEvent;
-import io.effectivelyonce.jdbc.sql.Expression;
 import io.effectivelyonce.jdbc.sql.NotCombinableException;
 import io.effectivelyonce.jdbc.sql.TableStatement;
-import io.effectivelyonce.jdbc.sql.Token;
 import io.effectivelyonce.jdbc.statement.RunOrder;
 import io.effectivelyonce.jdbc.statement.StatementExplanation;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.jdbc.statement.Statements;
 import io.effectivelyonce.postgres.Catalog;
+import io.effectivelyonce.sql.Expression;
+import io.effectivelyonce.sql.Token;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -124,7 +124,7 @@ public final class PostgresStatements implements Statements {
         Set<String> tables = new HashSet<>();
         Set<String> functions = new TreeSet<>();
         for (StatementConfig statement : statements) {
-            Expression all = new Expression(statement.sql().tokens());
+            Expression all = statement.sql().expression();
             Optional<TableStatement> plain = TableStatement.find(statement.sql());
             if (plain.isPresent()) {
                 tables.add(plain.get().table());

@@ -2,10 +2,10 @@ package io.effectivelyonce.jdbc.postgres.statement;
 
 import static io.effectivelyonce.jdbc.sql.NotCombinableException.refuseIf;
 
-import io.effectivelyonce.jdbc.sql.Expression;
 import io.effectivelyonce.jdbc.sql.NotCombinableException;
 import io.effectivelyonce.jdbc.sql.TableStatement;
 import io.effectivelyonce.postgres.PostgresTableDescription;
+import io.effectivelyonce.sql.Expression;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

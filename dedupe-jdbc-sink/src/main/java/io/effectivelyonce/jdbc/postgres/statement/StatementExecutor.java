@@ -5,7 +5,6 @@ import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
-import io.effectivelyonce.jdbc.sql.Expression;
 import io.effectivelyonce.jdbc.statement.AffectedRows;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import java.sql.Connection;
@@ -40,7 +39,7 @@ public final class StatementExecutor {
         this.sql = statement.sql().bareDriverText();
         this.prepared = connection.prepareStatement(sql);
         prepared.setFetchSize(ConnectionFactory.ALL_ROWS);
-        if (new Expression(statement.sql().tokens()).hasRelativeTime()) {
+        if (statement.sql().expression().hasRelativeTime()) {
             // In a statement that stays prepared on the server, 'now' would stay the time at which it was parsed.
             prepared.unwrap(PGStatement.class).setPrepareThreshold(0);
         }
@@ -119,7 +118,7 @@ public final class StatementExecutor {
 
     /** Returns whether the statement's SQL contains one of these names. */
     boolean mentions(Set<String> names) {
-        return !Collections.disjoint(new Expression(statement.sql().tokens()).names(), names);
+        return !Collections.disjoint(statement.sql().expression().names(), names);
     }
 
     /** Returns the types of the parameters as the driver names them. */

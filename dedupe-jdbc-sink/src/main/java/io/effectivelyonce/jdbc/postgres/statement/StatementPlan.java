@@ -4,10 +4,10 @@ import static io.effectivelyonce.jdbc.sql.NotCombinableException.refuseIf;
 
 import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
-import io.effectivelyonce.jdbc.sql.Expression;
 import io.effectivelyonce.jdbc.sql.NotCombinableException;
 import io.effectivelyonce.jdbc.sql.TableStatement;
 import io.effectivelyonce.jdbc.statement.StatementExplanation;
+import io.effectivelyonce.sql.Expression;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.effectivelyonce.jdbc.postgres.statement;
 
-import io.effectivelyonce.jdbc.sql.Expression;
 import io.effectivelyonce.jdbc.sql.TableStatement;
-import io.effectivelyonce.jdbc.sql.Token;
+import io.effectivelyonce.sql.Expression;
+import io.effectivelyonce.sql.Token;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

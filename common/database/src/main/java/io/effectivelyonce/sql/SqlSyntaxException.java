@@ -1,10 +1,10 @@
-package io.effectivelyonce.jdbc.sql;
+package io.effectivelyonce.sql;
 
-/** Thrown if a configured statement can't be parsed; the message names the position. */
+/** Thrown if configured SQL can't be parsed. The message names the position of the problem. */
 public final class SqlSyntaxException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 
-    SqlSyntaxException(int position, String problem) {
+    public SqlSyntaxException(int position, String problem) {
         super("position " + (position + 1) + ": " + problem);
     }
 }
