@@ -1,8 +1,7 @@
 package io.effectivelyonce.endtoend.chaos;
 
 import io.effectivelyonce.endtoend.fault.Fault;
-import io.effectivelyonce.endtoend.fault.FaultCatalog;
-import io.effectivelyonce.endtoend.fault.RepublishApplied;
+import io.effectivelyonce.endtoend.fault.records.RepublishApplied;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

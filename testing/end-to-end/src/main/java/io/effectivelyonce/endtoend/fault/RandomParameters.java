@@ -7,31 +7,31 @@ import java.util.Locale;
 import java.util.Random;
 
 /** Random parameters of faults. */
-final class RandomParameters {
+public final class RandomParameters {
     private RandomParameters() {}
 
-    static Duration seconds(Random random, double least, double most) {
+    public static Duration seconds(Random random, double least, double most) {
         return Duration.ofMillis((long) (1000 * (least + random.nextDouble() * (most - least))));
     }
 
     /** Long enough to have an effect, but too short for some of the timeouts. */
-    static Duration moment(Random random) {
+    public static Duration moment(Random random) {
         return seconds(random, 0, 2.5);
     }
 
-    static int worker(Random random) {
+    public static int worker(Random random) {
         return random.nextInt(Environment.WORKERS);
     }
 
-    static int partition(Random random) {
+    public static int partition(Random random) {
         return random.nextInt(Environment.PARTITIONS);
     }
 
-    static Connector sink(Random random) {
+    public static Connector sink(Random random) {
         return Connector.EVENT_SINKS.get(random.nextInt(Connector.EVENT_SINKS.size()));
     }
 
-    static String text(Duration duration) {
+    public static String text(Duration duration) {
         return String.format(Locale.ROOT, "%.1f s", duration.toMillis() / 1000.0);
     }
 }

@@ -102,7 +102,7 @@ public final class ShopRun implements AutoCloseable {
     }
 
     /** Tells the audit that this valid order is to be a dead letter. It must have its effects all the same. */
-    void expectRejection(String key) {
+    public void expectRejection(String key) {
         rejectedOrders.add(key);
     }
 

@@ -1,2 +1,2 @@
-/** The faults, one class for each kind. {@link io.effectivelyonce.endtoend.fault.FaultCatalog} lists them all. */
+/** The interface of faults, and the run in which they happen. The subpackages have one class for each kind of fault. */
 package io.effectivelyonce.endtoend.fault;

@@ -2,7 +2,6 @@ package io.effectivelyonce.endtoend.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.effectivelyonce.endtoend.fault.FaultCatalog;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

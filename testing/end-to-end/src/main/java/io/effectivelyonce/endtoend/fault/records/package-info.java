@@ -1,0 +1,2 @@
+/** Faults in the topics: duplicates, late events and invalid records. */
+package io.effectivelyonce.endtoend.fault.records;
