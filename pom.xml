@@ -131,6 +131,7 @@
     <snakeyaml.version>2.5</snakeyaml.version>
     <json-schema-validator.version>1.5.9</json-schema-validator.version>
     <awaitility.version>4.3.0</awaitility.version>
+    <jfr-converter.version>4.5</jfr-converter.version>
     <jmh.version>1.37</jmh.version>
     <picocli.version>4.7.7</picocli.version>
     <progressbar.version>0.10.1</progressbar.version>

@@ -1,16 +1,12 @@
 package io.effectivelyonce.benchmarks;
 
-import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.function.Consumer;
 import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordedFrame;
 import jdk.jfr.consumer.RecordedStackTrace;
-import jdk.jfr.consumer.RecordingFile;
 
 /** Reads the stack traces of working threads from the flight recording of a JVM. */
 public final class ExecutionSamples {
@@ -29,24 +25,6 @@ public final class ExecutionSamples {
                 "-XX:FlightRecorderOptions:stackdepth=256",
                 "-XX:StartFlightRecording:settings=profile,dumponexit=true,jdk.ThreadCPULoad#period=1s,filename="
                         + recording.toAbsolutePath());
-    }
-
-    /**
-     * Reads a recording.
-     *
-     * @param since earlier samples are left out
-     * @param each receives the methods of each sample with their classes, callers first
-     */
-    public static void read(Path recording, Instant since, Consumer<List<String>> each) throws IOException {
-        try (RecordingFile file = new RecordingFile(recording)) {
-            while (file.hasMoreEvents()) {
-                RecordedEvent event = file.readEvent();
-                if (event.getEventType().getName().equals("jdk.ExecutionSample")
-                        && event.getStartTime().isAfter(since)) {
-                    each.accept(methods(event));
-                }
-            }
-        }
     }
 
     /** The methods of a sample; empty if it has no stack trace. */

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Set;
+import java.util.regex.Pattern;
 import jdk.jfr.Configuration;
 import jdk.jfr.Recording;
 import org.junit.jupiter.api.Test;
@@ -21,7 +21,8 @@ class FlameGraphTest {
     private Path folder;
 
     @Test
-    void aMethodIsDrawnAboveItsCaller() throws IOException, ParseException, InterruptedException {
+    void onlyTheSamplesOfTheChosenMethodsAreDrawn() throws IOException, ParseException, InterruptedException {
+        Instant began = Instant.now();
         Path file = folder.resolve("worker.jfr");
         try (Recording recording = new Recording(Configuration.getConfiguration("profile"))) {
             recording.start();
@@ -30,15 +31,13 @@ class FlameGraphTest {
             busy.join();
             recording.dump(file);
         }
-        Path picture = folder.resolve("worker.svg");
+        Path page = folder.resolve("worker.html");
 
-        FlameGraph.of(file, Instant.EPOCH, Set.of(FlameGraphTest.class.getName() + ".caller"))
-                .write(picture);
+        FlameGraph.write(file, began, Pattern.compile(".*[.]FlameGraphTest[.]caller"), page);
+        assertThat(Files.readString(page)).contains("busily", "caller");
 
-        assertThat(Files.readString(picture))
-                .startsWith("<svg")
-                .containsSubsequence("FlameGraphTest.caller: 100.0 %", "FlameGraphTest.busily: ")
-                .doesNotContain("Thread.run");
+        FlameGraph.write(file, began, Pattern.compile(".*[.]FlameGraphTest[.]other"), page);
+        assertThat(Files.readString(page)).doesNotContain("busily");
     }
 
     private static void caller() {

@@ -12,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -30,9 +29,7 @@ import picocli.CommandLine.Spec;
                 "Compares the JDBC sink with Debezium's, a hand-written consumer and the upper limits, in one run.")
 public final class JdbcBench implements Callable<Integer> {
     /** The methods of a task's threads: Connect's thread, which converts the records, and the threads that write them. */
-    private static final Set<String> THREADS = Set.of(
-            "org.apache.kafka.connect.runtime.WorkerSinkTask.iteration",
-            "io.effectivelyonce.jdbc.writer.WriterThread.run");
+    private static final Pattern THREADS = Pattern.compile(".*[.](WorkerSinkTask[.]iteration|WriterThread[.]run)");
 
     @Mixin
     private BenchmarkOptions options;
@@ -130,7 +127,7 @@ public final class JdbcBench implements Callable<Integer> {
             exitCode = options.tell(report(length, claims, candidates, run(environment, candidates, length, claims)));
         }
         if (profile) {
-            FlameGraph.of(recording, warm, THREADS).write(options.beside(".svg"));
+            FlameGraph.write(recording, warm, THREADS, options.beside(".html"));
         }
         return exitCode;
     }
