@@ -18,6 +18,9 @@ import io.effectivelyonce.localstack.MySqlExtension;
 import io.effectivelyonce.localstack.mysql.MySqlVersion;
 import io.effectivelyonce.localstack.proxy.TcpProxy;
 import io.effectivelyonce.localstack.server.TestCertificates;
+import io.effectivelyonce.mysql.MySqlTableDescription.Column;
+import io.effectivelyonce.mysql.MySqlTableDescription.Index;
+import io.effectivelyonce.mysql.MySqlTableDescription.IndexPart;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -550,6 +553,34 @@ abstract class AbstractMySqlDatabaseIT {
             assertThat(kind.exists(connection, kind.tableName("items"))).isTrue();
             assertThat(kind.exists(connection, kind.tableName("Items")))
                     .isEqualTo(!database.rows("SELECT @@lower_case_table_names").contains("0"));
+        }
+    }
+
+    @Test
+    void bothServersDescribeDefaultsAndIndexesAlike() throws SQLException {
+        try (Connection connection = connect()) {
+            Sql.run(
+                    connection,
+                    "CREATE TABLE described (id int PRIMARY KEY, state varchar(9) NOT NULL DEFAULT '0', note varchar(9),"
+                            + " KEY hidden (state, id) "
+                            + (MySqlSessions.isMariaDb(connection) ? "IGNORED" : "INVISIBLE")
+                            + ", UNIQUE KEY short (note(3)))");
+            MySqlTableDescription table =
+                    new MySqlTableDescription(connection, Database.of(scheme).tableName("described"));
+
+            assertThat(table.columns())
+                    .map(Column::defaultValue)
+                    .containsExactly(Optional.empty(), Optional.of("0"), Optional.empty());
+            assertThat(table.columns()).map(Column::isRequired).containsExactly(true, false, false);
+            assertThat(table.indexes())
+                    .containsExactly(
+                            new Index("PRIMARY", true, true, List.of(new IndexPart("id", false))),
+                            new Index("short", true, true, List.of(new IndexPart("note", true))),
+                            new Index(
+                                    "hidden",
+                                    false,
+                                    false,
+                                    List.of(new IndexPart("state", false), new IndexPart("id", false))));
         }
     }
 
