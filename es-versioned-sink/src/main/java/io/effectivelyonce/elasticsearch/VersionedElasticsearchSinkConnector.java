@@ -1,6 +1,5 @@
 package io.effectivelyonce.elasticsearch;
 
-import io.effectivelyonce.elasticsearch.config.ConfigValidator;
 import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkConfig;
 import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkOptions;
 import io.effectivelyonce.sink.task.AbstractSinkConnector;
@@ -20,6 +19,7 @@ public final class VersionedElasticsearchSinkConnector extends AbstractSinkConne
 
     @Override
     protected Map<String, String> serverProblems(Map<String, String> props) {
-        return new ClusterValidator(new ElasticsearchSinkConfig(props)).problems(ConfigValidator.topics(props));
+        ElasticsearchSinkConfig config = new ElasticsearchSinkConfig(props);
+        return new ClusterValidator(config).problems(config.topics());
     }
 }

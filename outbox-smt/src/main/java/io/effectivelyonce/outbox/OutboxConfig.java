@@ -2,7 +2,7 @@ package io.effectivelyonce.outbox;
 
 import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.outbox.config.BehaviorOptions;
-import io.effectivelyonce.outbox.config.CrossOptionValidator;
+import io.effectivelyonce.outbox.config.Conflicts;
 import io.effectivelyonce.outbox.config.DeprecatedKeys;
 import io.effectivelyonce.outbox.config.HeaderNameValidator;
 import io.effectivelyonce.outbox.config.IgnoredKeys;
@@ -54,7 +54,7 @@ final class OutboxConfig {
         IgnoredKeys.check(configured);
         Map<String, Object> present = DeprecatedKeys.translate(configured);
         this.options = new AbstractConfig(OutboxOptions.DEFINITION, present, false);
-        crossCheck();
+        Conflicts.in(options.values()).throwProblems();
         this.names = names(present.keySet());
         List<String> placed = options.getList(OutboxOptions.PLACEMENT);
         this.placements = placed == null ? List.of() : ColumnPlacement.parse(OutboxOptions.PLACEMENT, placed);
@@ -237,13 +237,5 @@ final class OutboxConfig {
 
     private <E extends Enum<E>> E choice(String key, Class<E> type) {
         return ChoiceValidator.parse(type, key, options.getString(key));
-    }
-
-    private void crossCheck() {
-        OutboxOptions.DEFINITION.configKeys().forEach((key, option) -> {
-            if (option.recommender instanceof CrossOptionValidator rule) {
-                rule.check(key, options.values());
-            }
-        });
     }
 }

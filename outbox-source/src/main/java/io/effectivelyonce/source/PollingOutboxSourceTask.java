@@ -59,7 +59,7 @@ public final class PollingOutboxSourceTask extends SourceTask {
     @Override
     public void start(Map<String, String> configured) {
         SourceConfig config = SourceConfig.of(configured);
-        SourceOptions.INSTANCE.logWarnings(SourceOptions.INSTANCE.normalize(configured));
+        SourceOptions.INSTANCE.logWarnings(SourceOptions.INSTANCE.parse(configured));
         Optional<BatchOffset> committed =
                 BatchOffset.of(context.offsetStorageReader().offset(BatchOffset.PARTITION));
         connections = new RefreshableConnectionConfig(config.connection());

@@ -1,9 +1,9 @@
 package io.effectivelyonce.core;
 
 import io.effectivelyonce.core.config.OptionGroup;
+import io.effectivelyonce.core.config.OptionValues;
 import java.time.Duration;
 import java.util.Optional;
-import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -47,16 +47,9 @@ public record RetryConfig(Duration first, Duration longest, Optional<Duration> t
                         + " record is lost in either case.");
     }
 
-    public static RetryConfig of(AbstractConfig values) {
+    public static RetryConfig of(OptionValues values) {
         return new RetryConfig(
-                Duration.ofMillis(values.getLong(BACKOFF)),
-                Duration.ofMillis(values.getLong(BACKOFF_MAX)),
-                limit(values.getLong(TIMEOUT)));
-    }
-
-    /** The value of an option in which -1 means no limit. */
-    public static Optional<Duration> limit(long millis) {
-        return millis < 0 ? Optional.empty() : Optional.of(Duration.ofMillis(millis));
+                values.getDuration(BACKOFF), values.getDuration(BACKOFF_MAX), values.getTimeLimit(TIMEOUT));
     }
 
     public Optional<String> warning() {

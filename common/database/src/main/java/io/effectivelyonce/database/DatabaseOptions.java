@@ -1,6 +1,7 @@
 package io.effectivelyonce.database;
 
 import io.effectivelyonce.core.config.OptionGroup;
+import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.core.connector.ServerCheck;
 import java.net.URL;
 import java.util.LinkedHashMap;
@@ -8,9 +9,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
+import org.apache.kafka.common.config.types.Password;
 
 /** The options {@code connection.*} of a connector whose main server is a database. */
 public final class DatabaseOptions {
@@ -100,12 +101,13 @@ public final class DatabaseOptions {
         return problems;
     }
 
-    public static ConnectionConfig connection(
-            AbstractConfig values, Map<String, String> driver, String applicationName) {
+    public static ConnectionConfig connection(OptionValues values, Map<String, String> driver, String applicationName) {
         return new ConnectionConfig(
-                values.getString(URL),
-                Optional.ofNullable(values.getString(USER)),
-                Optional.ofNullable(values.getPassword(PASSWORD)),
+                values.text(URL),
+                Optional.ofNullable(values.configured().get(USER)),
+                Optional.ofNullable(values.configured().get(PASSWORD))
+                        .map(String::trim)
+                        .map(Password::new),
                 driver,
                 applicationName);
     }

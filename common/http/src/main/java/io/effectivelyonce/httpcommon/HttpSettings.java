@@ -1,10 +1,8 @@
 package io.effectivelyonce.httpcommon;
 
-import io.effectivelyonce.core.config.OptionGroup;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import org.apache.kafka.common.config.ConfigDef;
 
 /**
  * The values of the {@link HttpSetting}s, and the names of their options for messages. Has no {@code toString} that prints them, because
@@ -48,14 +46,6 @@ public final class HttpSettings {
     boolean hasSameValuesAs(HttpSettings other) {
         return Arrays.stream(HttpSetting.values())
                 .allMatch(setting -> text(setting).equals(other.text(setting)));
-    }
-
-    /** Whether each TLS option is valid on its own. */
-    boolean areValidForTls() {
-        ConfigDef definitions = new ConfigDef();
-        TlsOptions.addTo(new OptionGroup(definitions, ""), options);
-        return definitions.validate(props).stream()
-                .allMatch(value -> value.errorMessages().isEmpty());
     }
 
     InvalidOptionException invalid(HttpSetting setting, String why) {

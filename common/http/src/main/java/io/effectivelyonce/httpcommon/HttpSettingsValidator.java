@@ -1,11 +1,9 @@
 package io.effectivelyonce.httpcommon;
 
+import io.effectivelyonce.core.config.OptionRules;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 
-/** Finds {@link HttpSettings} that can't be combined, which the definitions of single options can't check. */
+/** Checks the rules between the options for TLS and a proxy, and reads the certificates and keys that these options name. */
 public final class HttpSettingsValidator {
     private static final List<HttpSetting> ONLY_FOR_TLS = List.of(
             HttpSetting.FINGERPRINT,
@@ -14,107 +12,47 @@ public final class HttpSettingsValidator {
             HttpSetting.KEY_STORE,
             HttpSetting.PRIVATE_KEY);
 
-    private final HttpSettings settings;
-    private final String urlOption;
-    private final boolean https;
-    private final Map<String, String> problems = new TreeMap<>();
-
-    private HttpSettingsValidator(HttpSettings settings, String urlOption, List<String> urls) {
-        this.settings = settings;
-        this.urlOption = urlOption;
-        this.https = urls.stream().anyMatch(HttpSettingsValidator::isHttps);
-    }
+    private HttpSettingsValidator() {}
 
     /**
-     * The problems, by the option that causes them. Reads no files.
+     * Reports each problem under the plugin's name of the option.
      *
      * @param urlOption the option with the addresses, for messages
      * @param urls the addresses that requests go to
      */
-    public static Map<String, String> problems(HttpSettings settings, String urlOption, List<String> urls) {
-        HttpSettingsValidator validator = new HttpSettingsValidator(settings, urlOption, urls);
-        validator.checkCredentials();
-        validator.checkTls();
-        validator.checkProxy();
-        return validator.problems;
+    public static void check(HttpSettings settings, OptionRules rules, String urlOption, List<String> urls) {
+        String proxyUser = settings.option(HttpSetting.PROXY_USERNAME);
+        String proxyPassword = settings.option(HttpSetting.PROXY_PASSWORD);
+        rules.requireTogether(proxyUser, proxyPassword);
+        rules.ifSet(proxyUser).requires(settings.option(HttpSetting.PROXY_HOST));
+        rules.ifSet(proxyPassword).requires(settings.option(HttpSetting.PROXY_HOST));
+
+        String certificates = settings.option(HttpSetting.TRUSTED_CERTIFICATES);
+        String trustStore = settings.option(HttpSetting.TRUST_STORE);
+        rules.ifSet(settings.option(HttpSetting.FINGERPRINT)).excludes(certificates, trustStore);
+        rules.ifSet(certificates).excludes(trustStore);
+        rules.requireTogether(settings.option(HttpSetting.PRIVATE_KEY), settings.option(HttpSetting.CERTIFICATE_CHAIN));
+
+        if (urls.stream().noneMatch(HttpSettingsValidator::isHttps)) {
+            ONLY_FOR_TLS.stream()
+                    .filter(settings::isSet)
+                    .forEach(setting -> rules.refuse(
+                            settings.option(setting),
+                            "has no effect: no address in " + urlOption + " starts with https:"));
+        } else if (TlsOptions.names("").keySet().stream().map(settings::option).allMatch(rules::areValid)) {
+            checkCertificates(settings, rules);
+        }
     }
 
-    /** The problems of certificates and keys, including those in files, if an address needs them. Only for settings without other problems. */
-    public static Map<String, String> fileProblems(HttpSettings settings, List<String> urls) {
+    private static void checkCertificates(HttpSettings settings, OptionRules rules) {
         try {
-            if (urls.stream().anyMatch(HttpSettingsValidator::isHttps) && settings.areValidForTls()) {
-                TlsContext.of(settings);
-            }
-            return Map.of();
+            TlsContext.of(settings);
         } catch (InvalidOptionException e) {
-            return e.byOption();
+            rules.report(e.byOption());
         }
     }
 
     public static boolean isHttps(String url) {
         return url.trim().regionMatches(true, 0, "https:", 0, 6);
-    }
-
-    private void checkCredentials() {
-        List<HttpSetting> tokens = Stream.of(HttpSetting.API_KEY, HttpSetting.BEARER_TOKEN)
-                .filter(settings::isSet)
-                .toList();
-        if (tokens.size() > 1) {
-            report(
-                    HttpSetting.BEARER_TOKEN,
-                    "can't be combined with " + settings.option(HttpSetting.API_KEY) + "; remove one of the two");
-        }
-        if (!tokens.isEmpty() && (settings.isSet(HttpSetting.USERNAME) || settings.isSet(HttpSetting.PASSWORD))) {
-            report(
-                    tokens.get(0),
-                    "can't be combined with " + settings.option(HttpSetting.USERNAME) + " and "
-                            + settings.option(HttpSetting.PASSWORD) + "; remove one of the two");
-        } else {
-            checkPair(HttpSetting.USERNAME, HttpSetting.PASSWORD);
-        }
-    }
-
-    private void checkPair(HttpSetting user, HttpSetting password) {
-        if (settings.isSet(password) && !settings.isSet(user)) {
-            report(user, "is required with " + settings.option(password));
-        } else if (settings.isSet(user) && !settings.isSet(password)) {
-            report(password, "is required with " + settings.option(user));
-        }
-    }
-
-    private void checkTls() {
-        if (settings.isSet(HttpSetting.PRIVATE_KEY) != settings.isSet(HttpSetting.CERTIFICATE_CHAIN)) {
-            report(
-                    settings.isSet(HttpSetting.PRIVATE_KEY) ? HttpSetting.CERTIFICATE_CHAIN : HttpSetting.PRIVATE_KEY,
-                    "is required: a client needs both its key and its certificate");
-        }
-        List<HttpSetting> trust = Stream.of(
-                        HttpSetting.FINGERPRINT, HttpSetting.TRUSTED_CERTIFICATES, HttpSetting.TRUST_STORE)
-                .filter(settings::isSet)
-                .toList();
-        if (trust.size() > 1) {
-            report(trust.get(0), "can't be combined with " + settings.option(trust.get(1)) + "; remove one of the two");
-        }
-        if (!https) {
-            ONLY_FOR_TLS.stream()
-                    .filter(settings::isSet)
-                    .forEach(setting ->
-                            report(setting, "has no effect: no address in " + urlOption + " starts with https:"));
-        }
-    }
-
-    private void checkProxy() {
-        checkPair(HttpSetting.PROXY_USERNAME, HttpSetting.PROXY_PASSWORD);
-        if (!settings.isSet(HttpSetting.PROXY_HOST)) {
-            Stream.of(HttpSetting.PROXY_USERNAME, HttpSetting.PROXY_PASSWORD)
-                    .filter(settings::isSet)
-                    .findFirst()
-                    .ifPresent(
-                            setting -> report(HttpSetting.PROXY_HOST, "is required with " + settings.option(setting)));
-        }
-    }
-
-    private void report(HttpSetting setting, String problem) {
-        problems.put(settings.option(setting), problem);
     }
 }

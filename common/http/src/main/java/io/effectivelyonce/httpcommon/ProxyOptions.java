@@ -23,7 +23,7 @@ public final class ProxyOptions {
                 .add(
                         names.get(HttpSetting.PROXY_PORT),
                         ConfigDef.Type.INT,
-                        8080,
+                        HttpSetting.PROXY_PORT.defaultValue(),
                         Range.between(1, 65_535),
                         Importance.LOW,
                         "The port of the proxy.")

@@ -40,7 +40,7 @@ public final class TlsOptions {
         group.add(
                         names.get(HttpSetting.HOST_CHECK),
                         ConfigDef.Type.STRING,
-                        "https",
+                        HttpSetting.HOST_CHECK.defaultValue(),
                         ChoiceValidator.of("https", ""),
                         Importance.LOW,
                         "https: the certificate must match the host name. Empty: a trusted certificate may belong to another host.")
@@ -96,7 +96,7 @@ public final class TlsOptions {
                 .add(
                         names.get(HttpSetting.TRUST_STORE_TYPE),
                         ConfigDef.Type.STRING,
-                        "JKS",
+                        HttpSetting.TRUST_STORE_TYPE.defaultValue(),
                         STORE_TYPES,
                         Importance.LOW,
                         "JKS (reads PKCS12 as well), PKCS12 or PEM.");
@@ -120,7 +120,7 @@ public final class TlsOptions {
                 .add(
                         names.get(HttpSetting.KEY_STORE_TYPE),
                         ConfigDef.Type.STRING,
-                        "JKS",
+                        HttpSetting.KEY_STORE_TYPE.defaultValue(),
                         STORE_TYPES,
                         Importance.LOW,
                         "JKS (reads PKCS12 as well), PKCS12, or PEM: one file with the key and its certificates.")

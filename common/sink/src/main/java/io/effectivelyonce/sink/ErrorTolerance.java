@@ -1,5 +1,6 @@
 package io.effectivelyonce.sink;
 
+import io.effectivelyonce.core.config.OptionRules;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.connect.sink.ErrantRecordReporter;
@@ -43,13 +44,13 @@ public final class ErrorTolerance {
     }
 
     /** Refuses to tolerate records that would have nowhere to go. */
-    public static Map<String, String> problems(Map<String, String> config) {
-        return tolerates(config) && !namesQueue(config) && !enablesLog(config)
-                ? Map.of(
-                        TOLERANCE,
-                        "all without a dead letter queue or a log would lose records silently: set " + QUEUE
-                                + ", or errors.log.enable=true to only log them")
-                : Map.of();
+    public static void check(Map<String, String> config, OptionRules rules) {
+        if (tolerates(config) && !namesQueue(config) && !enablesLog(config)) {
+            rules.report(
+                    TOLERANCE,
+                    "all without a dead letter queue or a log would lose records silently: set " + QUEUE
+                            + ", or errors.log.enable=true to only log them");
+        }
     }
 
     /** The warning about a queue that the sink would never use. */

@@ -1,133 +1,84 @@
 package io.effectivelyonce.jdbc.config;
 
-import io.effectivelyonce.core.config.Misspellings;
+import static io.effectivelyonce.jdbc.config.BatchOptions.BATCHES_HELD;
+import static io.effectivelyonce.jdbc.config.BatchOptions.BATCH_SIZE;
+import static io.effectivelyonce.jdbc.config.DedupeOptions.CONSUMER;
+import static io.effectivelyonce.jdbc.config.DedupeOptions.ID_FROM;
+import static io.effectivelyonce.jdbc.config.DedupeOptions.ID_TYPE;
+import static io.effectivelyonce.jdbc.config.RetentionOptions.KEEP;
+import static io.effectivelyonce.jdbc.config.RetentionOptions.LAYOUT;
+import static io.effectivelyonce.jdbc.config.RetentionOptions.TIME_FROM;
+
+import io.effectivelyonce.core.config.OptionRules;
+import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.jdbc.event.EventTimeExtractor;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 
-/** Finds options that are wrong in combination, although each is valid on its own. Needs no database. */
-public final class ConfigValidator {
+/** Checks the rules between the sink's options. These checks need no database. */
+final class ConfigValidator {
+    private static final String MAX_POLL_RECORDS = "consumer.override.max.poll.records";
 
-    private final Map<String, String> config;
-    private final Map<String, String> problems = new LinkedHashMap<>();
+    private ConfigValidator() {}
 
-    private ConfigValidator(Map<String, String> config) {
-        this.config = config;
+    static void check(OptionValues values, OptionRules rules) {
+        Map<String, String> config = values.configured();
+        rules.report(DatabaseOptions.problems(config, JdbcSinkOptions.driverProperties(config)));
+        TableModeValidator.check(values, rules);
+        StatementValidator.check(values, rules);
+        checkClaims(values, rules);
+        checkEventTime(values, rules);
+        checkPollSize(values, rules);
     }
 
-    /** The problems, by the key that causes each. */
-    public static Map<String, String> problems(Map<String, String> config) {
-        ConfigValidator validator = new ConfigValidator(config);
-        if (config.containsKey(StatementOptions.STATEMENTS)) {
-            validator.unknownKeysOfStatements();
+    private static void checkClaims(OptionValues values, OptionRules rules) {
+        if (!values.isConfigured(CONSUMER)
+                && values.configured().getOrDefault("name", "").isEmpty()) {
+            rules.refuse(CONSUMER, "is missing, and the connector has no name");
         }
-        validator.problems.putAll(DatabaseOptions.problems(config, JdbcSinkOptions.driverProperties(config)));
-        validator.problems.putAll(TableModeValidator.problems(config));
-        validator.ids();
-        validator.retention();
-        validator.tables();
-        validator.polls();
-        validator.problems.putAll(StatementValidator.problems(config));
-        return validator.problems;
-    }
-
-    /** Not called without {@code statements}: errors on each key of a statement would hide that this option is missing. */
-    private void unknownKeysOfStatements() {
-        List<String> names = StatementOptions.names(config);
-        Set<String> ours = JdbcSinkOptions.INSTANCE.definitions(config).names();
-        Map<String, String> misspelt = new Misspellings(ours, key -> false).in(config);
-        for (String key : new TreeSet<>(config.keySet())) {
-            if (key.startsWith(StatementOptions.STATEMENTS + ".") && !ours.contains(key)) {
-                problems.put(
-                        key,
-                        misspelt.getOrDefault(
-                                key,
-                                "unknown key '" + key + "': " + StatementOptions.STATEMENTS + " names " + names
-                                        + ", and each has " + StatementOptions.SUFFIXES));
-            }
+        if (values.is(DedupeOptions.MODE, "table") && values.getList(ID_FROM).isEmpty()) {
+            rules.refuse(ID_FROM, "is empty; name where records carry their id, or leave the option out for header.id");
+        }
+        if (values.is(OffsetOptions.TABLE, values.text(DedupeOptions.TABLE))) {
+            rules.refuse(OffsetOptions.TABLE, "names the same table as " + DedupeOptions.TABLE);
         }
     }
 
-    private void ids() {
-        if (!config.containsKey(DedupeOptions.CONSUMER)
-                && config.getOrDefault("name", "").isEmpty()) {
-            problems.put(DedupeOptions.CONSUMER, DedupeOptions.CONSUMER + " is missing, and the connector has no name");
-        }
-        boolean claims = config.getOrDefault(DedupeOptions.MODE, "table").equals("table");
-        if (claims && config.getOrDefault(DedupeOptions.ID_FROM, "header.id").isBlank()) {
-            problems.put(
-                    DedupeOptions.ID_FROM,
-                    DedupeOptions.ID_FROM
-                            + " is empty; name where records carry their id, or leave the option out for header.id");
-        }
-    }
-
-    private void retention() {
-        String from = config.getOrDefault(RetentionOptions.TIME_FROM, "");
-        if (EventTimeExtractor.isInId(from)
-                && config.getOrDefault(DedupeOptions.ID_TYPE, "uuid").equals("text")) {
-            problems.put(
-                    RetentionOptions.TIME_FROM,
-                    RetentionOptions.TIME_FROM + " is " + from + ", but " + DedupeOptions.ID_TYPE + " is text");
-        }
-        if (EventTimeExtractor.isInId(from)
-                && config.getOrDefault(DedupeOptions.ID_FROM, "").contains(",")) {
-            problems.put(
-                    RetentionOptions.TIME_FROM,
-                    RetentionOptions.TIME_FROM + " is " + from + ", but " + DedupeOptions.ID_FROM
+    private static void checkEventTime(OptionValues values, OptionRules rules) {
+        String from = values.text(TIME_FROM);
+        if (EventTimeExtractor.isInId(from) && values.getList(ID_FROM).size() > 1) {
+            rules.refuse(
+                    TIME_FROM,
+                    "is " + from + ", but " + ID_FROM
                             + " names several selectors, which contain no time together; name the selector of the time");
         }
-        if (!RetentionOptions.dated(config)) {
-            return;
+        if (EventTimeExtractor.isInId(from) && values.is(ID_TYPE, "text")) {
+            rules.refuse(TIME_FROM, "is " + from + ", but " + ID_TYPE + " is text");
         }
-        if (from.isEmpty()) {
-            problems.put(
-                    RetentionOptions.TIME_FROM,
-                    RetentionOptions.TIME_FROM + " is missing: " + RetentionOptions.LAYOUT + "=daily and "
-                            + RetentionOptions.KEEP + " need the time of the event; name a field or header that is"
-                            + " the same on every redelivery, or uuidv7");
+        boolean claimsHaveDays = values.is(LAYOUT, "daily") || !values.is(KEEP, "-1");
+        if (claimsHaveDays && from.isEmpty()) {
+            rules.refuse(
+                    TIME_FROM,
+                    "is missing: " + LAYOUT + "=daily and " + KEEP
+                            + " need the time of the event; name a field or header that is the same on every redelivery, or uuidv7");
         }
-        if (config.getOrDefault(DedupeOptions.MODE, "table").equals("none")) {
-            problems.put(
-                    DedupeOptions.MODE,
-                    DedupeOptions.MODE + " is none, so there are no claims to partition by day or to delete");
+        if (claimsHaveDays && values.is(DedupeOptions.MODE, "none")) {
+            rules.refuse(DedupeOptions.MODE, "is none, so there are no claims to partition by day or to delete");
         }
     }
 
-    private void tables() {
-        String claims = config.getOrDefault(DedupeOptions.TABLE, "processed_events");
-        String offsets = config.getOrDefault(OffsetOptions.TABLE, "processed_offsets");
-        if (claims.equalsIgnoreCase(offsets)) {
-            problems.put(OffsetOptions.TABLE, OffsetOptions.TABLE + " names the same table as " + DedupeOptions.TABLE);
-        }
-    }
-
-    private void polls() {
-        String key = "consumer.override.max.poll.records";
-        if (!config.containsKey(key)) {
+    private static void checkPollSize(OptionValues values, OptionRules rules) {
+        // The consumer itself refuses a value that isn't a number.
+        if (!values.text(MAX_POLL_RECORDS).matches("[+-]?\\d{1,18}") || !rules.areValid(BATCH_SIZE)) {
             return;
         }
-        try {
-            long poll = Long.parseLong(config.get(key).trim());
-            long held = BatchOptions.BATCHES_HELD
-                    * Long.parseLong(
-                            config.getOrDefault(BatchOptions.BATCH_SIZE, "5000").trim());
-            if (poll < 1 || poll > held) {
-                problems.put(
-                        key,
-                        key + " must be between 1 and " + held + ", which is " + BatchOptions.BATCHES_HELD
-                                + " times "
-                                + BatchOptions.BATCH_SIZE
-                                + ": the task holds that many records before it pauses. Batches are collected"
-                                + " from several polls, so the default of 500 doesn't limit them");
-            }
-        } catch (NumberFormatException e) {
-            // already reported by the check of batch.size, or by the consumer's own
-            return;
+        long poll = Long.parseLong(values.text(MAX_POLL_RECORDS));
+        long held = BATCHES_HELD * values.getLong(BATCH_SIZE);
+        if (poll < 1 || poll > held) {
+            rules.refuse(
+                    MAX_POLL_RECORDS,
+                    "must be between 1 and " + held + ", which is " + BATCHES_HELD + " times " + BATCH_SIZE
+                            + ": the task holds that many records before it pauses. Batches are collected from several polls, so the default of 500 doesn't limit them");
         }
     }
 }

@@ -1,8 +1,8 @@
 package io.effectivelyonce.jdbc.config;
 
+import io.effectivelyonce.core.config.OptionValues;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
 
 /** Finds likely mistakes in a valid configuration. */
@@ -12,10 +12,10 @@ final class ConfigWarnings {
 
     private ConfigWarnings() {}
 
-    static List<String> of(Map<String, String> props) {
-        JdbcSinkConfig config = JdbcSinkConfig.of(props);
+    static List<String> of(OptionValues values) {
+        JdbcSinkConfig config = JdbcSinkConfig.of(values);
         List<String> warnings = new ArrayList<>();
-        if (config.table().isPresent() && config.claims().isPresent() && !props.containsKey(DedupeOptions.ID_FROM)) {
+        if (config.table().isPresent() && config.claims().isPresent() && !values.isConfigured(DedupeOptions.ID_FROM)) {
             warnings.add(DedupeOptions.ID_FROM
                     + " is not set, so a record without the header id is invalid. Set it to header.id if"
                     + " that is right; for topics without ids set " + DedupeOptions.ID_FROM
@@ -33,7 +33,7 @@ final class ConfigWarnings {
         for (StatementConfig statement : config.statements()) {
             String key = StatementOptions.sqlOf(statement.name());
             QUOTED_PARAMETER
-                    .matcher(props.get(key))
+                    .matcher(values.text(key))
                     .results()
                     .forEach(quoted -> warnings.add(key + " has " + quoted.group(1)
                             + " in quotes, where it is plain text; remove them to use the record's value"));

@@ -1,7 +1,7 @@
 package io.effectivelyonce.jdbc.config;
 
 import io.effectivelyonce.core.RetryConfig;
-import io.effectivelyonce.core.config.ChoiceValidator;
+import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.database.TableName;
@@ -22,7 +22,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigException;
 
 /**
@@ -77,39 +76,40 @@ public record JdbcSinkConfig(
      * @throws ConfigException that names the invalid options and their problems
      */
     public static JdbcSinkConfig of(Map<String, String> configured) {
-        AbstractConfig options = JdbcSinkOptions.INSTANCE.parse(configured);
-        Map<String, String> config = options.originalsStrings();
-        EventIdType type = EventIdType.of(options.getString(DedupeOptions.ID_TYPE));
-        String consumer = consumer(config, options);
+        return of(JdbcSinkOptions.INSTANCE.parse(configured));
+    }
+
+    static JdbcSinkConfig of(OptionValues options) {
+        Map<String, String> config = options.configured();
+        EventIdType type = EventIdType.of(options.text(DedupeOptions.ID_TYPE));
+        String consumer = options.optional(DedupeOptions.CONSUMER).orElse(config.getOrDefault("name", ""));
         return new JdbcSinkConfig(
                 DatabaseOptions.connection(
                         options,
                         JdbcSinkOptions.driverProperties(config),
                         applicationName(consumer, config.getOrDefault("name", consumer))),
-                options.getString(ConnectionOptions.TIME_ZONE),
+                options.text(ConnectionOptions.TIME_ZONE),
                 claims(options, consumer, type),
                 offsets(options, consumer),
-                TooOldBehavior.of(options.getString(TooOldBehavior.OPTION), TooOldBehavior.FAIL),
-                RedriveOptions.isEnabled(config),
+                options.getChoice(TooOldBehavior.OPTION, TooOldBehavior.class),
+                options.getBoolean(RedriveOptions.REDRIVE),
                 new EventIdExtractor(
                         options.getList(DedupeOptions.ID_FROM).stream()
                                 .map(Selector::parse)
                                 .toList(),
                         type),
-                eventTime(options),
+                options.optional(RetentionOptions.TIME_FROM).map(EventTimeExtractor::parse),
                 statements(options),
-                TableModeOptions.chosen(config)
-                        ? Optional.of(TableModeOptions.read(config, options))
-                        : Optional.empty(),
-                reaction(options.getString(DedupeOptions.ON_MISSING_ID)).orElseThrow(),
-                reaction(options.getString(StatementOptions.ON_UNMATCHED)),
+                TableModeOptions.isChosen(options) ? Optional.of(TableModeOptions.read(options)) : Optional.empty(),
+                options.getChoice(DedupeOptions.ON_MISSING_ID, Reaction.class),
+                reaction(options.text(StatementOptions.ON_UNMATCHED)),
                 options.getInt(BatchOptions.BATCH_SIZE),
-                ChoiceValidator.parse(BatchOrder.class, options, BatchOptions.BATCH_ORDER),
-                ChoiceValidator.parse(TransactionPerEvent.class, options, TransactionPerEvent.OPTION),
+                options.getChoice(BatchOptions.BATCH_ORDER, BatchOrder.class),
+                options.getChoice(TransactionPerEvent.OPTION, TransactionPerEvent.class),
                 options.getInt(BatchOptions.WRITERS),
-                Duration.ofMillis(options.getLong(BatchOptions.LINGER)),
+                options.getDuration(BatchOptions.LINGER),
                 RetryConfig.of(options),
-                Duration.ofMillis(options.getLong(BatchOptions.REFERENCE_WAIT)),
+                options.getDuration(BatchOptions.REFERENCE_WAIT),
                 options.getInt(ValueOptions.ERROR_LENGTH));
     }
 
@@ -118,48 +118,35 @@ public record JdbcSinkConfig(
         return "dedupe-jdbc-sink " + consumer + (connector.equals(consumer) ? "" : " by " + connector);
     }
 
-    private static String consumer(Map<String, String> config, AbstractConfig options) {
-        String set = options.getString(DedupeOptions.CONSUMER);
-        return set.isEmpty() ? config.getOrDefault("name", "") : set;
-    }
-
-    private static Optional<ClaimsConfig> claims(AbstractConfig options, String consumer, EventIdType type) {
-        if (options.getString(DedupeOptions.MODE).equals("none")) {
+    private static Optional<ClaimsConfig> claims(OptionValues options, String consumer, EventIdType type) {
+        if (options.is(DedupeOptions.MODE, "none")) {
             return Optional.empty();
         }
         return Optional.of(new ClaimsConfig(
                 consumer,
                 type,
-                TableName.parse(
-                        options.getString(DedupeOptions.TABLE), StatementOptions.syntax(options.originalsStrings())),
+                TableName.parse(options.text(DedupeOptions.TABLE), StatementOptions.syntax(options.configured())),
                 options.getBoolean(DedupeOptions.CREATE),
                 retention(options)));
     }
 
-    private static Optional<EventTimeExtractor> eventTime(AbstractConfig options) {
-        return Optional.of(options.getString(RetentionOptions.TIME_FROM))
-                .filter(text -> !text.isEmpty())
-                .map(EventTimeExtractor::parse);
+    private static Optional<RetentionConfig> retention(OptionValues options) {
+        boolean daily = options.is(RetentionOptions.LAYOUT, "daily");
+        Optional<Duration> keep = options.getTimeLimit(RetentionOptions.KEEP);
+        return daily || keep.isPresent() ? Optional.of(new RetentionConfig(daily, keep)) : Optional.empty();
     }
 
-    private static Optional<RetentionConfig> retention(AbstractConfig options) {
-        boolean daily = options.getString(RetentionOptions.LAYOUT).equalsIgnoreCase("daily");
-        long keep = options.getLong(RetentionOptions.KEEP);
-        return !daily && keep < 0 ? Optional.empty() : Optional.of(new RetentionConfig(daily, RetryConfig.limit(keep)));
-    }
-
-    private static Optional<OffsetsConfig> offsets(AbstractConfig options, String consumer) {
-        if (options.getString(OffsetOptions.MODE).equals("none")) {
+    private static Optional<OffsetsConfig> offsets(OptionValues options, String consumer) {
+        if (options.is(OffsetOptions.MODE, "none")) {
             return Optional.empty();
         }
         return Optional.of(new OffsetsConfig(
                 consumer,
-                TableName.parse(
-                        options.getString(OffsetOptions.TABLE), StatementOptions.syntax(options.originalsStrings())),
+                TableName.parse(options.text(OffsetOptions.TABLE), StatementOptions.syntax(options.configured())),
                 options.getBoolean(OffsetOptions.CREATE)));
     }
 
-    private static List<StatementConfig> statements(AbstractConfig options) {
+    private static List<StatementConfig> statements(OptionValues options) {
         List<StatementConfig> statements = new ArrayList<>();
         for (String name : options.getList(StatementOptions.STATEMENTS)) {
             statements.add(statement(options, statements.size(), name));
@@ -167,20 +154,20 @@ public record JdbcSinkConfig(
         return List.copyOf(statements);
     }
 
-    private static StatementConfig statement(AbstractConfig options, int position, String name) {
-        String forEach = options.getString(StatementOptions.forEachOf(name));
+    private static StatementConfig statement(OptionValues options, int position, String name) {
+
         ParsedSql sql = ParsedSql.parse(
-                options.getString(StatementOptions.sqlOf(name)), StatementOptions.syntax(options.originalsStrings()));
+                options.text(StatementOptions.sqlOf(name)), StatementOptions.syntax(options.configured()));
         return new StatementConfig(
                 position,
                 name,
                 sql,
                 new TypeCondition(
-                        Selector.parse(options.getString(StatementOptions.whenFromOf(name))),
+                        Selector.parse(options.text(StatementOptions.whenFromOf(name))),
                         Set.copyOf(options.getList(StatementOptions.whenInOf(name)))),
-                forEach.isEmpty() ? Optional.empty() : Optional.of(Selector.parse(forEach)),
+                options.optional(StatementOptions.forEachOf(name)).map(Selector::parse),
                 sql.named(options.getList(StatementOptions.mayBeMissingOf(name))),
-                StatementConfig.ExpectedRows.of(options.getString(StatementOptions.rowsOf(name))),
+                StatementConfig.ExpectedRows.of(options.text(StatementOptions.rowsOf(name))),
                 options.getList(StatementOptions.orderByOf(name)).stream()
                         .map(Selector::parse)
                         .toList(),

@@ -2,6 +2,8 @@ package io.effectivelyonce.jdbc.config;
 
 import io.effectivelyonce.core.config.ForeignOptions;
 import io.effectivelyonce.core.config.OptionGroup;
+import io.effectivelyonce.core.config.OptionRules;
+import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.sink.task.SinkOptions;
 import java.util.List;
@@ -47,18 +49,18 @@ public final class JdbcSinkOptions extends SinkOptions {
     }
 
     @Override
-    protected Map<String, String> ownProblems(Map<String, String> props) {
-        return ConfigValidator.problems(props);
+    protected void checkOwn(OptionValues values, OptionRules rules) {
+        ConfigValidator.check(values, rules);
     }
 
     @Override
-    protected Map<String, String> validationProblems(Map<String, String> props) {
-        return MergedTopicsValidator.problems(props);
+    protected void checkOnlyInValidation(OptionValues values, OptionRules rules) {
+        MergedTopicsValidator.check(values, rules);
     }
 
     @Override
-    protected List<String> ownWarnings(Map<String, String> props) {
-        return ConfigWarnings.of(props);
+    protected List<String> ownWarnings(OptionValues values) {
+        return ConfigWarnings.of(values);
     }
 
     @Override

@@ -4,7 +4,6 @@ import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.jdbc.event.EventTimeExtractor;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
-import java.util.Map;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigException;
@@ -60,11 +59,5 @@ public final class RetentionOptions {
         if (value instanceof Long millis && millis != -1 && (millis < DAY || millis > MOST)) {
             throw new ConfigException(key, value, "must be -1, or between " + DAY + " (a day) and " + MOST);
         }
-    }
-
-    /** Whether claims contain the day of their event. */
-    static boolean dated(Map<String, String> config) {
-        return config.getOrDefault(LAYOUT, "plain").equals("daily")
-                || !config.getOrDefault(KEEP, "-1").trim().equals("-1");
     }
 }

@@ -1,105 +1,78 @@
 package io.effectivelyonce.jdbc.config;
 
-import io.effectivelyonce.core.config.OptionText;
+import static io.effectivelyonce.jdbc.config.StatementOptions.STATEMENTS;
+
+import io.effectivelyonce.core.config.Misspellings;
+import io.effectivelyonce.core.config.OptionRules;
+import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.jdbc.sql.NamedParameter;
 import io.effectivelyonce.jdbc.sql.ParsedSql;
 import io.effectivelyonce.sink.selector.SelectorRoot;
-import io.effectivelyonce.sql.SqlSyntaxException;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Finds options of a statement that are wrong in combination. Needs no database. */
+/** Checks the rules between the options of each statement. These checks need no database. */
 final class StatementValidator {
-    private final Map<String, String> config;
-    private final String name;
-    private final boolean forEach;
-    private final Map<String, String> problems = new LinkedHashMap<>();
+    private StatementValidator() {}
 
-    private StatementValidator(Map<String, String> config, String name) {
-        this.config = config;
-        this.name = name;
-        this.forEach = !text(StatementOptions.forEachOf(name)).isBlank();
-    }
-
-    /** The problems of all statements, by the key that causes each. */
-    static Map<String, String> problems(Map<String, String> config) {
-        Map<String, String> problems = new LinkedHashMap<>();
-        for (String name : StatementOptions.names(config)) {
-            StatementValidator validator = new StatementValidator(config, name);
-            validator.when();
-            validator.orderBy();
-            validator.sql();
-            problems.putAll(validator.problems);
+    static void check(OptionValues values, OptionRules rules) {
+        // If the list of statements is missing, an error on each key of a statement would hide that cause.
+        if (values.isConfigured(STATEMENTS)) {
+            checkUnknownKeys(values, rules);
         }
-        return problems;
-    }
-
-    private String text(String key) {
-        return config.getOrDefault(key, "");
-    }
-
-    private void refuse(String key, String reason) {
-        problems.put(key, key + reason);
-    }
-
-    private void when() {
-        String from = StatementOptions.whenFromOf(name);
-        String in = StatementOptions.whenInOf(name);
-        if (!text(in).isBlank()) {
-            return;
-        }
-        if (config.containsKey(in)) {
-            refuse(
-                    in,
-                    " is empty, so the statement would run for every record; name the kinds of record, or leave the"
-                            + " option out to run it for every record");
-        }
-        if (config.containsKey(from)) {
-            refuse(from, " is set, but " + in + " is empty: the statement would run for every record");
-        }
-    }
-
-    private void orderBy() {
-        String key = StatementOptions.orderByOf(name);
-        boolean byItem =
-                OptionText.list(config, key).stream().anyMatch(one -> one.equals("item") || one.startsWith("item."));
-        if (byItem && !forEach) {
-            refuse(key, " starts at item, which exists only with " + StatementOptions.forEachOf(name));
-        }
-    }
-
-    private void sql() {
-        String key = StatementOptions.sqlOf(name);
-        if (config.containsKey(key)) {
-            try {
-                sql(ParsedSql.parse(config.get(key), StatementOptions.syntax(config)));
-            } catch (SqlSyntaxException e) {
-                // already reported by the option's own check
-                return;
+        for (String name : StatementOptions.names(values.configured())) {
+            checkSelectors(name, values, rules);
+            if (rules.areValid(StatementOptions.sqlOf(name))) {
+                checkSql(name, values, rules);
             }
         }
     }
 
-    private void sql(ParsedSql sql) {
-        String mayBeMissing = StatementOptions.mayBeMissingOf(name);
-        List<String> missing = OptionText.list(config, mayBeMissing);
-        try {
-            sql.named(missing);
-        } catch (IllegalArgumentException e) {
-            refuse(mayBeMissing, ": " + e.getMessage());
+    private static void checkUnknownKeys(OptionValues values, OptionRules rules) {
+        List<String> names = StatementOptions.names(values.configured());
+        Map<String, String> misspelt = new Misspellings(values.definedKeys(), key -> false).in(values.configured());
+        for (String key : values.configured().keySet()) {
+            if (key.startsWith(STATEMENTS + ".") && !values.definedKeys().contains(key)) {
+                String unknown = "unknown key '" + key + "': " + STATEMENTS + " names " + names + ", and each has "
+                        + StatementOptions.SUFFIXES;
+                rules.report(key, misspelt.getOrDefault(key, unknown));
+            }
         }
-        if (!forEach && usesItem(sql)) {
-            refuse(
-                    StatementOptions.sqlOf(name),
-                    " uses :item, which exists only with " + StatementOptions.forEachOf(name));
+    }
+
+    private static void checkSelectors(String name, OptionValues values, OptionRules rules) {
+        String whenIn = StatementOptions.whenInOf(name);
+        if (values.isConfigured(whenIn) && !values.isSet(whenIn)) {
+            rules.refuse(
+                    whenIn,
+                    "is empty, so the statement would run for every record; name the types of event, or leave the option out to run the statement for every record");
+        }
+        rules.ifConfigured(StatementOptions.whenFromOf(name)).hasNoEffectWithout(whenIn);
+
+        String orderBy = StatementOptions.orderByOf(name);
+        String forEach = StatementOptions.forEachOf(name);
+        boolean sortsByItem =
+                values.getList(orderBy).stream().anyMatch(one -> one.equals("item") || one.startsWith("item."));
+        if (sortsByItem && !values.isSet(forEach)) {
+            rules.refuse(orderBy, "starts at item, which exists only with " + forEach);
+        }
+    }
+
+    private static void checkSql(String name, OptionValues values, OptionRules rules) {
+        String key = StatementOptions.sqlOf(name);
+        ParsedSql sql = ParsedSql.parse(values.text(key), StatementOptions.syntax(values.configured()));
+        String mayBeMissing = StatementOptions.mayBeMissingOf(name);
+        rules.parse(mayBeMissing, text -> sql.named(values.getList(mayBeMissing)));
+
+        String forEach = StatementOptions.forEachOf(name);
+        if (usesItem(sql) && !values.isSet(forEach)) {
+            rules.refuse(key, "uses :item, which exists only with " + forEach);
         }
         String rows = StatementOptions.rowsOf(name);
-        if (sql.verb().equals("CALL") && !config.getOrDefault(rows, "any").equals("any")) {
-            refuse(
+        if (sql.verb().equals("CALL") && !values.is(rows, "any")) {
+            rules.refuse(
                     rows,
-                    " can't be checked: the database reports no rows for CALL. Let the procedure raise an exception, or select"
-                            + " from a function that returns rows");
+                    "can't be checked: the database reports no rows for CALL. Let the procedure raise an exception, or select from a function that returns rows");
         }
     }
 

@@ -2,17 +2,15 @@ package io.effectivelyonce.jdbc.config;
 
 import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.config.OptionGroup;
+import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.database.DriverSettingsValidator;
-import io.effectivelyonce.database.IdentifierSyntax;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.sharing.TransactionPerEvent;
 import io.effectivelyonce.sink.selector.Selector;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 
@@ -62,9 +60,8 @@ public final class TableModeOptions {
     private TableModeOptions() {}
 
     /** Whether a configuration uses table mode instead of statements. */
-    static boolean chosen(Map<String, String> config) {
-        return config.getOrDefault(StatementOptions.STATEMENTS, "").isBlank()
-                && ALL.stream().anyMatch(config::containsKey);
+    static boolean isChosen(OptionValues options) {
+        return !options.isSet(StatementOptions.STATEMENTS) && ALL.stream().anyMatch(options::isConfigured);
     }
 
     static void define(OptionGroup group) {
@@ -215,54 +212,50 @@ public final class TableModeOptions {
     }
 
     /** Parses the options of table mode. */
-    static TableConfig read(Map<String, String> config, AbstractConfig options) {
+    static TableConfig read(OptionValues options) {
         return new TableConfig(
-                ChoiceValidator.parse(TableConfig.InsertMode.class, options, INSERT_MODE),
-                ChoiceValidator.parse(TableConfig.KeyMode.class, options, PK_MODE),
+                options.getChoice(INSERT_MODE, TableConfig.InsertMode.class),
+                options.getChoice(PK_MODE, TableConfig.KeyMode.class),
                 List.copyOf(options.getList(PK_FIELDS)),
-                tables(config),
+                tables(options),
                 Set.copyOf(options.getList(FIELDS_WHITELIST)),
                 deletes(options),
-                guard(options, StatementOptions.syntax(config)),
+                guard(options),
                 options.getBoolean(AUTO_CREATE),
                 options.getBoolean(AUTO_EVOLVE),
-                JdbcSinkConfig.reaction(options.getString(ON_MISSING_ROW)),
-                options.getString(ValueOptions.UNAVAILABLE),
+                JdbcSinkConfig.reaction(options.text(ON_MISSING_ROW)),
+                options.text(ValueOptions.UNAVAILABLE),
                 ValueOptions.encoder(options),
-                KnownTopics.in(config),
-                options.getString(REPLICATION_ROLE).equalsIgnoreCase("replica"),
-                ChoiceValidator.parse(TransactionPerEvent.class, options, TransactionPerEvent.OPTION));
+                KnownTopics.in(options.configured()),
+                options.is(REPLICATION_ROLE, "replica"),
+                options.getChoice(TransactionPerEvent.OPTION, TransactionPerEvent.class));
     }
 
     /** Maps topics to tables. */
-    static TableNameFormat tables(Map<String, String> config) {
+    static TableNameFormat tables(OptionValues options) {
         return new TableNameFormat(
-                config.getOrDefault(TABLE_NAME_FORMAT, "${topic}").trim(),
-                config.getOrDefault(QUOTE, "always").trim().equalsIgnoreCase("always"),
+                options.text(TABLE_NAME_FORMAT),
+                options.is(QUOTE, "always"),
                 DriverSettingsValidator.database(
-                        config.getOrDefault(DatabaseOptions.URL, ""), config.get(DatabaseOptions.USER)),
-                StatementOptions.syntax(config));
+                        options.text(DatabaseOptions.URL), options.configured().get(DatabaseOptions.USER)),
+                StatementOptions.syntax(options.configured()));
     }
 
-    private static Optional<TableConfig.Deletes> deletes(AbstractConfig options) {
+    private static Optional<TableConfig.Deletes> deletes(OptionValues options) {
         return options.getBoolean(DELETE_ENABLED)
                 ? Optional.of(new TableConfig.Deletes(
-                        options.getString(DELETE_MODE).equals("soft")
-                                ? Optional.of(options.getString(DELETE_COLUMN))
-                                : Optional.empty(),
-                        Selector.parse(options.getString(DELETE_WHEN_FROM)),
+                        options.is(DELETE_MODE, "soft") ? Optional.of(options.text(DELETE_COLUMN)) : Optional.empty(),
+                        Selector.parse(options.text(DELETE_WHEN_FROM)),
                         Set.copyOf(options.getList(DELETE_WHEN_IN))))
                 : Optional.empty();
     }
 
-    private static Optional<TableConfig.Guard> guard(AbstractConfig options, IdentifierSyntax syntax) {
-        String from = options.getString(VERSION_FROM);
-        return from.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new TableConfig.Guard(
+    private static Optional<TableConfig.Guard> guard(OptionValues options) {
+        return options.optional(VERSION_FROM)
+                .map(from -> new TableConfig.Guard(
                         Selector.parse(from),
-                        options.getString(VERSION_COLUMN),
-                        TableName.parse(options.getString(GUARD_TABLE), syntax),
+                        options.text(VERSION_COLUMN),
+                        TableName.parse(options.text(GUARD_TABLE), StatementOptions.syntax(options.configured())),
                         options.getBoolean(GUARD_CREATE)));
     }
 }

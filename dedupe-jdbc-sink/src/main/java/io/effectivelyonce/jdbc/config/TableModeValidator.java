@@ -1,153 +1,108 @@
 package io.effectivelyonce.jdbc.config;
 
-import io.effectivelyonce.core.config.OptionText;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
+import static io.effectivelyonce.jdbc.config.StatementOptions.STATEMENTS;
+import static io.effectivelyonce.jdbc.config.TableModeOptions.DELETE_COLUMN;
+import static io.effectivelyonce.jdbc.config.TableModeOptions.DELETE_ENABLED;
+import static io.effectivelyonce.jdbc.config.TableModeOptions.DELETE_MODE;
+import static io.effectivelyonce.jdbc.config.TableModeOptions.DELETE_WHEN_FROM;
+import static io.effectivelyonce.jdbc.config.TableModeOptions.DELETE_WHEN_IN;
+import static io.effectivelyonce.jdbc.config.TableModeOptions.INSERT_MODE;
+import static io.effectivelyonce.jdbc.config.TableModeOptions.PK_FIELDS;
+import static io.effectivelyonce.jdbc.config.TableModeOptions.PK_MODE;
+import static io.effectivelyonce.jdbc.config.TableModeOptions.TABLE_NAME_FORMAT;
+import static io.effectivelyonce.jdbc.config.TableModeOptions.VERSION_COLUMN;
+import static io.effectivelyonce.jdbc.config.TableModeOptions.VERSION_FROM;
 
-/** Finds options of table mode that are wrong in combination. */
+import io.effectivelyonce.core.config.OptionRules;
+import io.effectivelyonce.core.config.OptionValues;
+import java.util.List;
+
+/** Checks the rules between the options of table mode, and that a configuration has either table mode or statements. */
 final class TableModeValidator {
     private static final int COORDINATES = 3;
 
-    private final Map<String, String> config;
-    private final Map<String, String> problems = new LinkedHashMap<>();
+    private TableModeValidator() {}
 
-    private TableModeValidator(Map<String, String> config) {
-        this.config = config;
-    }
-
-    /** The problems, by the key that causes each. */
-    static Map<String, String> problems(Map<String, String> config) {
-        TableModeValidator validator = new TableModeValidator(config);
-        if (TableModeOptions.chosen(config)) {
-            validator.keys();
-            validator.format();
-            validator.deletes();
-            validator.guard();
+    static void check(OptionValues values, OptionRules rules) {
+        if (TableModeOptions.isChosen(values)) {
+            checkKey(values, rules);
+            checkDeletes(values, rules);
+            checkVersions(values, rules);
+            rules.parse(TABLE_NAME_FORMAT, format -> {
+                TableModeOptions.tables(values).of("topic");
+                KnownTopics.in(values.configured()).forEach(TableModeOptions.tables(values)::of);
+            });
+        } else if (values.isSet(STATEMENTS)) {
+            TableModeOptions.ALL.stream()
+                    .filter(values::isConfigured)
+                    .forEach(
+                            key -> rules.refuse(
+                                    key,
+                                    "can't be combined with " + STATEMENTS
+                                            + ": either statements or these options determine what is written; leave out one of them"));
         } else {
-            validator.oneOfTheTwo();
+            rules.refuse(
+                    STATEMENTS,
+                    "is missing: name the statements to run, or set " + INSERT_MODE + " and " + PK_MODE
+                            + " for rows without SQL");
         }
-        return validator.problems;
     }
 
-    private void oneOfTheTwo() {
-        if (config.getOrDefault(StatementOptions.STATEMENTS, "").isBlank()) {
-            problem(
-                    StatementOptions.STATEMENTS,
-                    "is missing: name the statements to run, or set " + TableModeOptions.INSERT_MODE + " and "
-                            + TableModeOptions.PK_MODE + " for rows without SQL");
-            return;
-        }
-        TableModeOptions.ALL.stream()
-                .filter(config::containsKey)
-                .forEach(
-                        key -> problem(
-                                key,
-                                "can't be combined with " + StatementOptions.STATEMENTS
-                                        + ": either statements or these options determine what is written; leave out one of them"));
-    }
-
-    private void keys() {
-        String mode = value(TableModeOptions.PK_MODE, "none");
-        List<String> fields = list(TableModeOptions.PK_FIELDS);
-        if (mode.equals("none")
-                && List.of("upsert", "update").contains(value(TableModeOptions.INSERT_MODE, "insert"))) {
-            problem(
-                    TableModeOptions.PK_MODE,
-                    "is none, but " + TableModeOptions.INSERT_MODE + "=" + value(TableModeOptions.INSERT_MODE, "")
+    private static void checkKey(OptionValues values, OptionRules rules) {
+        List<String> fields = values.getList(PK_FIELDS);
+        if (values.is(PK_MODE, "none") && values.is(INSERT_MODE, "upsert", "update")) {
+            rules.refuse(
+                    PK_MODE,
+                    "is none, but " + INSERT_MODE + "=" + values.text(INSERT_MODE)
                             + " needs a key; choose where it comes from");
         }
-        if (mode.equals("none") && !fields.isEmpty()) {
-            problem(TableModeOptions.PK_FIELDS, "names a key, but " + TableModeOptions.PK_MODE + " is none");
+        if (values.is(PK_MODE, "none") && !fields.isEmpty()) {
+            rules.refuse(PK_FIELDS, "names a key, but " + PK_MODE + " is none");
         }
-        if (mode.equals("kafka") && !fields.isEmpty() && fields.size() != COORDINATES) {
-            problem(TableModeOptions.PK_FIELDS, "must name three columns, for topic, partition and offset, or none");
+        if (values.is(PK_MODE, "kafka") && !fields.isEmpty() && fields.size() != COORDINATES) {
+            rules.refuse(PK_FIELDS, "must name three columns, for topic, partition and offset, or none");
         }
-        if (mode.equals("record_header") && fields.isEmpty()) {
-            problem(TableModeOptions.PK_FIELDS, "must name the headers that make the key");
-        }
+        rules.ifEquals(PK_MODE, "record_header").requires(PK_FIELDS, "name the headers that make the key");
         if (fields.stream().distinct().count() < fields.size()) {
-            problem(TableModeOptions.PK_FIELDS, "names a field twice");
+            rules.refuse(PK_FIELDS, "names a field twice");
         }
     }
 
-    private void format() {
-        try {
-            TableModeOptions.tables(config).of("topic");
-            KnownTopics.in(config).forEach(TableModeOptions.tables(config)::of);
-        } catch (IllegalArgumentException e) {
-            problems.put(TableModeOptions.TABLE_NAME_FORMAT, e.getMessage());
+    private static void checkDeletes(OptionValues values, OptionRules rules) {
+        for (String key : List.of(DELETE_WHEN_FROM, DELETE_WHEN_IN, DELETE_MODE, DELETE_COLUMN)) {
+            rules.ifConfigured(key).hasNoEffectWithout(DELETE_ENABLED, "true");
+        }
+        rules.ifConfigured(DELETE_COLUMN).hasNoEffectWithout(DELETE_MODE, "soft");
+
+        boolean onlyTombstones = values.getList(DELETE_WHEN_IN).stream().allMatch(String::isEmpty);
+        if (onlyTombstones && values.isConfigured(DELETE_WHEN_FROM)) {
+            rules.refuse(DELETE_WHEN_FROM, "is set, but " + DELETE_WHEN_IN + " is empty");
+        }
+        boolean deletesLackKey =
+                values.is(PK_MODE, "none", "kafka") || (values.is(PK_MODE, "record_value") && onlyTombstones);
+        if (values.getBoolean(DELETE_ENABLED) && deletesLackKey) {
+            rules.refuse(
+                    DELETE_ENABLED,
+                    "needs a key that deletions contain: set " + PK_MODE
+                            + " to record_key or record_header, or to record_value with " + DELETE_WHEN_IN);
+        }
+        if (values.is(DELETE_MODE, "soft") && values.getList(PK_FIELDS).contains(values.text(DELETE_COLUMN))) {
+            rules.refuse(DELETE_COLUMN, "names a column of the key");
         }
     }
 
-    private void deletes() {
-        String mode = value(TableModeOptions.PK_MODE, "none");
-        boolean enabled = Boolean.parseBoolean(value(TableModeOptions.DELETE_ENABLED, "false"));
-        boolean hasDeleteKinds = !list(TableModeOptions.DELETE_WHEN_IN).isEmpty();
-        if (enabled
-                && (mode.equals("none") || mode.equals("kafka") || (mode.equals("record_value") && !hasDeleteKinds))) {
-            problem(
-                    TableModeOptions.DELETE_ENABLED,
-                    "needs a key that deletions contain: set " + TableModeOptions.PK_MODE
-                            + " to record_key or record_header, or to" + " record_value with "
-                            + TableModeOptions.DELETE_WHEN_IN);
+    private static void checkVersions(OptionValues values, OptionRules rules) {
+        rules.ifSet(VERSION_COLUMN).hasNoEffectWithout(VERSION_FROM);
+        rules.ifSet(VERSION_FROM).hasNoEffectWithout(VERSION_COLUMN);
+        if (values.isSet(VERSION_FROM) && values.is(INSERT_MODE, "insert")) {
+            rules.refuse(VERSION_FROM, "needs " + INSERT_MODE + " upsert or update: insert changes no row");
         }
-        if (!enabled) {
-            for (String key : List.of(
-                    TableModeOptions.DELETE_WHEN_FROM,
-                    TableModeOptions.DELETE_WHEN_IN,
-                    TableModeOptions.DELETE_MODE,
-                    TableModeOptions.DELETE_COLUMN)) {
-                if (config.containsKey(key)) {
-                    problem(key, "has no effect while " + TableModeOptions.DELETE_ENABLED + " is false");
-                }
-            }
-        } else if (config.containsKey(TableModeOptions.DELETE_WHEN_FROM) && !hasDeleteKinds) {
-            problem(TableModeOptions.DELETE_WHEN_FROM, "is set, but " + TableModeOptions.DELETE_WHEN_IN + " is empty");
+        String column = values.text(VERSION_COLUMN);
+        if (values.getList(PK_FIELDS).contains(column)) {
+            rules.refuse(VERSION_COLUMN, "names a column of the key");
         }
-        if (config.containsKey(TableModeOptions.DELETE_COLUMN)
-                && value(TableModeOptions.DELETE_MODE, "hard").equals("hard")) {
-            problem(TableModeOptions.DELETE_COLUMN, "is set, but " + TableModeOptions.DELETE_MODE + " is hard");
+        if (!column.isEmpty() && values.is(DELETE_MODE, "soft") && column.equals(values.text(DELETE_COLUMN))) {
+            rules.refuse(VERSION_COLUMN, "and " + DELETE_COLUMN + " name the same column");
         }
-        if (list(TableModeOptions.PK_FIELDS).contains(value(TableModeOptions.DELETE_COLUMN, "deleted"))
-                && value(TableModeOptions.DELETE_MODE, "hard").equals("soft")) {
-            problem(TableModeOptions.DELETE_COLUMN, "names a column of the key");
-        }
-    }
-
-    private void guard() {
-        String from = value(TableModeOptions.VERSION_FROM, "");
-        String column = value(TableModeOptions.VERSION_COLUMN, "");
-        if (from.isEmpty() && !column.isEmpty()) {
-            problem(TableModeOptions.VERSION_COLUMN, "is set, but " + TableModeOptions.VERSION_FROM + " is empty");
-        }
-        if (!from.isEmpty() && column.isEmpty()) {
-            problem(TableModeOptions.VERSION_FROM, "is set, but " + TableModeOptions.VERSION_COLUMN + " is empty");
-        }
-        if (!from.isEmpty() && value(TableModeOptions.INSERT_MODE, "insert").equals("insert")) {
-            problem(
-                    TableModeOptions.VERSION_FROM,
-                    "needs " + TableModeOptions.INSERT_MODE + " upsert or update: insert changes no row");
-        }
-        if (list(TableModeOptions.PK_FIELDS).contains(column)) {
-            problem(TableModeOptions.VERSION_COLUMN, "names a column of the key");
-        }
-        if (!column.isEmpty()
-                && value(TableModeOptions.DELETE_MODE, "hard").equals("soft")
-                && column.equals(value(TableModeOptions.DELETE_COLUMN, "deleted"))) {
-            problem(TableModeOptions.VERSION_COLUMN, "and " + TableModeOptions.DELETE_COLUMN + " name the same column");
-        }
-    }
-
-    private void problem(String key, String problem) {
-        problems.putIfAbsent(key, key + " " + problem);
-    }
-
-    private String value(String key, String defaultValue) {
-        return config.getOrDefault(key, defaultValue).trim();
-    }
-
-    private List<String> list(String key) {
-        return OptionText.list(config, key);
     }
 }

@@ -1,10 +1,10 @@
 package io.effectivelyonce.jdbc.config;
 
 import io.effectivelyonce.core.config.OptionGroup;
+import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.jdbc.encoding.NamedValueEncoder;
 import io.effectivelyonce.sink.json.PlaceholderValidator;
 import io.effectivelyonce.sink.json.UnavailableValue;
-import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 
@@ -43,11 +43,11 @@ public final class ValueOptions {
                         + " errors.log.enable=true.");
     }
 
-    static NamedValueEncoder encoder(AbstractConfig options) {
+    static NamedValueEncoder encoder(OptionValues options) {
         return new NamedValueEncoder(options.getBoolean(DECODE));
     }
 
-    static UnavailableValue unavailable(AbstractConfig options) {
-        return new UnavailableValue(options.getString(UNAVAILABLE), UNAVAILABLE);
+    static UnavailableValue unavailable(OptionValues options) {
+        return new UnavailableValue(options.text(UNAVAILABLE), UNAVAILABLE);
     }
 }

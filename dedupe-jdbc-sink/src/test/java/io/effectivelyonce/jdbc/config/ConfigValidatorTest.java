@@ -262,7 +262,10 @@ class ConfigValidatorTest {
     void oneTableCannotStoreBothClaimsAndOffsets() {
         Map<String, String> config = new HashMap<>();
         config.put("offsets.table.name", "Processed_Events");
-        assertThat(ConfigValidator.problems(config).get("offsets.table.name")).contains("dedupe.table.name");
+        assertThat(problems(config, "offsets.table.name"))
+                .singleElement()
+                .asString()
+                .contains("dedupe.table.name");
     }
 
     @ParameterizedTest

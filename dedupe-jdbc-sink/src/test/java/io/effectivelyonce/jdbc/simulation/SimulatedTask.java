@@ -1,6 +1,8 @@
 package io.effectivelyonce.jdbc.simulation;
 
 import io.effectivelyonce.core.config.ForeignOptions;
+import io.effectivelyonce.core.config.OptionRules;
+import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.writer.JdbcEvent;
@@ -29,8 +31,8 @@ final class SimulatedTask extends AbstractSinkTask<JdbcEvent> {
         }
 
         @Override
-        protected Map<String, String> ownProblems(Map<String, String> props) {
-            return Map.of();
+        protected void checkOwn(OptionValues values, OptionRules rules) {
+            // The simulated sink has no options of its own.
         }
     };
 

@@ -1,12 +1,12 @@
 package io.effectivelyonce.elasticsearch.client;
 
+import io.effectivelyonce.core.config.OptionValues;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.apache.kafka.common.config.AbstractConfig;
 import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
@@ -29,34 +29,33 @@ final class AwsCredentialsSource {
     private final AwsCredentialsProvider provider;
 
     /** Sends no request yet. */
-    AwsCredentialsSource(AbstractConfig values) {
-        AwsCredentialsProvider chosen =
-                switch (values.getString(AwsOptions.PROVIDER).toLowerCase(Locale.ROOT)) {
-                    case AwsOptions.WEB_IDENTITY ->
-                        owned(StsWebIdentityTokenFileCredentialsProvider.builder()
-                                .stsClient(sts(values, AnonymousCredentialsProvider.create()))
-                                .build());
-                    case AwsOptions.CONTAINER ->
-                        owned(ContainerCredentialsProvider.builder().build());
-                    default -> AwsKeys.of(values);
-                };
-        provider = values.getString(AwsOptions.ROLE).isEmpty() ? chosen : assumedRole(values, chosen);
+    AwsCredentialsSource(OptionValues values) {
+        AwsCredentialsProvider chosen = switch (values.text(AwsOptions.PROVIDER).toLowerCase(Locale.ROOT)) {
+            case AwsOptions.WEB_IDENTITY ->
+                owned(StsWebIdentityTokenFileCredentialsProvider.builder()
+                        .stsClient(sts(values, AnonymousCredentialsProvider.create()))
+                        .build());
+            case AwsOptions.CONTAINER ->
+                owned(ContainerCredentialsProvider.builder().build());
+            default -> AwsKeys.of(values);
+        };
+        provider = values.text(AwsOptions.ROLE).isEmpty() ? chosen : assumedRole(values, chosen);
     }
 
-    private AwsCredentialsProvider assumedRole(AbstractConfig values, AwsCredentialsProvider caller) {
-        String externalId = values.getPassword(AwsOptions.EXTERNAL_ID).value();
+    private AwsCredentialsProvider assumedRole(OptionValues values, AwsCredentialsProvider caller) {
+        String externalId = values.text(AwsOptions.EXTERNAL_ID);
         return owned(StsAssumeRoleCredentialsProvider.builder()
                 .stsClient(sts(values, caller))
-                .refreshRequest(request -> request.roleArn(values.getString(AwsOptions.ROLE))
-                        .roleSessionName(values.getString(AwsOptions.SESSION_NAME))
+                .refreshRequest(request -> request.roleArn(values.text(AwsOptions.ROLE))
+                        .roleSessionName(values.text(AwsOptions.SESSION_NAME))
                         .externalId(externalId.isEmpty() ? null : externalId))
                 .build());
     }
 
     /** Everything is stated, so that the SDK looks nothing up in profiles or at a metadata service. */
-    private StsClient sts(AbstractConfig values, AwsCredentialsProvider caller) {
+    private StsClient sts(OptionValues values, AwsCredentialsProvider caller) {
         StsClientBuilder sts = StsClient.builder()
-                .region(Region.of(values.getString(AwsOptions.REGION)))
+                .region(Region.of(values.text(AwsOptions.REGION)))
                 .credentialsProvider(caller)
                 .defaultsMode(DefaultsMode.STANDARD)
                 .overrideConfiguration(client ->
@@ -64,7 +63,7 @@ final class AwsCredentialsSource {
                 .httpClientBuilder(UrlConnectionHttpClient.builder()
                         .socketTimeout(STS_TIMEOUT)
                         .proxyConfiguration(proxy -> proxy.useEnvironmentVariablesValues(false)));
-        String endpoint = values.getString(AwsOptions.STS_ENDPOINT);
+        String endpoint = values.text(AwsOptions.STS_ENDPOINT);
         return owned((endpoint.isEmpty() ? sts : sts.endpointOverride(URI.create(endpoint))).build());
     }
 

@@ -1,12 +1,12 @@
 package io.effectivelyonce.elasticsearch.client;
 
+import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.httpcommon.InvalidOptionException;
 import io.effectivelyonce.httpcommon.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.apache.kafka.common.config.AbstractConfig;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
@@ -34,13 +34,13 @@ final class AwsKeys implements AwsCredentialsProvider {
     }
 
     /** The key in the options, in the configured file, in the worker's environment, or in its default file. */
-    static AwsCredentialsProvider of(AbstractConfig values) {
-        String id = values.getString(AwsOptions.ACCESS_KEY_ID);
-        String secret = values.getPassword(AwsOptions.SECRET_ACCESS_KEY).value();
+    static AwsCredentialsProvider of(OptionValues values) {
+        String id = values.text(AwsOptions.ACCESS_KEY_ID);
+        String secret = values.text(AwsOptions.SECRET_ACCESS_KEY);
         if (!id.isEmpty() && !secret.isEmpty()) {
             return StaticCredentialsProvider.create(AwsBasicCredentials.create(id, secret));
         }
-        String file = values.getString(AwsOptions.CREDENTIALS_FILE);
+        String file = values.text(AwsOptions.CREDENTIALS_FILE);
         if (file.isEmpty()) {
             return ofWorker();
         }

@@ -2,13 +2,13 @@ package io.effectivelyonce.elasticsearch.client;
 
 import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.config.OptionGroup;
+import io.effectivelyonce.core.config.OptionRules;
+import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.httpcommon.InvalidOptionException;
+import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
-import org.apache.kafka.common.config.ConfigException;
 
 /** The options of signed requests. Those for the region, keys and roles have the names of Aiven's connectors. */
 public final class AwsOptions {
@@ -112,66 +112,39 @@ public final class AwsOptions {
                         "The address of the Security Token Service, such as a VPC endpoint. Empty: that of aws.region.");
     }
 
-    static AbstractConfig parse(Map<String, String> props) {
+    static OptionValues parse(Map<String, String> props) {
         ConfigDef definitions = new ConfigDef();
         addTo(definitions);
-        return new AbstractConfig(definitions, props, false);
+        return OptionValues.parse(definitions, props);
     }
 
-    /** Options that can't be combined or need another one, each with the reason. */
-    public static Map<String, String> problems(Map<String, String> props) {
-        Map<String, String> problems = new TreeMap<>();
-        boolean keys = !given(props, PROVIDER) || props.get(PROVIDER).trim().equalsIgnoreCase(KEYS);
-        if (!given(props, REGION)) {
-            if (!keys) {
-                problems.put(REGION, "is required with " + PROVIDER);
-            }
-            for (String key : new String[] {ACCESS_KEY_ID, SECRET_ACCESS_KEY, CREDENTIALS_FILE, ROLE}) {
-                if (given(props, key)) {
-                    problems.put(REGION, "is required with " + key);
-                }
-            }
-            return problems;
+    /** Checks the rules between these options, and that there is a key to sign with. */
+    public static void check(OptionValues values, OptionRules rules) {
+        for (String key : List.of(ACCESS_KEY_ID, SECRET_ACCESS_KEY, CREDENTIALS_FILE, ROLE)) {
+            rules.ifSet(key).requires(REGION);
         }
-        for (String key : new String[] {SecurityOptions.USERNAME, SecurityOptions.API_KEY, SecurityOptions.BEARER}) {
-            if (given(props, key)) {
-                problems.put(REGION, "can't be combined with " + key + "; remove one of the two");
-            }
+        rules.ifEquals(PROVIDER, WEB_IDENTITY).requires(REGION);
+        rules.ifEquals(PROVIDER, CONTAINER).requires(REGION);
+        if (!values.isSet(REGION)) {
+            return;
         }
-        if (given(props, ACCESS_KEY_ID) != given(props, SECRET_ACCESS_KEY)) {
-            boolean id = given(props, ACCESS_KEY_ID);
-            problems.put(
-                    id ? SECRET_ACCESS_KEY : ACCESS_KEY_ID,
-                    "is required with " + (id ? ACCESS_KEY_ID : SECRET_ACCESS_KEY));
-        } else if (given(props, ACCESS_KEY_ID) && given(props, CREDENTIALS_FILE)) {
-            problems.put(CREDENTIALS_FILE, "can't be combined with " + ACCESS_KEY_ID + "; remove one of the two");
-        }
-        if (!keys && (given(props, ACCESS_KEY_ID) || given(props, CREDENTIALS_FILE))) {
-            problems.put(
+        rules.ifSet(REGION).excludes(SecurityOptions.USERNAME, SecurityOptions.API_KEY, SecurityOptions.BEARER);
+        rules.requireTogether(ACCESS_KEY_ID, SECRET_ACCESS_KEY);
+        rules.ifSet(CREDENTIALS_FILE).excludes(ACCESS_KEY_ID);
+        if (!values.is(PROVIDER, KEYS) && (values.isSet(ACCESS_KEY_ID) || values.isSet(CREDENTIALS_FILE))) {
+            rules.refuse(
                     PROVIDER,
                     "doesn't use " + ACCESS_KEY_ID + " or " + CREDENTIALS_FILE + "; remove them, or choose keys");
         }
-        if (given(props, STS_ENDPOINT) && !props.get(STS_ENDPOINT).trim().matches("https?://[\\w.-]+(:\\d{1,5})?/?")) {
-            problems.put(STS_ENDPOINT, "must be an address such as https://sts.eu-central-1.amazonaws.com");
+        if (values.isSet(STS_ENDPOINT) && !values.text(STS_ENDPOINT).matches("https?://[\\w.-]+(:\\d{1,5})?/?")) {
+            rules.refuse(STS_ENDPOINT, "must be an address such as https://sts.eu-central-1.amazonaws.com");
         }
-        if (keys && problems.isEmpty()) {
-            key(props, problems);
+        if (values.is(PROVIDER, KEYS) && rules.areValid(REGION, ACCESS_KEY_ID, SECRET_ACCESS_KEY, CREDENTIALS_FILE)) {
+            try {
+                AwsKeys.of(values);
+            } catch (InvalidOptionException e) {
+                rules.report(e.byOption());
+            }
         }
-        return problems;
-    }
-
-    private static void key(Map<String, String> props, Map<String, String> problems) {
-        try {
-            AwsKeys.of(parse(props));
-        } catch (InvalidOptionException e) {
-            problems.putAll(e.byOption());
-        } catch (ConfigException e) {
-            return; // reported by the definition of the option
-        }
-    }
-
-    private static boolean given(Map<String, String> props, String key) {
-        String value = props.get(key);
-        return value != null && !value.isBlank();
     }
 }

@@ -1,5 +1,6 @@
 package io.effectivelyonce.elasticsearch.client;
 
+import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.httpcommon.CustomHeaders;
 import io.effectivelyonce.httpcommon.HttpClientConfig;
 import java.io.IOException;
@@ -8,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigException;
 
 /** The settings for requests to the nodes: TLS, proxy, credentials, headers and signatures. {@code toString} shows none of them. */
@@ -26,14 +26,12 @@ public final class ConnectionConfig {
      *
      * @throws ConfigException naming the option that can't be used
      */
-    public static ConnectionConfig of(AbstractConfig values) {
-        Map<String, String> props = values.originalsStrings();
+    public static ConnectionConfig of(OptionValues values) {
+        Map<String, String> props = values.configured();
         return new ConnectionConfig(
                 new HttpClientConfig(
                         SecurityOptions.settings(props), CustomHeaders.in(props, SecurityOptions.HEADER_PREFIX)),
-                values.getString(AwsOptions.REGION).isEmpty()
-                        ? Optional.empty()
-                        : Optional.of(new RequestSigner(props)));
+                values.text(AwsOptions.REGION).isEmpty() ? Optional.empty() : Optional.of(new RequestSigner(props)));
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.effectivelyonce.elasticsearch.client;
 
 import io.effectivelyonce.core.config.ConfigRefresher;
+import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.httpcommon.InvalidOptionException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
-import org.apache.kafka.common.config.AbstractConfig;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.http.SdkHttpMethod;
 import software.amazon.awssdk.http.SdkHttpRequest;
@@ -20,7 +20,7 @@ import software.amazon.awssdk.http.auth.aws.signer.AwsV4HttpSigner;
 final class RequestSigner {
     private final AwsV4HttpSigner signer = AwsV4HttpSigner.create();
     private final ConfigRefresher refresher = new ConfigRefresher();
-    private volatile AbstractConfig values;
+    private volatile OptionValues values;
     private volatile AwsCredentialsSource credentials;
 
     /** @throws InvalidOptionException if there is no key to sign with */
@@ -44,8 +44,8 @@ final class RequestSigner {
                                 .build())
                         .payload(() -> new SequenceInputStream(Collections.enumeration(
                                 body.stream().map(ByteArrayInputStream::new).toList())))
-                        .putProperty(AwsV4HttpSigner.REGION_NAME, values.getString(AwsOptions.REGION))
-                        .putProperty(AwsV4HttpSigner.SERVICE_SIGNING_NAME, values.getString(AwsOptions.SERVICE)))
+                        .putProperty(AwsV4HttpSigner.REGION_NAME, values.text(AwsOptions.REGION))
+                        .putProperty(AwsV4HttpSigner.SERVICE_SIGNING_NAME, values.text(AwsOptions.SERVICE)))
                 .request()
                 .forEachHeader((name, value) -> {
                     if (!name.equalsIgnoreCase("Host")) { // the client sets it
@@ -70,8 +70,8 @@ final class RequestSigner {
                 });
     }
 
-    private AwsCredentialsSource sourceFor(AbstractConfig next) {
-        if (next.values().equals(values.values())) {
+    private AwsCredentialsSource sourceFor(OptionValues next) {
+        if (next.hasSameValuesAs(values)) {
             return credentials;
         }
         AwsCredentialsSource source = new AwsCredentialsSource(next);

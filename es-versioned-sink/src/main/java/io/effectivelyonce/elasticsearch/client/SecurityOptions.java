@@ -2,12 +2,17 @@ package io.effectivelyonce.elasticsearch.client;
 
 import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.config.OptionGroup;
+import io.effectivelyonce.core.config.OptionRules;
+import io.effectivelyonce.core.config.OptionValues;
+import io.effectivelyonce.httpcommon.CustomHeaders;
 import io.effectivelyonce.httpcommon.HeaderValueValidator;
 import io.effectivelyonce.httpcommon.HttpSetting;
 import io.effectivelyonce.httpcommon.HttpSettings;
+import io.effectivelyonce.httpcommon.HttpSettingsValidator;
 import io.effectivelyonce.httpcommon.ProxyOptions;
 import io.effectivelyonce.httpcommon.TlsOptions;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
@@ -51,6 +56,26 @@ public final class SecurityOptions {
     /** The values that a connector's configuration has for these options. */
     static HttpSettings settings(Map<String, String> props) {
         return new HttpSettings(NAMES, props);
+    }
+
+    /** Checks the rules between the options for credentials, headers, TLS and proxies. */
+    public static void check(OptionValues values, OptionRules rules, String urlOption) {
+        rules.ifSet(BEARER).excludes(API_KEY, USERNAME, PASSWORD);
+        rules.ifSet(API_KEY).excludes(USERNAME, PASSWORD);
+        boolean hasToken = values.isSet(API_KEY) || values.isSet(BEARER);
+        if (!hasToken) {
+            rules.requireTogether(USERNAME, PASSWORD);
+        }
+        rules.report(CustomHeaders.problems(values.configured(), HEADER_PREFIX, hasToken || values.isSet(USERNAME)));
+
+        List<String> urls = List.of(values.text(urlOption).split(",", -1));
+        if (values.is(PROTOCOL, "SSL") && !urls.stream().allMatch(HttpSettingsValidator::isHttps)) {
+            rules.refuse(
+                    PROTOCOL,
+                    "is SSL, and an address in " + urlOption
+                            + " doesn't begin with https:; requests wouldn't be encrypted");
+        }
+        HttpSettingsValidator.check(settings(values.configured()), rules, urlOption, urls);
     }
 
     /** Adds the options of this package. */

@@ -1,7 +1,7 @@
 package io.effectivelyonce.elasticsearch.config;
 
 import io.effectivelyonce.core.RetryConfig;
-import io.effectivelyonce.core.config.ChoiceValidator;
+import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.elasticsearch.client.ConnectionConfig;
 import io.effectivelyonce.elasticsearch.index.IndexOptions;
 import io.effectivelyonce.elasticsearch.index.IndexRequirements;
@@ -17,11 +17,9 @@ import io.effectivelyonce.sink.selector.SelectorRoot;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigException;
 
 /** The parsed configuration of a connector. */
@@ -33,7 +31,7 @@ public final class ElasticsearchSinkConfig {
         FAIL
     }
 
-    private final AbstractConfig values;
+    private final OptionValues values;
     private final String name;
     private final ConnectionConfig connection;
 
@@ -52,7 +50,7 @@ public final class ElasticsearchSinkConfig {
 
     /** The topics that the records come from; empty if they aren't listed by name. */
     public List<String> topics() {
-        return ConfigValidator.topics(values.originalsStrings());
+        return ConfigValidator.topics(values);
     }
 
     public List<URI> nodes() {
@@ -65,19 +63,19 @@ public final class ElasticsearchSinkConfig {
     }
 
     public Duration connectTimeout() {
-        return Duration.ofMillis(values.getInt(ConnectionOptions.CONNECT_TIMEOUT));
+        return values.getDuration(ConnectionOptions.CONNECT_TIMEOUT);
     }
 
     public Duration readTimeout() {
-        return Duration.ofMillis(values.getInt(ConnectionOptions.READ_TIMEOUT));
+        return values.getDuration(ConnectionOptions.READ_TIMEOUT);
     }
 
     public IndexNames index() {
-        return new IndexNames(values.originalsStrings());
+        return new IndexNames(values);
     }
 
     public WriteTarget target() {
-        return WriteOnceOptions.target(values.originalsStrings());
+        return WriteOnceOptions.target(values);
     }
 
     /** The fields that may give a document for a data stream its {@code @timestamp}. */
@@ -99,7 +97,7 @@ public final class ElasticsearchSinkConfig {
 
     /** Whether dates and times are written as numbers instead of text. */
     public boolean numericDates() {
-        return values.getString(DocumentOptions.DATE_FORMAT).equalsIgnoreCase("numeric");
+        return values.is(DocumentOptions.DATE_FORMAT, "numeric");
     }
 
     /** How the values of documents are written. */
@@ -107,19 +105,17 @@ public final class ElasticsearchSinkConfig {
         return new ValueFormat(
                 compactMaps(),
                 numericDates(),
-                new UnavailableValue(values.getString(DocumentOptions.UNAVAILABLE), DocumentOptions.UNAVAILABLE));
+                new UnavailableValue(values.text(DocumentOptions.UNAVAILABLE), DocumentOptions.UNAVAILABLE));
     }
 
     /** The selector of the routing value; empty if the id determines the shard. */
     public Optional<Selector> routingFrom() {
-        return Optional.of(values.getString(DocumentOptions.ROUTING_FROM))
-                .filter(from -> !from.isEmpty())
-                .map(Selector::parse);
+        return values.optional(DocumentOptions.ROUTING_FROM).map(Selector::parse);
     }
 
     /** The ingest pipeline; empty to use the index's own. */
     public Optional<String> pipeline() {
-        return Optional.of(values.getString(DocumentOptions.PIPELINE)).filter(name -> !name.isEmpty());
+        return values.optional(DocumentOptions.PIPELINE);
     }
 
     /** Whether maps with text keys are written as objects. */
@@ -131,24 +127,24 @@ public final class ElasticsearchSinkConfig {
     public IndexRequirements indexRules() {
         boolean deletes = softDeleteField().isEmpty()
                 && (onNull() == NullValues.DELETE
-                        || !values.getString(DocumentOptions.DELETE_WHEN_FROM).isEmpty());
+                        || !values.text(DocumentOptions.DELETE_WHEN_FROM).isEmpty());
         return IndexOptions.rules(values, versionFrom().canonical(), versionKey(), deletes, !numericDates(), target());
     }
 
     /** The option that gives the version source. */
     private String versionKey() {
-        return values.getString(DocumentOptions.VERSION_FROM).isEmpty()
-                        && !values.getString(DocumentOptions.VERSION_HEADER).isEmpty()
+        return values.text(DocumentOptions.VERSION_FROM).isEmpty()
+                        && !values.text(DocumentOptions.VERSION_HEADER).isEmpty()
                 ? DocumentOptions.VERSION_HEADER
                 : DocumentOptions.VERSION_FROM;
     }
 
     public Selector versionFrom() {
-        String from = values.getString(DocumentOptions.VERSION_FROM);
+        String from = values.text(DocumentOptions.VERSION_FROM);
         if (!from.isEmpty()) {
             return Selector.parse(from);
         }
-        String header = values.getString(DocumentOptions.VERSION_HEADER);
+        String header = values.text(DocumentOptions.VERSION_HEADER);
         return header.isEmpty() ? Selector.parse("offset") : header(header);
     }
 
@@ -168,11 +164,11 @@ public final class ElasticsearchSinkConfig {
         boolean ofOffsets = ignoresKey()
                 || hasOffsetsAsVersions()
                 || idFrom().stream().anyMatch(selector -> selector.root() == SelectorRoot.OFFSET);
-        return ofOffsets && !RedriveOptions.isEnabled(values.originalsStrings());
+        return ofOffsets && !values.getBoolean(RedriveOptions.REDRIVE);
     }
 
     public TooOldBehavior onTooOld() {
-        return TooOldBehavior.of(values.getString(TooOldBehavior.OPTION), TooOldBehavior.FAIL);
+        return values.getChoice(TooOldBehavior.OPTION, TooOldBehavior.class);
     }
 
     public boolean hasOffsetsAsVersions() {
@@ -182,22 +178,20 @@ public final class ElasticsearchSinkConfig {
     public VersionType versionType() {
         return target().writesOnce()
                 ? VersionType.INTERNAL
-                : ChoiceValidator.parse(VersionType.class, values, DocumentOptions.VERSION_TYPE);
+                : values.getChoice(DocumentOptions.VERSION_TYPE, VersionType.class);
     }
 
     public Reaction onMissingVersion() {
-        return ChoiceValidator.parse(Reaction.class, values, DocumentOptions.ON_MISSING_VERSION);
+        return values.getChoice(DocumentOptions.ON_MISSING_VERSION, Reaction.class);
     }
 
     public NullValues onNull() {
-        return ChoiceValidator.parse(NullValues.class, values, DocumentOptions.ON_NULL);
+        return values.getChoice(DocumentOptions.ON_NULL, NullValues.class);
     }
 
     /** The selector that shows whether a record with a value is a delete; empty if none is. */
     public Optional<Selector> deleteWhenFrom() {
-        return Optional.of(values.getString(DocumentOptions.DELETE_WHEN_FROM))
-                .filter(from -> !from.isEmpty())
-                .map(Selector::parse);
+        return values.optional(DocumentOptions.DELETE_WHEN_FROM).map(Selector::parse);
     }
 
     /** The values of {@link #deleteWhenFrom} that mean a delete. */
@@ -207,10 +201,8 @@ public final class ElasticsearchSinkConfig {
 
     /** The field that marks a document as deleted; empty if deletes remove the document. */
     public Optional<String> softDeleteField() {
-        return values.getString(DocumentOptions.DELETE_MODE)
-                        .toLowerCase(Locale.ROOT)
-                        .equals("soft")
-                ? Optional.of(values.getString(DocumentOptions.SOFT_DELETE_FIELD))
+        return values.is(DocumentOptions.DELETE_MODE, "soft")
+                ? Optional.of(values.text(DocumentOptions.SOFT_DELETE_FIELD))
                 : Optional.empty();
     }
 
@@ -222,7 +214,7 @@ public final class ElasticsearchSinkConfig {
         return new BatchConfig(
                 values.getInt(BatchOptions.BATCH_SIZE),
                 values.getInt(BatchOptions.BULK_BYTES),
-                Duration.ofMillis(values.getLong(BatchOptions.LINGER)));
+                values.getDuration(BatchOptions.LINGER));
     }
 
     public int bulksInFlight() {
@@ -235,7 +227,7 @@ public final class ElasticsearchSinkConfig {
 
     /** How long records wait for an index that takes no writes; empty to wait forever. */
     public Optional<Duration> unavailableIndexTimeout() {
-        return RetryConfig.limit(values.getLong(BatchOptions.UNAVAILABLE_INDEX_TIMEOUT));
+        return values.getTimeLimit(BatchOptions.UNAVAILABLE_INDEX_TIMEOUT);
     }
 
     /**

@@ -1,11 +1,12 @@
 package io.effectivelyonce.elasticsearch.config;
 
 import io.effectivelyonce.core.config.ForeignOptions;
+import io.effectivelyonce.core.config.OptionRules;
+import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.elasticsearch.client.AwsOptions;
 import io.effectivelyonce.elasticsearch.client.SecurityOptions;
 import io.effectivelyonce.elasticsearch.index.IndexOptions;
 import io.effectivelyonce.sink.task.SinkOptions;
-import java.util.Map;
 import org.apache.kafka.common.config.ConfigDef;
 
 /** All options, in the order of forms and of the reference page. An option that Confluent also has keeps its name and meaning. */
@@ -32,8 +33,8 @@ public final class ElasticsearchSinkOptions extends SinkOptions {
     }
 
     @Override
-    protected Map<String, String> ownProblems(Map<String, String> props) {
-        return ConfigValidator.problems(props);
+    protected void checkOwn(OptionValues values, OptionRules rules) {
+        ConfigValidator.check(values, rules);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.effectivelyonce.elasticsearch.config;
 
+import io.effectivelyonce.core.config.OptionValues;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -12,10 +13,10 @@ public final class IndexNames {
     private final IndexNameFormat format;
 
     /** @throws IllegalArgumentException if one of the options is invalid */
-    IndexNames(Map<String, String> props) {
-        byTopic = parse(props.getOrDefault(DocumentOptions.TOPIC_MAP, ""));
-        format = IndexNameFormat.parse(WriteOnceOptions.dataStreamName(props)
-                .orElse(props.getOrDefault(DocumentOptions.INDEX, "${topic}").trim()));
+    IndexNames(OptionValues values) {
+        byTopic = parse(values.text(DocumentOptions.TOPIC_MAP));
+        format = IndexNameFormat.parse(
+                WriteOnceOptions.dataStreamName(values).orElse(values.text(DocumentOptions.INDEX)));
     }
 
     static Map<String, String> parse(String pairs) {

@@ -1,17 +1,15 @@
 package io.effectivelyonce.elasticsearch.config;
 
-import static io.effectivelyonce.core.config.OptionText.text;
-
 import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.config.OptionGroup;
+import io.effectivelyonce.core.config.OptionRules;
+import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.elasticsearch.index.IndexOptions;
 import io.effectivelyonce.elasticsearch.index.WriteTarget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 
@@ -19,10 +17,11 @@ import org.apache.kafka.common.config.ConfigDef.Importance;
 final class WriteOnceOptions {
     static final String METHOD = "write.method";
     static final String TIMESTAMP_FIELD = "data.stream.timestamp.field";
-    private static final String TYPE = "data.stream.type";
+    static final String TYPE = "data.stream.type";
     private static final String DATASET = "data.stream.dataset";
     private static final String NAMESPACE = "data.stream.namespace";
 
+    private static final String DEFAULT_NAMESPACE = "${topic}";
     private static final String UPSERTS =
             "upsert is not supported, because the server can't protect partial updates with versions. Removing this option is"
                     + " safe only if each record has its whole document. If other topics or programs add fields to the same documents, each"
@@ -59,7 +58,7 @@ final class WriteOnceOptions {
                 .add(
                         NAMESPACE,
                         ConfigDef.Type.STRING,
-                        "${topic}",
+                        DEFAULT_NAMESPACE,
                         null,
                         Importance.LOW,
                         "The third part of the name that data.stream.type begins.")
@@ -73,60 +72,53 @@ final class WriteOnceOptions {
                                 + " the record's timestamp.");
     }
 
-    static WriteTarget target(Map<String, String> props) {
-        if (!text(props, METHOD).equalsIgnoreCase("create")) {
+    static WriteTarget target(OptionValues values) {
+        if (!values.is(METHOD, "create")) {
             return WriteTarget.SINGLE_INDEX;
         }
-        return dataStreamName(props).isPresent() ? WriteTarget.DATA_STREAM : WriteTarget.ANY;
+        return dataStreamName(values).isPresent() ? WriteTarget.DATA_STREAM : WriteTarget.ANY;
     }
 
-    /** The format of the name that the options for data streams give, if they are set. */
-    static Optional<String> dataStreamName(Map<String, String> props) {
-        String type = text(props, TYPE);
-        String namespace = text(props, NAMESPACE).isEmpty() ? "${topic}" : text(props, NAMESPACE);
-        return type.isEmpty() || type.equalsIgnoreCase("none")
+    /** Returns the format of the name that the options for data streams give, if these options are set. */
+    static Optional<String> dataStreamName(OptionValues values) {
+        String prefix = (values.text(TYPE) + "-" + values.text(DATASET) + "-").toLowerCase(Locale.ROOT);
+        return values.is(TYPE, "", "none")
                 ? Optional.empty()
-                : Optional.of((type + "-" + text(props, DATASET) + "-").toLowerCase(Locale.ROOT) + namespace);
+                : Optional.of(prefix + values.optional(NAMESPACE).orElse(DEFAULT_NAMESPACE));
     }
 
-    static Map<String, String> problems(Map<String, String> props) {
-        Map<String, String> problems = new TreeMap<>();
-        if (text(props, METHOD).equalsIgnoreCase("upsert")
-                && !text(props, DocumentOptions.KEY_IGNORE).equalsIgnoreCase("true")) {
-            problems.put(METHOD, UPSERTS);
+    static void check(OptionValues values, OptionRules rules) {
+        if (values.is(METHOD, "upsert") && !values.getBoolean(DocumentOptions.KEY_IGNORE)) {
+            rules.report(METHOD, UPSERTS);
         }
-        boolean named = dataStreamName(props).isPresent();
-        if (named == text(props, DATASET).isEmpty()) {
-            problems.put(DATASET, "belongs together with " + TYPE + "; set both or neither");
+        Optional<String> dataStream = dataStreamName(values);
+        if (dataStream.isPresent() != values.isSet(DATASET)) {
+            rules.refuse(DATASET, "belongs together with " + TYPE + "; set both or neither");
         }
-        if (named && !text(props, DocumentOptions.INDEX).isEmpty()) {
-            problems.put(TYPE, "can't be combined with " + DocumentOptions.INDEX + "; remove one of the two");
-        }
-        try {
-            dataStreamName(props).ifPresent(IndexNameFormat::parse);
-        } catch (IllegalArgumentException e) {
-            problems.put(TYPE, e.getMessage());
-        }
-        if (target(props).writesOnce()) {
-            changingOptions(props)
-                    .forEach(key -> problems.put(
+        if (target(values).writesOnce()) {
+            changingOptions(values)
+                    .forEach(key -> rules.refuse(
                             key,
                             "can't be combined with " + METHOD
                                     + "=create, which never changes or deletes a document; remove one of the two"));
-        } else if (named) {
-            problems.put(TYPE, "a data stream takes no writes with versions" + IndexOptions.WRITE_ONCE_REMEDY);
+        } else if (dataStream.isPresent()) {
+            rules.report(TYPE, "a data stream takes no writes with versions" + IndexOptions.WRITE_ONCE_REMEDY);
         }
-        return problems;
+        if (dataStream.isPresent()) {
+            rules.parse(TYPE, type -> IndexNameFormat.parse(dataStream.get()));
+            rules.ifSet(TYPE).excludes(DocumentOptions.INDEX);
+        }
     }
 
-    private static List<String> changingOptions(Map<String, String> props) {
+    /** Returns the options that are set and that change or delete existing documents. */
+    private static List<String> changingOptions(OptionValues values) {
         List<String> keys = new ArrayList<>(List.of(
                 DocumentOptions.VERSION_FROM,
                 DocumentOptions.VERSION_HEADER,
                 DocumentOptions.VERSION_TYPE,
                 DocumentOptions.DELETE_WHEN_FROM));
-        keys.removeIf(key -> text(props, key).isEmpty());
-        if (text(props, DocumentOptions.ON_NULL).equalsIgnoreCase("delete")) {
+        keys.removeIf(key -> !values.isSet(key));
+        if (values.is(DocumentOptions.ON_NULL, "delete")) {
             keys.add(DocumentOptions.ON_NULL);
         }
         return keys;

@@ -2,11 +2,11 @@ package io.effectivelyonce.elasticsearch.index;
 
 import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.config.OptionGroup;
+import io.effectivelyonce.core.config.OptionRules;
+import io.effectivelyonce.core.config.OptionValues;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigDef.Range;
@@ -96,47 +96,40 @@ public final class IndexOptions {
      * @param likeSchema whether documents are written as {@link SchemaMapping} expects them
      */
     public static IndexRequirements rules(
-            AbstractConfig values,
+            OptionValues values,
             String versionSource,
             String versionKey,
             boolean deletes,
             boolean likeSchema,
             WriteTarget target) {
-        long gcDeletes = values.getLong(GC_DELETES);
+
         CreateIndexRequest creation = new CreateIndexRequest(json(values, SETTINGS), json(values, MAPPING));
         return new IndexRequirements(
                 versionSource,
                 versionKey,
-                values.getString(ON_OTHER_SOURCE).equalsIgnoreCase("accept"),
+                values.is(ON_OTHER_SOURCE, "accept"),
                 deletes,
-                gcDeletes < 0 ? Optional.empty() : Optional.of(Duration.ofMillis(gcDeletes)),
+                values.getTimeLimit(GC_DELETES),
                 values.getBoolean(CREATE) ? Optional.of(creation) : Optional.empty(),
                 derivedFields(values, likeSchema && creation.mapping().isEmpty()),
                 target,
-                !values.getString(PIPELINE).isEmpty());
+                !values.text(PIPELINE).isEmpty());
     }
 
-    private static DerivedFields derivedFields(AbstractConfig values, boolean all) {
+    private static DerivedFields derivedFields(OptionValues values, boolean all) {
         if (values.getBoolean(SCHEMA_IGNORE)) {
             return DerivedFields.NONE;
         }
         return all ? DerivedFields.ALL : DerivedFields.FRACTIONAL;
     }
 
-    /** Options that can't be combined, each with the reason. */
-    public static Map<String, String> problems(Map<String, String> props) {
-        Map<String, String> problems = new TreeMap<>();
-        if ("false".equalsIgnoreCase(props.getOrDefault(CREATE, "true").trim())) {
-            for (String key : new String[] {SETTINGS, MAPPING}) {
-                if (!props.getOrDefault(key, "").isBlank()) {
-                    problems.put(key, "has no effect with " + CREATE + "=false; remove one of the two");
-                }
-            }
-        }
-        return problems;
+    /** Checks the rules between these options. */
+    public static void check(OptionRules rules) {
+        rules.ifSet(SETTINGS).hasNoEffectWithout(CREATE, "true");
+        rules.ifSet(MAPPING).hasNoEffectWithout(CREATE, "true");
     }
 
-    private static Map<String, Object> json(AbstractConfig values, String key) {
-        return JsonOptionValidator.read(key, values.getString(key));
+    private static Map<String, Object> json(OptionValues values, String key) {
+        return JsonOptionValidator.read(key, values.text(key));
     }
 }

@@ -1,6 +1,6 @@
 package io.effectivelyonce.http.auth;
 
-import io.effectivelyonce.core.config.ChoiceValidator;
+import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.httpcommon.StatusCodes;
 import java.io.IOException;
 import java.net.URI;
@@ -8,9 +8,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigException;
-import org.apache.kafka.common.config.types.Password;
 
 /**
  * The credentials for the receiver.
@@ -31,23 +29,20 @@ public record CredentialsConfig(
         Optional<String> webhookPrefix,
         Optional<HmacConfig> hmac) {
 
-    public static CredentialsConfig of(AbstractConfig values) {
-        AuthType type = ChoiceValidator.parse(AuthType.class, values, CredentialOptions.TYPE);
+    public static CredentialsConfig of(OptionValues values) {
+        AuthType type = values.getChoice(CredentialOptions.TYPE, AuthType.class);
         Map<String, String> secrets = new HashMap<>();
         for (String option : CredentialOptions.IN_FILE) {
-            Object value = values.values().get(option);
-            secrets.put(option, value instanceof Password password ? password.value() : (String) value);
+            secrets.put(option, values.text(option));
         }
-        String file = values.getString(CredentialOptions.FILE);
+        String file = values.text(CredentialOptions.FILE);
         return new CredentialsConfig(
                 type,
                 secrets,
-                file.isEmpty() ? Optional.empty() : Optional.of(Path.of(file)),
-                values.getString(CredentialOptions.API_KEY_NAME),
+                values.optional(CredentialOptions.FILE).map(Path::of),
+                values.text(CredentialOptions.API_KEY_NAME),
                 type == AuthType.OAUTH2 ? Optional.of(oauth(values)) : Optional.empty(),
-                signs(secrets, file)
-                        ? Optional.of(values.getString(CredentialOptions.WEBHOOK_PREFIX))
-                        : Optional.empty(),
+                signs(secrets, file) ? Optional.of(values.text(CredentialOptions.WEBHOOK_PREFIX)) : Optional.empty(),
                 HmacConfig.of(values));
     }
 
@@ -61,18 +56,18 @@ public record CredentialsConfig(
         }
     }
 
-    private static OAuthConfig oauth(AbstractConfig values) {
+    private static OAuthConfig oauth(OptionValues values) {
         return new OAuthConfig(
-                URI.create(values.getString(CredentialOptions.TOKEN_URL)),
-                values.getString(CredentialOptions.SCOPE),
-                values.getString(CredentialOptions.AUTH_MODE).equalsIgnoreCase("url"),
+                URI.create(values.text(CredentialOptions.TOKEN_URL)),
+                values.text(CredentialOptions.SCOPE),
+                values.is(CredentialOptions.AUTH_MODE, "url"),
                 values.getBoolean(CredentialOptions.RAW),
-                values.getPassword(CredentialOptions.FIELDS).value(),
+                values.text(CredentialOptions.FIELDS),
                 TokenHeaders.parse(
-                        values.getPassword(CredentialOptions.TOKEN_HEADERS).value(),
-                        values.getString(CredentialOptions.TOKEN_HEADER_SEPARATOR)),
-                values.getString(CredentialOptions.TOKEN_PROPERTY),
-                StatusCodes.parse(values.getString(CredentialOptions.RENEW_ON)));
+                        values.text(CredentialOptions.TOKEN_HEADERS),
+                        values.text(CredentialOptions.TOKEN_HEADER_SEPARATOR)),
+                values.text(CredentialOptions.TOKEN_PROPERTY),
+                StatusCodes.parse(values.text(CredentialOptions.RENEW_ON)));
     }
 
     /** Doesn't show the secrets. */

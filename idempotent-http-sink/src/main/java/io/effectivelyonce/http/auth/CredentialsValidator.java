@@ -1,92 +1,99 @@
 package io.effectivelyonce.http.auth;
 
+import io.effectivelyonce.core.config.OptionRules;
+import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.httpcommon.HeaderSyntax;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
-import java.util.TreeMap;
 
 /** Checks that the credentials for {@code auth.type} are set, and no others. */
 public final class CredentialsValidator {
+    /** The options that each type of credentials requires. The last option of each list is the secret. */
     private static final Map<AuthType, List<String>> REQUIRED = Map.of(
-            AuthType.NONE, List.of(),
             AuthType.BASIC, List.of(CredentialOptions.USER, CredentialOptions.PASSWORD),
             AuthType.BEARER, List.of(CredentialOptions.BEARER_TOKEN),
             AuthType.API_KEY, List.of(CredentialOptions.API_KEY),
             AuthType.OAUTH2,
                     List.of(CredentialOptions.TOKEN_URL, CredentialOptions.CLIENT_ID, CredentialOptions.CLIENT_SECRET));
 
-    private final Map<String, String> props;
-    private final Map<String, String> problems = new TreeMap<>();
-    private Properties file = new Properties();
+    private final OptionValues values;
+    private final OptionRules rules;
 
-    private CredentialsValidator(Map<String, String> props) {
-        this.props = props;
+    /** The entries of the credentials file, which override the options. */
+    private final Properties file;
+
+    private CredentialsValidator(OptionValues values, OptionRules rules) {
+        this.values = values;
+        this.rules = rules;
+        this.file = values.optional(CredentialOptions.FILE)
+                .map(name -> readFile(name, rules))
+                .orElseGet(Properties::new);
     }
 
-    public static Map<String, String> problems(Map<String, String> props) {
-        CredentialsValidator validator = new CredentialsValidator(props);
-        validator.readFile();
-        if (validator.problems.isEmpty()) {
-            validator.type();
-            validator.headers();
-            validator.webhooks();
-            validator.hmac();
+    public static void check(OptionValues values, OptionRules rules) {
+        CredentialsValidator validator = new CredentialsValidator(values, rules);
+        if (rules.areValid(CredentialOptions.FILE)) {
+            if (rules.areValid(CredentialOptions.TYPE)) {
+                validator.checkType();
+            }
+            validator.checkFormats();
+            validator.checkHmac();
         }
-        return validator.problems;
     }
 
-    private void readFile() {
-        String name = text(CredentialOptions.FILE);
-        if (name.isEmpty()) {
-            return;
-        }
+    private static Properties readFile(String name, OptionRules rules) {
         try {
-            file = CredentialsFile.read(Path.of(name));
-        } catch (IOException | IllegalArgumentException e) {
-            problems.put(CredentialOptions.FILE, "must be a readable properties file on every worker");
-            return;
-        }
-        for (String entry : file.stringPropertyNames()) {
-            if (!CredentialOptions.IN_FILE.contains(entry)) {
-                problems.put(
+            Properties entries = CredentialsFile.read(Path.of(name));
+            if (!CredentialOptions.IN_FILE.containsAll(entries.stringPropertyNames())) {
+                rules.refuse(
                         CredentialOptions.FILE,
                         "has an entry that isn't one of " + String.join(", ", CredentialOptions.IN_FILE));
             }
+            return entries;
+        } catch (IOException | IllegalArgumentException e) {
+            rules.refuse(CredentialOptions.FILE, "must be a readable properties file on every worker");
+            return new Properties();
         }
     }
 
-    private void type() {
-        String word = props.getOrDefault(CredentialOptions.TYPE, "NONE").trim();
-        if (Arrays.stream(AuthType.values()).noneMatch(each -> each.name().equalsIgnoreCase(word))) {
-            return; // reported by the definition of the option
-        }
-        AuthType type = AuthType.valueOf(word.toUpperCase(Locale.ROOT));
-        for (String option : REQUIRED.get(type)) {
+    private void checkType() {
+        AuthType chosen = values.getChoice(CredentialOptions.TYPE, AuthType.class);
+        for (String option : REQUIRED.getOrDefault(chosen, List.of())) {
             if (!isSet(option)) {
-                problems.put(option, "is required for " + CredentialOptions.TYPE + "=" + type);
+                rules.refuse(option, "is required for " + CredentialOptions.TYPE + "=" + chosen);
             }
         }
-        REQUIRED.forEach((other, options) -> {
-            String first = options.isEmpty() ? "" : options.get(options.size() - 1);
-            if (other != type && !first.isEmpty() && isSet(first)) {
-                problems.put(
-                        first,
-                        "has no effect with " + CredentialOptions.TYPE + "=" + type + "; set it to " + other
+        REQUIRED.forEach((type, options) -> {
+            String secret = options.get(options.size() - 1);
+            if (type != chosen && isSet(secret)) {
+                rules.refuse(
+                        secret,
+                        "has no effect with " + CredentialOptions.TYPE + "=" + chosen + "; set it to " + type
                                 + ", or remove this");
             }
         });
-        String url = text(CredentialOptions.TOKEN_URL);
-        if (!url.isEmpty() && !isUrl(url)) {
-            problems.put(
+    }
+
+    private void checkFormats() {
+        if (values.isSet(CredentialOptions.TOKEN_URL) && !isUrl(values.text(CredentialOptions.TOKEN_URL))) {
+            rules.refuse(
                     CredentialOptions.TOKEN_URL,
-                    "must start with http:// or https:// and name a host, without credentials, as in"
-                            + " https://login.example.com/oauth2/token");
+                    "must start with http:// or https:// and name a host, without credentials, as in https://login.example.com/oauth2/token");
+        }
+        if (!HeaderSyntax.isName(values.text(CredentialOptions.API_KEY_NAME))) {
+            rules.refuse(CredentialOptions.API_KEY_NAME, "is not a valid header name");
+        }
+        rules.parse(
+                CredentialOptions.TOKEN_HEADERS,
+                headers -> TokenHeaders.parse(headers, values.text(CredentialOptions.TOKEN_HEADER_SEPARATOR)));
+        if (isSet(CredentialOptions.WEBHOOK_SECRETS)) {
+            rules.parse(
+                    CredentialOptions.WEBHOOK_SECRETS,
+                    secrets -> WebhookSecrets.parse(file.getProperty(CredentialOptions.WEBHOOK_SECRETS, secrets)));
         }
     }
 
@@ -101,52 +108,21 @@ public final class CredentialsValidator {
         }
     }
 
-    private void headers() {
-        if (!HeaderSyntax.isName(
-                props.getOrDefault(CredentialOptions.API_KEY_NAME, "x").trim())) {
-            problems.put(CredentialOptions.API_KEY_NAME, "is not a valid header name");
-        }
-        try {
-            TokenHeaders.parse(text(CredentialOptions.TOKEN_HEADERS), separator());
-        } catch (IllegalArgumentException e) {
-            problems.put(CredentialOptions.TOKEN_HEADERS, e.getMessage());
-        }
-    }
-
-    private String separator() {
-        return props.getOrDefault(CredentialOptions.TOKEN_HEADER_SEPARATOR, "|");
-    }
-
-    private void webhooks() {
-        String secrets = file.getProperty(CredentialOptions.WEBHOOK_SECRETS, text(CredentialOptions.WEBHOOK_SECRETS));
-        if (!secrets.isBlank()) {
-            try {
-                WebhookSecrets.parse(secrets);
-            } catch (IllegalArgumentException e) {
-                problems.put(CredentialOptions.WEBHOOK_SECRETS, e.getMessage());
-            }
-        }
-    }
-
-    private void hmac() {
-        if (isSet(HmacConfig.SECRET) && !HeaderSyntax.isName(text(HmacConfig.HEADER))) {
-            problems.put(
+    private void checkHmac() {
+        if (isSet(HmacConfig.SECRET) && !HeaderSyntax.isName(values.text(HmacConfig.HEADER))) {
+            rules.refuse(
                     HmacConfig.HEADER,
                     "must name the header for the signature with " + HmacConfig.SECRET + ", as in X-Hub-Signature-256");
         }
-        if (isSet(HmacConfig.HEADER) && !isSet(HmacConfig.SECRET)) {
-            problems.put(HmacConfig.SECRET, "is required with " + HmacConfig.HEADER);
+        if (values.isSet(HmacConfig.HEADER) && !isSet(HmacConfig.SECRET)) {
+            rules.refuse(HmacConfig.SECRET, "is required with " + HmacConfig.HEADER);
         }
-        if (!HeaderSyntax.isValue(text(HmacConfig.PREFIX))) {
-            problems.put(HmacConfig.PREFIX, "must be printable ASCII, as in sha256=");
+        if (!HeaderSyntax.isValue(values.text(HmacConfig.PREFIX))) {
+            rules.refuse(HmacConfig.PREFIX, "must be printable ASCII, as in sha256=");
         }
     }
 
     private boolean isSet(String option) {
-        return !file.getProperty(option, text(option)).isBlank();
-    }
-
-    private String text(String option) {
-        return props.getOrDefault(option, "").trim();
+        return !file.getProperty(option, values.text(option)).isBlank();
     }
 }

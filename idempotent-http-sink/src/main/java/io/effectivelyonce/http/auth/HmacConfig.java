@@ -2,9 +2,9 @@ package io.effectivelyonce.http.auth;
 
 import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.config.OptionGroup;
+import io.effectivelyonce.core.config.OptionValues;
 import java.util.Locale;
 import java.util.Optional;
-import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 
@@ -53,13 +53,12 @@ public record HmacConfig(String header, String algorithm, String prefix, boolean
                         "How the HMAC is written in its header.");
     }
 
-    static Optional<HmacConfig> of(AbstractConfig values) {
-        return Optional.of(values.getString(HEADER))
-                .filter(header -> !header.isEmpty())
+    static Optional<HmacConfig> of(OptionValues values) {
+        return values.optional(HEADER)
                 .map(header -> new HmacConfig(
                         header,
-                        "Hmac" + values.getString(ALGORITHM).toUpperCase(Locale.ROOT),
-                        values.getString(PREFIX),
-                        values.getString(ENCODING).equalsIgnoreCase("base64")));
+                        "Hmac" + values.text(ALGORITHM).toUpperCase(Locale.ROOT),
+                        values.text(PREFIX),
+                        values.is(ENCODING, "base64")));
     }
 }

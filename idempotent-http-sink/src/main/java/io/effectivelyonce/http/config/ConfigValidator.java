@@ -1,5 +1,17 @@
 package io.effectivelyonce.http.config;
 
+import static io.effectivelyonce.http.auth.CredentialOptions.API_KEY_NAME;
+import static io.effectivelyonce.http.auth.CredentialOptions.WEBHOOK_SECRETS;
+import static io.effectivelyonce.http.config.DeliveryOptions.ON_UNKNOWN;
+import static io.effectivelyonce.http.config.DeliveryOptions.RECONCILE_TEXT;
+import static io.effectivelyonce.http.config.DeliveryOptions.RECONCILE_URL;
+import static io.effectivelyonce.http.config.DeliveryOptions.TABLE;
+import static io.effectivelyonce.http.config.IdempotencyOptions.BODY_FIELD;
+import static io.effectivelyonce.http.config.RequestOptions.BODY;
+import static io.effectivelyonce.http.config.RequestOptions.BODY_FORMAT;
+
+import io.effectivelyonce.core.config.OptionRules;
+import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.database.DriverSettingsValidator;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.http.auth.CredentialOptions;
@@ -7,184 +19,115 @@ import io.effectivelyonce.http.auth.CredentialsValidator;
 import io.effectivelyonce.http.config.RequestConfig.BodyFormat;
 import io.effectivelyonce.http.template.UrlTemplate;
 import io.effectivelyonce.httpcommon.HeaderSyntax;
-import io.effectivelyonce.httpcommon.HttpSettings;
 import io.effectivelyonce.httpcommon.HttpSettingsValidator;
 import io.effectivelyonce.sink.selector.RecordTemplate;
-import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.function.Consumer;
 
-/** Checks required choices and combinations of options, which the definitions of single options can't check. */
-public final class ConfigValidator {
-    private final Map<String, String> props;
-    private final Map<String, String> problems = new LinkedHashMap<>();
+/** Checks the rules between the sink's options. These checks contact neither the receiver nor the database. */
+final class ConfigValidator {
+    private ConfigValidator() {}
 
-    private ConfigValidator(Map<String, String> props) {
-        this.props = props;
-    }
+    static void check(OptionValues values, OptionRules rules) {
+        rules.parse(RequestOptions.URL, UrlTemplate::parse);
+        checkBody(values, rules);
+        TemplateOptions.check(values, rules);
+        CredentialsValidator.check(values, rules);
+        checkHeaders(values, rules);
+        checkIdempotencyKey(values, rules);
+        checkSuccessStatuses(values, rules);
+        checkDeliveryTable(values, rules);
+        checkReconciliation(values, rules);
 
-    /**
-     * The problems, by the option that causes them.
-     *
-     * @param props the configuration, without aliases
-     */
-    public static Map<String, String> problems(Map<String, String> props) {
-        ConfigValidator validator = new ConfigValidator(props);
-        if (props.containsKey(RequestOptions.URL)) { // otherwise its definition reports that it is missing
-            validator.parse(RequestOptions.URL, UrlTemplate::parse);
-        }
-        if (validator.isSet(DeliveryOptions.RECONCILE_URL)) {
-            validator.parse(DeliveryOptions.RECONCILE_URL, UrlTemplate::parse);
-        }
-        validator.body();
-        validator.problems.putAll(TemplateOptions.problems(props));
-        validator.headers();
-        validator.idempotencyKey();
-        validator.successes();
-        validator.delivery();
-        CredentialsValidator.problems(props).forEach(validator.problems::putIfAbsent);
-        validator.tls();
-        OtherSinkKeys.problems(props).forEach(validator.problems::putIfAbsent);
-        return validator.problems;
-    }
-
-    private void parse(String option, Consumer<String> parser) {
-        try {
-            parser.accept(text(option));
-        } catch (IllegalArgumentException e) {
-            problems.put(option, e.getMessage());
+        OtherSinkKeys.check(values, rules);
+        if (rules.areValid(RequestOptions.URL)) {
+            List<String> urls = List.of(values.text(RequestOptions.URL), values.text(CredentialOptions.TOKEN_URL));
+            HttpSettingsValidator.check(ClientOptions.settings(values.configured()), rules, RequestOptions.URL, urls);
         }
     }
 
-    private void body() {
-        BodyFormat format = format();
-        if (!isSet(RequestOptions.BODY)) {
+    private static void checkBody(OptionValues values, OptionRules rules) {
+        if (!values.isSet(BODY)) {
             return;
         }
-        parse(RequestOptions.BODY, body -> BodyTemplates.parse(format, body));
+        if (rules.areValid(BODY_FORMAT)) {
+            rules.parse(BODY, body -> BodyTemplates.parse(values.getChoice(BODY_FORMAT, BodyFormat.class), body));
+        }
         for (String option : List.of(RequestOptions.PREFIX, RequestOptions.SUFFIX)) {
-            if (isSet(option)) {
-                problems.put(
-                        option,
-                        "applies only if the body is the record's value; add the text to " + RequestOptions.BODY);
+            if (values.isSet(option)) {
+                rules.refuse(option, "applies only if the body is the record's value; add the text to " + BODY);
             }
         }
     }
 
-    /** An unknown format is reported by the definition of the option. */
-    private BodyFormat format() {
-        String format = text(RequestOptions.BODY_FORMAT);
-        return Arrays.stream(BodyFormat.values())
-                .filter(each -> each.name().equalsIgnoreCase(format))
-                .findFirst()
-                .orElse(BodyFormat.JSON);
-    }
-
-    private void headers() {
-        HeaderTemplates headers = HeaderTemplates.of(props);
-        problems.putAll(headers.problems());
-        if (headers.has("Authorization") && !text(CredentialOptions.TYPE).matches("(?i)|NONE")) {
-            problems.put(
+    private static void checkHeaders(OptionValues values, OptionRules rules) {
+        HeaderTemplates headers = HeaderTemplates.of(values.configured());
+        rules.report(headers.problems());
+        if (headers.has("Authorization") && !values.is(CredentialOptions.TYPE, "NONE")) {
+            rules.refuse(
                     CredentialOptions.TYPE,
                     "sets the header Authorization, which is already in the headers; remove one of the two");
         }
-        if (text(CredentialOptions.TYPE).equalsIgnoreCase("API_KEY")
-                && headers.has(props.getOrDefault(CredentialOptions.API_KEY_NAME, "X-API-KEY"))) {
-            problems.put(
-                    CredentialOptions.API_KEY_NAME, "is already in the headers, with another value; remove it there");
+        if (values.is(CredentialOptions.TYPE, "API_KEY") && headers.has(values.text(API_KEY_NAME))) {
+            rules.refuse(API_KEY_NAME, "is already in the headers, with another value; remove it there");
         }
-        String key = text(IdempotencyOptions.HEADER);
-        if (!key.isEmpty() && headers.has(key)) {
-            problems.put(IdempotencyOptions.HEADER, "is already in the headers, with another value; remove it there");
+        if (headers.has(values.text(IdempotencyOptions.HEADER))) {
+            rules.refuse(IdempotencyOptions.HEADER, "is already in the headers, with another value; remove it there");
         }
     }
 
-    private void idempotencyKey() {
-        String header = text(IdempotencyOptions.HEADER);
-        if (!header.isEmpty() && !HeaderSyntax.isName(header)) {
-            problems.put(IdempotencyOptions.HEADER, "is not a valid header name");
+    private static void checkIdempotencyKey(OptionValues values, OptionRules rules) {
+        if (values.isSet(IdempotencyOptions.HEADER) && !HeaderSyntax.isName(values.text(IdempotencyOptions.HEADER))) {
+            rules.refuse(IdempotencyOptions.HEADER, "is not a valid header name");
         }
-        if (isSet(IdempotencyOptions.BODY_FIELD) && format() == BodyFormat.STRING) {
-            problems.put(
-                    IdempotencyOptions.BODY_FIELD,
-                    "needs a body with fields; set " + RequestOptions.BODY_FORMAT + "=json or form");
+        if (values.isSet(BODY_FIELD) && values.is(BODY_FORMAT, "string")) {
+            rules.refuse(BODY_FIELD, "needs a body with fields; set " + BODY_FORMAT + "=json or form");
         }
-        if (header.isEmpty()
-                && !isSet(IdempotencyOptions.BODY_FIELD)
-                && !isSet(CredentialOptions.WEBHOOK_SECRETS)
-                && isSet(IdempotencyOptions.PREFIX)) {
-            problems.put(
+        boolean sendsKey =
+                values.isSet(IdempotencyOptions.HEADER) || values.isSet(BODY_FIELD) || values.isSet(WEBHOOK_SECRETS);
+        if (values.isSet(IdempotencyOptions.PREFIX) && !sendsKey) {
+            rules.refuse(
                     IdempotencyOptions.PREFIX,
-                    "has no effect without a key; set " + IdempotencyOptions.HEADER + " to the header that the receiver"
-                            + " documents");
+                    "has no effect without a key; set " + IdempotencyOptions.HEADER
+                            + " to the header that the receiver documents");
         }
     }
 
-    /** An empty list is valid only if rules define what a success is. */
-    private void successes() {
-        boolean none = text(RetryOptions.SUCCESS).replace(",", "").isBlank() && props.containsKey(RetryOptions.SUCCESS);
-        if (none && !text(RetryOptions.RULES).toLowerCase(Locale.ROOT).contains("success:")) {
-            problems.put(
+    /** An empty list of statuses is valid only if the response rules define what a success is. */
+    private static void checkSuccessStatuses(OptionValues values, OptionRules rules) {
+        boolean none = values.text(RetryOptions.SUCCESS).replace(",", "").isBlank();
+        if (none && !values.text(RetryOptions.RULES).toLowerCase(Locale.ROOT).contains("success:")) {
+            rules.refuse(
                     RetryOptions.SUCCESS,
                     "is empty, so no request could ever succeed; remove it to use the default, or set "
                             + RetryOptions.RULES + "=success:200");
         }
     }
 
-    private void delivery() {
-        boolean table = isSet(DeliveryOptions.TABLE);
-        String onUnknown = text(DeliveryOptions.ON_UNKNOWN).toLowerCase(Locale.ROOT);
-        if (!table && !onUnknown.isEmpty() && !onUnknown.equals("resend")) {
-            problems.put(
-                    DeliveryOptions.ON_UNKNOWN,
-                    "can only be " + onUnknown + " with a " + DeliveryOptions.TABLE
+    private static void checkDeliveryTable(OptionValues values, OptionRules rules) {
+        rules.ifSet(TABLE).requires(DeliveryOptions.URL);
+        rules.ifSet(DeliveryOptions.URL).requires(TABLE, "name a table, such as deliveries");
+        values.optional(DeliveryOptions.URL)
+                .flatMap(new DriverSettingsValidator(DeliveryOptions.NAMES)::urlProblem)
+                .ifPresent(problem -> rules.report(DeliveryOptions.URL, problem));
+        if (values.isSet(TABLE)) {
+            rules.parse(TABLE, TableName::parse);
+        } else if (!values.is(ON_UNKNOWN, "", "resend")) {
+            rules.refuse(
+                    ON_UNKNOWN,
+                    "can only be " + values.text(ON_UNKNOWN) + " with a " + TABLE
                             + ": without one, it is unknown after a crash which requests were sent");
         }
-        if (table && !isSet(DeliveryOptions.URL)) {
-            problems.put(DeliveryOptions.URL, "is required with " + DeliveryOptions.TABLE);
-        } else if (!table && isSet(DeliveryOptions.URL)) {
-            problems.put(DeliveryOptions.TABLE, "is required with " + DeliveryOptions.URL + ", as in deliveries");
-        }
-        if (isSet(DeliveryOptions.URL)) {
-            new DriverSettingsValidator(DeliveryOptions.NAMES)
-                    .urlProblem(text(DeliveryOptions.URL))
-                    .ifPresent(problem -> problems.put(DeliveryOptions.URL, problem));
-        }
-        if (table) {
-            parse(DeliveryOptions.TABLE, TableName::parse);
-        }
-        boolean reconciles = onUnknown.equals("reconcile");
-        if (reconciles && !isSet(DeliveryOptions.RECONCILE_URL)) {
-            problems.put(
-                    DeliveryOptions.RECONCILE_URL, "is required with " + DeliveryOptions.ON_UNKNOWN + "=reconcile");
-        } else if (!reconciles && isSet(DeliveryOptions.RECONCILE_URL)) {
-            problems.putIfAbsent(
-                    DeliveryOptions.ON_UNKNOWN,
-                    "must be reconcile for " + DeliveryOptions.RECONCILE_URL + " to have an effect");
-        }
-        parse(DeliveryOptions.RECONCILE_TEXT, RecordTemplate::parse);
     }
 
-    private void tls() {
-        if (problems.containsKey(RequestOptions.URL)) {
-            return;
+    private static void checkReconciliation(OptionValues values, OptionRules rules) {
+        rules.ifEquals(ON_UNKNOWN, "reconcile").requires(RECONCILE_URL);
+        rules.parse(RECONCILE_TEXT, RecordTemplate::parse);
+        if (values.isSet(RECONCILE_URL)) {
+            rules.parse(RECONCILE_URL, UrlTemplate::parse);
+            if (!values.is(ON_UNKNOWN, "reconcile")) {
+                rules.refuse(ON_UNKNOWN, "must be reconcile for " + RECONCILE_URL + " to have an effect");
+            }
         }
-        HttpSettings settings = ClientOptions.settings(props);
-        List<String> urls = List.of(text(RequestOptions.URL), text(CredentialOptions.TOKEN_URL));
-        HttpSettingsValidator.problems(settings, RequestOptions.URL, urls).forEach(problems::putIfAbsent);
-        if (problems.isEmpty()) {
-            problems.putAll(HttpSettingsValidator.fileProblems(settings, urls));
-        }
-    }
-
-    private boolean isSet(String option) {
-        return !text(option).isEmpty();
-    }
-
-    private String text(String option) {
-        return props.getOrDefault(option, "").trim();
     }
 }

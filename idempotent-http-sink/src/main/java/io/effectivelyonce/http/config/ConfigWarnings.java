@@ -1,11 +1,11 @@
 package io.effectivelyonce.http.config;
 
+import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.http.auth.CredentialOptions;
 import io.effectivelyonce.http.config.RequestConfig.BodyFormat;
 import io.effectivelyonce.http.config.RequestConfig.NullValues;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /** Warnings about valid but risky configurations. They are logged when a configuration is validated and when a task starts. */
 final class ConfigWarnings {
@@ -14,12 +14,13 @@ final class ConfigWarnings {
 
     private ConfigWarnings() {}
 
-    static List<String> of(HttpSinkConfig config, Map<String, String> props) {
+    static List<String> of(OptionValues values) {
+        HttpSinkConfig config = new HttpSinkConfig(values);
         List<String> warnings = new ArrayList<>();
-        if (props.containsKey(RequestOptions.BODY_FORMAT)
+        if (values.isConfigured(RequestOptions.BODY_FORMAT)
                 && config.request().format() == BodyFormat.JSON
-                && !props.containsKey(RequestOptions.BODY)
-                && !props.containsKey(RequestOptions.AS_ARRAY)) {
+                && !values.isConfigured(RequestOptions.BODY)
+                && !values.isConfigured(RequestOptions.AS_ARRAY)) {
             warnings.add(RequestOptions.BODY_FORMAT
                     + "=json sends a plain object, where Confluent's connector sends an array of one; set "
                     + RequestOptions.AS_ARRAY + " to true for that, or to false");
@@ -45,24 +46,24 @@ final class ConfigWarnings {
                     + " leave it out for the default");
         }
         if (config.request().format() == BodyFormat.FORM
-                && props.getOrDefault(RequestOptions.BODY, "").contains("=+")) {
+                && values.text(RequestOptions.BODY).contains("=+")) {
             warnings.add(RequestOptions.BODY
                     + " has a value that begins with +, which means a space in a form; write %2B for"
                     + " a plus sign, as in phone numbers");
         }
-        TemplateOptions.warning(props).ifPresent(warnings::add);
-        if (props.getOrDefault(CredentialOptions.BEARER_TOKEN, "").matches("(?is)\\s*bearer\\s.*")) {
+        TemplateOptions.warning(values).ifPresent(warnings::add);
+        if (values.text(CredentialOptions.BEARER_TOKEN).matches("(?is)\\s*bearer\\s.*")) {
             warnings.add(CredentialOptions.BEARER_TOKEN
                     + " begins with the word Bearer, which the sink adds itself; remove it");
         }
-        warnings.addAll(aboutMemory(config, props));
+        warnings.addAll(aboutDeduplication(config, values));
         return warnings;
     }
 
-    private static List<String> aboutMemory(HttpSinkConfig config, Map<String, String> props) {
+    private static List<String> aboutDeduplication(HttpSinkConfig config, OptionValues values) {
         List<String> warnings = new ArrayList<>();
         boolean table = config.deliveryTable().isPresent();
-        if (table && !config.namesConsumer() && props.containsKey("dedupe.consumer")) {
+        if (table && !config.namesConsumer() && values.isConfigured("dedupe.consumer")) {
             warnings.add(
                     "dedupe.consumer has no effect in this sink, so requests are recorded under the connector's name; set "
                             + DeliveryOptions.CONSUMER + " to the name that its rows have");
@@ -72,7 +73,7 @@ final class ConfigWarnings {
                     "the keys are made of offsets, so the receiver would ignore the new events of a recreated topic; set "
                             + DeliveryOptions.TABLE + ", with which the sink notices that");
         }
-        if (!table && !props.getOrDefault(DeliveryOptions.RESPONSE_FIELDS, "").isBlank()) {
+        if (!table && values.isSet(DeliveryOptions.RESPONSE_FIELDS)) {
             warnings.add(DeliveryOptions.RESPONSE_FIELDS + " has no effect without " + DeliveryOptions.TABLE);
         }
         return warnings;

@@ -44,8 +44,9 @@ final class HeaderTemplates {
 
     private HeaderTemplates(Map<String, String> props) {
         this.props = props;
-        list(RequestOptions.HEADERS, text(RequestOptions.HEADER_SEPARATOR, "|"));
-        list(SENSITIVE, text(SENSITIVE_SEPARATOR, text(RequestOptions.HEADER_SEPARATOR, "|")));
+        String separator = text(RequestOptions.HEADER_SEPARATOR, RequestOptions.DEFAULT_SEPARATOR);
+        list(RequestOptions.HEADERS, separator);
+        list(SENSITIVE, text(SENSITIVE_SEPARATOR, separator));
         list(ADDITIONAL, ",");
         single(CONTENT_TYPE, "Content-Type");
         single(AUTHORIZATION, "Authorization");

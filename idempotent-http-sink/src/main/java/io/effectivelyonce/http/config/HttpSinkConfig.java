@@ -1,7 +1,7 @@
 package io.effectivelyonce.http.config;
 
 import io.effectivelyonce.core.RetryConfig;
-import io.effectivelyonce.core.config.ChoiceValidator;
+import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.http.auth.CredentialsConfig;
 import io.effectivelyonce.http.config.RequestConfig.BodyFormat;
 import io.effectivelyonce.http.config.RequestConfig.NullValues;
@@ -21,11 +21,9 @@ import io.effectivelyonce.sink.selector.RecordTemplate;
 import io.effectivelyonce.sink.selector.Selector;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigException;
 
 /** The parsed and validated configuration of a connector. */
@@ -34,15 +32,19 @@ public final class HttpSinkConfig {
     private static final long BUFFERED_BYTES = 16L * 1024 * 1024;
 
     private final Map<String, String> props;
-    private final AbstractConfig values;
+    private final OptionValues values;
     private final String name;
 
     /**
      * @throws ConfigException naming the option, if a value is invalid or missing
      */
     public HttpSinkConfig(Map<String, String> configured) {
-        this.values = HttpSinkOptions.INSTANCE.parse(configured);
-        this.props = values.originalsStrings();
+        this(HttpSinkOptions.INSTANCE.parse(configured));
+    }
+
+    HttpSinkConfig(OptionValues values) {
+        this.values = values;
+        this.props = values.configured();
         this.name = props.getOrDefault("name", "http");
     }
 
@@ -54,76 +56,76 @@ public final class HttpSinkConfig {
     public ReceiverConfig receiver() {
         double rate = values.getDouble(ReceiverOptions.RATE);
         return new ReceiverConfig(
-                Duration.ofMillis(values.getInt(ReceiverOptions.CONNECT_TIMEOUT)),
-                Duration.ofMillis(values.getInt(ReceiverOptions.REQUEST_TIMEOUT)),
+                values.getDuration(ReceiverOptions.CONNECT_TIMEOUT),
+                values.getDuration(ReceiverOptions.REQUEST_TIMEOUT),
                 values.getInt(ReceiverOptions.IN_FLIGHT),
                 rate > 0 ? OptionalDouble.of(rate) : OptionalDouble.empty());
     }
 
     public IdempotencyConfig idempotency() {
         return new IdempotencyConfig(
-                values.getString(IdempotencyOptions.HEADER),
-                values.getString(IdempotencyOptions.BODY_FIELD),
-                values.getString(IdempotencyOptions.FORMAT).equalsIgnoreCase("quoted"),
-                values.getString(IdempotencyOptions.PREFIX),
+                values.text(IdempotencyOptions.HEADER),
+                values.text(IdempotencyOptions.BODY_FIELD),
+                values.is(IdempotencyOptions.FORMAT, "quoted"),
+                values.text(IdempotencyOptions.PREFIX),
                 values.getInt(IdempotencyOptions.MAX_LENGTH),
-                Duration.ofMillis(values.getLong(IdempotencyOptions.WINDOW)));
+                values.getDuration(IdempotencyOptions.WINDOW));
     }
 
     /** The delivery table; empty if requests aren't recorded. */
     public Optional<DeliveryTableConfig> deliveryTable() {
-        String table = values.getString(DeliveryOptions.TABLE);
+        String table = values.text(DeliveryOptions.TABLE);
         if (table.isEmpty()) {
             return Optional.empty();
         }
-        String consumer = values.getString(DeliveryOptions.CONSUMER);
+
         return Optional.of(new DeliveryTableConfig(
                 table,
                 values.getBoolean(DeliveryOptions.CREATE),
-                consumer.isEmpty() ? name : consumer,
-                values.getString(DeliveryOptions.URL),
-                values.getString(DeliveryOptions.USER),
-                values.getPassword(DeliveryOptions.PASSWORD).value(),
+                values.optional(DeliveryOptions.CONSUMER).orElse(name),
+                values.text(DeliveryOptions.URL),
+                values.text(DeliveryOptions.USER),
+                values.text(DeliveryOptions.PASSWORD),
                 values.getList(DeliveryOptions.RESPONSE_FIELDS),
                 redrives() || values.getBoolean(DeliveryOptions.RESEND_REJECTED)));
     }
 
     public boolean namesConsumer() {
-        return !values.getString(DeliveryOptions.CONSUMER).isEmpty();
+        return !values.text(DeliveryOptions.CONSUMER).isEmpty();
     }
 
     public boolean redrives() {
-        return RedriveOptions.isEnabled(props);
+        return values.getBoolean(RedriveOptions.REDRIVE);
     }
 
     /** Whether the receiver recognises a repeated request. Receivers of webhooks are only advised to, so the user's choice comes first. */
     public boolean reliesOnKeys() {
         return idempotency().enabled()
                 || (credentials().webhookPrefix().isPresent()
-                        && values.getString(DeliveryOptions.ON_UNKNOWN).isEmpty());
+                        && values.text(DeliveryOptions.ON_UNKNOWN).isEmpty());
     }
 
     public AgeLimits ageLimits() {
-        boolean repeatable = deliveryTable().isEmpty() && RequestConfig.isIdempotent(upper(RequestOptions.METHOD));
+        boolean repeatable =
+                deliveryTable().isEmpty() && RequestConfig.isIdempotent(values.text(RequestOptions.METHOD));
         return new AgeLimits(
-                repeatable ? Optional.empty() : duration(IdempotencyOptions.WINDOW),
-                duration(IdempotencyOptions.MAX_AGE),
-                deliveryTable().flatMap(table -> duration(DeliveryOptions.RETENTION)),
-                Optional.of(upper(TooOldBehavior.OPTION))
-                        .filter(word -> !word.isEmpty())
-                        .map(TooOldBehavior::valueOf));
+                repeatable ? Optional.empty() : values.getTimeLimit(IdempotencyOptions.WINDOW),
+                values.getTimeLimit(IdempotencyOptions.MAX_AGE),
+                deliveryTable().flatMap(table -> values.getTimeLimit(DeliveryOptions.RETENTION)),
+                values.optional(TooOldBehavior.OPTION)
+                        .map(word -> values.getChoice(TooOldBehavior.OPTION, TooOldBehavior.class)));
     }
 
     public Duration settlingTime() {
-        return Duration.ofMillis(values.getLong(DeliveryOptions.RECONCILE_SETTLE));
+        return values.getDuration(DeliveryOptions.RECONCILE_SETTLE);
     }
 
     public OnUnknown onUnknown() {
-        String chosen = values.getString(DeliveryOptions.ON_UNKNOWN);
+        String chosen = values.text(DeliveryOptions.ON_UNKNOWN);
         if (chosen.isEmpty()) {
             return deliveryTable().isPresent() ? OnUnknown.FAIL : OnUnknown.RESEND;
         }
-        return ChoiceValidator.parse(OnUnknown.class, values, DeliveryOptions.ON_UNKNOWN);
+        return values.getChoice(DeliveryOptions.ON_UNKNOWN, OnUnknown.class);
     }
 
     /** Whether the URL depends on the record, so that status 404 may be caused by a single record. */
@@ -132,44 +134,45 @@ public final class HttpSinkConfig {
     }
 
     private UrlTemplate url(String option) {
-        return UrlTemplate.parse(values.getPassword(option).value());
+        return UrlTemplate.parse(values.text(option));
     }
 
     /** How the request for a record is built. */
     public RequestConfig request() {
-        BodyFormat format = ChoiceValidator.parse(BodyFormat.class, values, RequestOptions.BODY_FORMAT);
-        String template = values.getString(RequestOptions.BODY);
+        BodyFormat format = values.getChoice(RequestOptions.BODY_FORMAT, BodyFormat.class);
+
         boolean array = format == BodyFormat.JSON && values.getBoolean(RequestOptions.AS_ARRAY);
         return new RequestConfig(
                 url(RequestOptions.URL),
-                upper(RequestOptions.METHOD),
+                values.text(RequestOptions.METHOD),
                 HeaderTemplates.of(props).headers(),
                 format,
-                template.isEmpty() ? Optional.empty() : Optional.of(BodyTemplates.parse(format, template)),
+                values.optional(RequestOptions.BODY).map(template -> BodyTemplates.parse(format, template)),
                 TemplateOptions.templates(values),
-                values.getString(RequestOptions.PREFIX) + (array ? "[" : ""),
-                (array ? "]" : "") + values.getString(RequestOptions.SUFFIX),
+                values.text(RequestOptions.PREFIX) + (array ? "[" : ""),
+                (array ? "]" : "") + values.text(RequestOptions.SUFFIX),
                 new ValueFormat(
                         true,
-                        upper(RequestOptions.DATES).equals("NUMERIC"),
-                        new UnavailableValue(values.getString(RequestOptions.UNAVAILABLE), RequestOptions.UNAVAILABLE),
-                        upper(RequestOptions.DECIMALS).equals("BASE64"),
+                        values.is(RequestOptions.DATES, "numeric"),
+                        new UnavailableValue(values.text(RequestOptions.UNAVAILABLE), RequestOptions.UNAVAILABLE),
+                        values.is(RequestOptions.DECIMALS, "base64"),
                         true),
                 onNull(),
                 reconciliation());
     }
 
     private NullValues onNull() {
-        String reaction = upper(RequestOptions.ON_NULL);
-        return reaction.equals("LOG") ? NullValues.IGNORE : NullValues.valueOf(reaction);
+        return values.is(RequestOptions.ON_NULL, "log")
+                ? NullValues.IGNORE
+                : values.getChoice(RequestOptions.ON_NULL, NullValues.class);
     }
 
     private Optional<ReconcileConfig> reconciliation() {
         return onUnknown() == OnUnknown.RECONCILE
                 ? Optional.of(new ReconcileConfig(
                         url(DeliveryOptions.RECONCILE_URL),
-                        StatusCodes.parse(values.getString(DeliveryOptions.RECONCILE_STATUSES)),
-                        RecordTemplate.parse(values.getString(DeliveryOptions.RECONCILE_TEXT))))
+                        StatusCodes.parse(values.text(DeliveryOptions.RECONCILE_STATUSES)),
+                        RecordTemplate.parse(values.text(DeliveryOptions.RECONCILE_TEXT))))
                 : Optional.empty();
     }
 
@@ -179,11 +182,11 @@ public final class HttpSinkConfig {
         return new EventIdExtractor(
                 (selectors.isEmpty() ? List.of(IdempotencyOptions.DEFAULT_ID) : selectors)
                         .stream().map(Selector::parse).toList(),
-                EventIdType.of(values.getString(IdempotencyOptions.ID_TYPE)));
+                EventIdType.of(values.text(IdempotencyOptions.ID_TYPE)));
     }
 
     public Reaction onMissingId() {
-        return ChoiceValidator.parse(Reaction.class, values, IdempotencyOptions.ON_MISSING_ID);
+        return values.getChoice(IdempotencyOptions.ON_MISSING_ID, Reaction.class);
     }
 
     /** The credentials for the receiver. */
@@ -205,20 +208,16 @@ public final class HttpSinkConfig {
         return ClientOptions.settings(props);
     }
 
-    private String upper(String option) {
-        return values.getString(option).toUpperCase(Locale.ROOT);
-    }
-
     public RetryConfig retry() {
         return RetryConfig.of(values);
     }
 
     public Duration longestRequestedPause() {
-        return Duration.ofMillis(values.getLong(RetryOptions.RETRY_AFTER_MAX));
+        return values.getDuration(RetryOptions.RETRY_AFTER_MAX);
     }
 
     public Optional<Duration> recordTimeout() {
-        return duration(RetryOptions.RECORD_TIMEOUT);
+        return values.getTimeLimit(RetryOptions.RECORD_TIMEOUT);
     }
 
     public int maxErrorLength() {
@@ -227,17 +226,12 @@ public final class HttpSinkConfig {
 
     public AnswerRules answers() {
         return new AnswerRules(
-                AnswerRules.parse(values.getString(RetryOptions.RULES)),
-                StatusCodes.parse(values.getString(RetryOptions.SUCCESS)),
-                StatusCodes.parse(values.getString(RetryOptions.RETRY)));
+                AnswerRules.parse(values.text(RetryOptions.RULES)),
+                StatusCodes.parse(values.text(RetryOptions.SUCCESS)),
+                StatusCodes.parse(values.text(RetryOptions.RETRY)));
     }
 
     public Limits limits() {
         return Limits.of(values.getInt(ReceiverOptions.BUFFERED), BUFFERED_BYTES);
-    }
-
-    /** Empty means forever. */
-    private Optional<Duration> duration(String key) {
-        return RetryConfig.limit(values.getLong(key));
     }
 }

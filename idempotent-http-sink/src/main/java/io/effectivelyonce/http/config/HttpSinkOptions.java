@@ -2,10 +2,11 @@ package io.effectivelyonce.http.config;
 
 import io.effectivelyonce.core.config.ForeignOptions;
 import io.effectivelyonce.core.config.OptionGroup;
+import io.effectivelyonce.core.config.OptionRules;
+import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.http.auth.CredentialOptions;
 import io.effectivelyonce.sink.task.SinkOptions;
 import java.util.List;
-import java.util.Map;
 import org.apache.kafka.common.config.ConfigDef;
 
 /** All options with their defaults, validators and documentation. */
@@ -33,18 +34,18 @@ public final class HttpSinkOptions extends SinkOptions {
     }
 
     @Override
-    protected Map<String, String> ownProblems(Map<String, String> props) {
-        return ConfigValidator.problems(props);
+    protected void checkOwn(OptionValues values, OptionRules rules) {
+        ConfigValidator.check(values, rules);
     }
 
     @Override
-    protected Map<String, String> validationProblems(Map<String, String> props) {
-        return DeletionTarget.problems(props);
+    protected void checkOnlyInValidation(OptionValues values, OptionRules rules) {
+        DeleteRequestValidator.check(values, rules);
     }
 
     @Override
-    protected List<String> ownWarnings(Map<String, String> props) {
-        return ConfigWarnings.of(new HttpSinkConfig(props), props);
+    protected List<String> ownWarnings(OptionValues values) {
+        return ConfigWarnings.of(values);
     }
 
     @Override

@@ -2,10 +2,11 @@ package io.effectivelyonce.http.config;
 
 import io.effectivelyonce.core.RetryConfig;
 import io.effectivelyonce.core.config.ForeignOptions;
+import io.effectivelyonce.core.config.OptionRules;
+import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.http.auth.CredentialOptions;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -118,21 +119,18 @@ final class OtherSinkKeys {
         return NUMBERED.matcher(key).matches();
     }
 
-    /** The problems that aren't those of a key in the table. */
-    static Map<String, String> problems(Map<String, String> props) {
-        Map<String, String> problems = new TreeMap<>();
-        props.forEach((key, value) -> {
+    /** Checks the rules that the table of keys can't express. */
+    static void check(OptionValues values, OptionRules rules) {
+        values.configured().forEach((key, value) -> {
             Matcher numbered = NUMBERED.matcher(key);
             if (numbered.matches()) {
                 String instead = INSTEAD_OF_NUMBERED.getOrDefault(numbered.group(1), "the option without the number");
-                ForeignOptions.refusal(value, ONE_RECEIVER + instead).ifPresent(why -> problems.put(key, why));
+                ForeignOptions.refusal(value, ONE_RECEIVER + instead).ifPresent(why -> rules.report(key, why));
             }
         });
-        if (props.getOrDefault(AUTHORIZATION_TYPE, "").trim().equalsIgnoreCase("static")
-                && !props.containsKey(HeaderTemplates.AUTHORIZATION)) {
-            problems.put(HeaderTemplates.AUTHORIZATION, "is required with " + AUTHORIZATION_TYPE + "=static");
+        if (values.is(AUTHORIZATION_TYPE, "static") && !values.isConfigured(HeaderTemplates.AUTHORIZATION)) {
+            rules.refuse(HeaderTemplates.AUTHORIZATION, "is required with " + AUTHORIZATION_TYPE + "=static");
         }
-        return problems;
     }
 
     private static Optional<String> batchSize(String key, Map<String, String> props) {

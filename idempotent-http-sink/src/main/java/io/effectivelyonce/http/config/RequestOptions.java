@@ -12,6 +12,7 @@ public final class RequestOptions {
     public static final String METHOD = "request.method";
     public static final String HEADERS = "headers";
     static final String HEADER_SEPARATOR = "header.separator";
+    static final String DEFAULT_SEPARATOR = "|";
     public static final String BODY_FORMAT = "request.body.format";
     public static final String BODY = "request.body";
     static final String AS_ARRAY = "batch.json.as.array";
@@ -51,7 +52,7 @@ public final class RequestOptions {
                         "Headers of the requests, as in Accept:application/json|X-Tenant:${value.tenant}|traceparent:${header.traceparent?}."
                                 + " A record's own headers are sent only if they are listed like this; one with a question mark may be missing."
                                 + " Values must be printable ASCII; otherwise the record is rejected.")
-                .name(HEADER_SEPARATOR, "|", Importance.LOW, "The separator between the headers.")
+                .name(HEADER_SEPARATOR, DEFAULT_SEPARATOR, Importance.LOW, "The separator between the headers.")
                 .add(
                         BODY_FORMAT,
                         ConfigDef.Type.STRING,

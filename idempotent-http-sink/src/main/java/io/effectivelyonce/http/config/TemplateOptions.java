@@ -1,15 +1,15 @@
 package io.effectivelyonce.http.config;
 
 import io.effectivelyonce.core.config.OptionGroup;
+import io.effectivelyonce.core.config.OptionRules;
+import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.http.template.Markup;
 import io.effectivelyonce.http.template.MustacheTemplate;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 
@@ -47,39 +47,31 @@ final class TemplateOptions {
     }
 
     /** The templates that are set, by their options. */
-    static Map<String, MustacheTemplate> templates(AbstractConfig values) {
+    static Map<String, MustacheTemplate> templates(OptionValues values) {
         return Arrays.stream(Markup.values())
-                .filter(markup -> !values.getString(markup.option()).isEmpty())
+                .filter(markup -> !values.text(markup.option()).isEmpty())
                 .collect(Collectors.toMap(
-                        Markup::option, markup -> MustacheTemplate.parse(markup, values.getString(markup.option()))));
+                        Markup::option, markup -> MustacheTemplate.parse(markup, values.text(markup.option()))));
     }
 
-    static Map<String, String> problems(Map<String, String> props) {
-        Map<String, String> problems = new TreeMap<>();
+    static void check(OptionValues values, OptionRules rules) {
         for (Markup markup : Markup.values()) {
             String option = markup.option();
-            String template = props.getOrDefault(option, "");
-            if (template.isBlank()) {
-                continue;
-            }
-            if (!props.getOrDefault(RequestOptions.BODY, "").contains("${" + option)) {
-                problems.put(
-                        option,
-                        "has no effect; write ${" + option + "} in " + RequestOptions.BODY
-                                + " where its result belongs");
-            }
-            try {
-                MustacheTemplate.parse(markup, template);
-            } catch (IllegalArgumentException e) {
-                problems.put(option, e.getMessage());
+            if (values.isSet(option)) {
+                rules.parse(option, template -> MustacheTemplate.parse(markup, template));
+                if (!values.text(RequestOptions.BODY).contains("${" + option)) {
+                    rules.refuse(
+                            option,
+                            "has no effect; write ${" + option + "} in " + RequestOptions.BODY
+                                    + " where its result belongs");
+                }
             }
         }
-        return problems;
     }
 
     /** A warning if the body puts values into markup. */
-    static Optional<String> warning(Map<String, String> props) {
-        String body = props.getOrDefault(RequestOptions.BODY, "");
+    static Optional<String> warning(OptionValues values) {
+        String body = values.text(RequestOptions.BODY);
         if (!MARKUP.matcher(body).find() || !UNESCAPED.matcher(body).find()) {
             return Optional.empty();
         }

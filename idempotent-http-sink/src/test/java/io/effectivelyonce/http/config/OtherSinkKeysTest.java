@@ -140,7 +140,7 @@ class OtherSinkKeysTest {
     @Test
     void anIdempotentMethodNeedsNoWarning() {
         Map<String, String> config = Map.of("http.api.url", "https://api.example.com/${key}", "request.method", "PUT");
-        assertThat(ConfigWarnings.of(new HttpSinkConfig(config), config)).isEmpty();
+        assertThat(ConfigWarnings.of(HttpSinkOptions.INSTANCE.parse(config))).isEmpty();
     }
 
     @Test
@@ -150,7 +150,7 @@ class OtherSinkKeysTest {
                 "request.method", "PUT",
                 "request.body.format", "form",
                 "request.body", "To=${value.to}&From=+15005550006");
-        assertThat(ConfigWarnings.of(new HttpSinkConfig(config), config))
+        assertThat(ConfigWarnings.of(HttpSinkOptions.INSTANCE.parse(config)))
                 .singleElement()
                 .asString()
                 .contains("write %2B");
@@ -162,7 +162,7 @@ class OtherSinkKeysTest {
                 "http.api.url", "https://api.example.com/${key}",
                 "request.method", "DELETE",
                 "retry.on.status.codes", "404,500-");
-        assertThat(ConfigWarnings.of(new HttpSinkConfig(config), config))
+        assertThat(ConfigWarnings.of(HttpSinkOptions.INSTANCE.parse(config)))
                 .singleElement()
                 .asString()
                 .contains("forever");
@@ -193,7 +193,7 @@ class OtherSinkKeysTest {
             config.putAll(
                     Map.of("delivery.table", table, "delivery.connection.url", "jdbc:postgresql://127.0.0.1/unused"));
         }
-        assertThat(ConfigWarnings.of(new HttpSinkConfig(config), config))
+        assertThat(ConfigWarnings.of(HttpSinkOptions.INSTANCE.parse(config)))
                 .singleElement()
                 .asString()
                 .contains(warning);

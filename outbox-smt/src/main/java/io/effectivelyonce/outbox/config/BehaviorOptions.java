@@ -72,8 +72,7 @@ public final class BehaviorOptions {
                         ConfigDef.Type.STRING,
                         null,
                         new CrossOptionValidator(
-                                ParsingValidator.of("a valid topic name", BehaviorOptions::requireTopic),
-                                Conflicts::ofQuarantineTopic),
+                                ParsingValidator.of("a valid topic name", BehaviorOptions::requireTopic)),
                         Importance.MEDIUM,
                         "Topic for invalid rows. A record has the key and the payload that the event would have had,"
                                 + " as far as they can be read, and the reason in headers named outbox.fault.*.")

@@ -1,71 +1,65 @@
 package io.effectivelyonce.outbox.config;
 
-import io.effectivelyonce.core.config.ChoiceValidator;
-import io.effectivelyonce.outbox.json.JsonExpansion;
+import static io.effectivelyonce.outbox.config.OutboxOptions.EXPANSION_FORM;
+import static io.effectivelyonce.outbox.config.OutboxOptions.PARTITION_BY;
+import static io.effectivelyonce.outbox.config.OutboxOptions.PARTITION_COUNT;
+import static io.effectivelyonce.outbox.config.OutboxOptions.PLACEMENT;
+import static io.effectivelyonce.outbox.config.OutboxOptions.ROUTE_REGEX;
+import static io.effectivelyonce.outbox.config.OutboxOptions.ROUTE_REPLACEMENT;
+
+import io.effectivelyonce.core.config.OptionRules;
+import io.effectivelyonce.core.config.OptionValues;
+import io.effectivelyonce.core.config.ValidatedConfig;
 import io.effectivelyonce.outbox.row.ColumnPlacement;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.kafka.common.config.ConfigException;
 
-/** The rules between options, for {@link CrossOptionValidator}s. */
-final class Conflicts {
+/** Checks the rules between the transform's options. */
+public final class Conflicts {
     private Conflicts() {}
 
-    /** Requires the number of partitions if a hash determines the partition. */
-    static void ofPartitionCount(String key, Map<String, ?> parsed) {
-        if (parsed.get(OutboxOptions.PARTITION_BY) != null && parsed.get(key) == null) {
-            throw new ConfigException(
-                    key,
-                    null,
-                    "must be the number of partitions of the topics, because " + OutboxOptions.PARTITION_BY
-                            + " is set");
-        }
+    /** Returns the broken rules by option. Some of the parsed values may be invalid on their own. */
+    public static ValidatedConfig in(Map<String, ?> parsed) {
+        // A recommender doesn't get the configuration as it was written, so an option with a value counts as set.
+        Map<String, String> set = new HashMap<>();
+        parsed.forEach((key, value) -> set.put(key, Objects.toString(value, "")));
+        OptionValues values = new OptionValues(set, parsed);
+        ValidatedConfig problems = new ValidatedConfig(List.of());
+        OptionRules rules = new OptionRules(values, problems);
+
+        rules.ifSet(PARTITION_BY).requires(PARTITION_COUNT, "set it to the number of partitions of the topics");
+        rules.ifEquals(BehaviorOptions.INVALID_ROW, "quarantine")
+                .requires(BehaviorOptions.QUARANTINE_TOPIC, "it must name a topic");
+        rules.parse(ROUTE_REPLACEMENT, replacement -> RegexOption.requireGroups(replacement, values.text(ROUTE_REGEX)));
+        checkPlacement(values, rules);
+        HeaderNameValidator.check(parsed, rules);
+        return problems;
     }
 
-    /** Refuses placements that conflict with other options. */
-    static void ofPlacement(String key, Map<String, ?> parsed) {
-        if (!(parsed.get(key) instanceof List<?> items)) {
-            return;
+    private static void checkPlacement(OptionValues values, OptionRules rules) {
+        if (values.isSet(PARTITION_BY) && places(values, ColumnPlacement.Place.PARTITION)) {
+            rules.refuse(
+                    PLACEMENT,
+                    "places a column in the partition, which " + PARTITION_BY + " sets too; keep one of them");
         }
-        List<ColumnPlacement> placements = ColumnPlacement.parse(key, items);
-        if (parsed.get(OutboxOptions.PARTITION_BY) != null && has(placements, ColumnPlacement.Place.PARTITION)) {
-            throw new ConfigException(
-                    key,
-                    items,
-                    "places a column in the partition, which " + OutboxOptions.PARTITION_BY
-                            + " sets too; keep one of them");
-        }
-        if (ChoiceValidator.word(JsonExpansion.Form.SCHEMALESS)
-                        .equalsIgnoreCase(String.valueOf(parsed.get(OutboxOptions.EXPANSION_FORM)))
-                && has(placements, ColumnPlacement.Place.ENVELOPE)) {
-            throw new ConfigException(
-                    key,
-                    items,
-                    "places a column in the envelope, which requires the schema that " + OutboxOptions.EXPANSION_FORM
+        if (values.is(EXPANSION_FORM, "schemaless") && places(values, ColumnPlacement.Place.ENVELOPE)) {
+            rules.refuse(
+                    PLACEMENT,
+                    "places a column in the envelope, which requires the schema that " + EXPANSION_FORM
                             + " leaves out");
         }
     }
 
-    private static boolean has(List<ColumnPlacement> placements, ColumnPlacement.Place place) {
-        return placements.stream().anyMatch(placement -> placement.place() == place);
-    }
-
-    /** Requires a topic if invalid rows go to the quarantine. */
-    static void ofQuarantineTopic(String key, Map<String, ?> parsed) {
-        String quarantine = ChoiceValidator.word(BehaviorOptions.OnInvalidRow.QUARANTINE);
-        if (parsed.get(BehaviorOptions.INVALID_ROW) instanceof String behavior
-                && behavior.equalsIgnoreCase(quarantine)
-                && parsed.get(key) == null) {
-            throw new ConfigException(
-                    key, null, "must name a topic, because " + BehaviorOptions.INVALID_ROW + " is " + quarantine);
-        }
-    }
-
-    /** The topic's replacement may only refer to groups that the regular expression has. */
-    static void ofTopicReplacement(String key, Map<String, ?> parsed) {
-        if (parsed.get(key) instanceof String replacement
-                && parsed.get(OutboxOptions.ROUTE_REGEX) instanceof String regex) {
-            RegexOption.requireGroups(key, replacement, RegexOption.compile(OutboxOptions.ROUTE_REGEX, regex, 0));
+    private static boolean places(OptionValues values, ColumnPlacement.Place place) {
+        try {
+            return values.isSet(PLACEMENT)
+                    && ColumnPlacement.parse(PLACEMENT, values.getList(PLACEMENT)).stream()
+                            .anyMatch(placement -> placement.place() == place);
+        } catch (ConfigException reportedByItsValidator) {
+            return false;
         }
     }
 }

@@ -2,33 +2,27 @@ package io.effectivelyonce.outbox.config;
 
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 
 /**
- * Validates an option together with others. When Connect validates a configuration, it passes all parsed options to recommenders and
+ * Validates an option together with others, by the rules in {@link Conflicts}. When Connect validates a configuration, it passes all parsed options to recommenders and
  * reports their exceptions under the recommender's key. So a conflict appears in the response of the REST validation, and not only when the
  * task fails.
  */
-public class CrossOptionValidator implements ConfigDef.Validator, ConfigDef.Recommender {
+final class CrossOptionValidator implements ConfigDef.Validator, ConfigDef.Recommender {
 
     private final String description;
     private final ConfigDef.Validator form;
-    private final BiConsumer<String, Map<String, ?>> rule;
 
-    /**
-     * @param form checks a value on its own, if there is one
-     * @param rule gets the key and all parsed options
-     */
-    CrossOptionValidator(String description, ConfigDef.Validator form, BiConsumer<String, Map<String, ?>> rule) {
+    /** @param form checks a value that isn't null on its own */
+    CrossOptionValidator(String description, ConfigDef.Validator form) {
         this.description = description;
         this.form = form;
-        this.rule = rule;
     }
 
-    CrossOptionValidator(ConfigDef.Validator form, BiConsumer<String, Map<String, ?>> rule) {
-        this(form.toString(), form, rule);
+    CrossOptionValidator(ConfigDef.Validator form) {
+        this(form.toString(), form);
     }
 
     @Override
@@ -38,15 +32,11 @@ public class CrossOptionValidator implements ConfigDef.Validator, ConfigDef.Reco
         }
     }
 
-    /** Throws a {@link ConfigException} if the options can't be combined. */
-    public void check(String key, Map<String, ?> parsed) {
-        rule.accept(key, parsed);
-    }
-
     @Override
     public List<Object> validValues(String key, Map<String, Object> parsed) {
-        if (isValid(key, parsed.get(key))) {
-            check(key, parsed);
+        List<String> conflicts = Conflicts.in(parsed).problemsOf(key);
+        if (!conflicts.isEmpty() && isValid(key, parsed.get(key))) {
+            throw new ConfigException(conflicts.get(0));
         }
         return List.of();
     }

@@ -1,5 +1,6 @@
 package io.effectivelyonce.outbox.config;
 
+import io.effectivelyonce.core.config.OptionRules;
 import io.effectivelyonce.outbox.header.CloudEventsHeaders;
 import io.effectivelyonce.outbox.header.ConstantHeaders;
 import io.effectivelyonce.outbox.header.EventHeaders;
@@ -15,7 +16,7 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 
 /** Refuses a header that has the same name as another header of the event, because consumers couldn't tell them apart. */
-public final class HeaderNameValidator extends CrossOptionValidator {
+public final class HeaderNameValidator {
     private static final List<String> ALL = List.of(
             OutboxOptions.PLACEMENT,
             OutboxOptions.ID_HEADER,
@@ -26,27 +27,36 @@ public final class HeaderNameValidator extends CrossOptionValidator {
             OutboxOptions.CLOUDEVENTS_SOURCE,
             OutboxOptions.TRACE_CONTEXT);
 
-    /** @param form checks the option's value on its own */
-    HeaderNameValidator(ConfigDef.Validator form) {
-        super("names that no other header of the event has", form, HeaderNameValidator::refuseTaken);
+    private HeaderNameValidator() {}
+
+    /** Returns a validator for an option that adds headers, whose value the given validator checks on its own. */
+    static ConfigDef.Validator of(ConfigDef.Validator form) {
+        return new CrossOptionValidator("names that no other header of the event has", form);
     }
 
     /** A validator for an option whose value is a header's name. */
-    static HeaderNameValidator ofName() {
-        return new HeaderNameValidator((key, value) -> {
+    static ConfigDef.Validator ofName() {
+        return of((key, value) -> {
             if (value instanceof String name && name.isEmpty()) {
                 throw new ConfigException(
-                        key, value, "the name can't be empty; remove the option if you don't need" + " the header");
+                        key, value, "the name can't be empty; remove the option if you don't need the header");
             }
         });
     }
 
-    private static void refuseTaken(String key, Map<String, ?> parsed) {
+    /** As in EventRouter, placed columns may share a name with each other, so a conflict with one of them is reported on the other option. */
+    static void check(Map<String, ?> parsed, OptionRules rules) {
+        ALL.stream()
+                .filter(key -> !key.equals(OutboxOptions.PLACEMENT))
+                .forEach(key -> refuseTaken(key, parsed, rules));
+    }
+
+    private static void refuseTaken(String key, Map<String, ?> parsed, OptionRules rules) {
         Set<String> taken = new HashSet<>(Set.of(EventHeaders.ID));
         ALL.stream().filter(other -> !other.equals(key)).forEach(other -> taken.addAll(headers(other, parsed)));
         for (String name : headers(key, parsed)) {
             if (!taken.add(name)) {
-                throw new ConfigException(key, parsed.get(key), "'" + name + "' is the name of another header");
+                rules.report(key, "'" + name + "' is the name of another header");
             }
         }
     }

@@ -57,7 +57,7 @@ final class HeaderOptions {
                         OutboxOptions.CONSTANT_HEADERS,
                         ConfigDef.Type.LIST,
                         null,
-                        new HeaderNameValidator((key, value) -> ConstantHeaders.parse(key, (List<?>) value)),
+                        HeaderNameValidator.of((key, value) -> ConstantHeaders.parse(key, (List<?>) value)),
                         Importance.LOW,
                         "Headers with the same text on every event, as a list of header:text. The text can't contain a"
                                 + " comma.")
@@ -65,7 +65,7 @@ final class HeaderOptions {
                         OutboxOptions.SOURCE_HEADERS,
                         ConfigDef.Type.LIST,
                         null,
-                        new HeaderNameValidator(
+                        HeaderNameValidator.of(
                                 (key, value) -> SourceHeaders.parse(key, (List<?>) value, MissingColumnBehavior.ERROR)),
                         Importance.LOW,
                         "Headers from the change's source block, as a list of field[:header]: lsn, txId, ts_ms,"
@@ -82,7 +82,7 @@ final class HeaderOptions {
                         OutboxOptions.CLOUDEVENTS_SOURCE,
                         ConfigDef.Type.STRING,
                         null,
-                        new HeaderNameValidator(CloudEventsHeaders::requireSource),
+                        HeaderNameValidator.of(CloudEventsHeaders::requireSource),
                         Importance.MEDIUM,
                         "The source attribute, a URI reference such as /shop/orders. If it is set, every event has the"
                                 + " headers of a CloudEvent in binary mode: ce_specversion, ce_id (the event id),"
@@ -98,7 +98,7 @@ final class HeaderOptions {
                         OutboxOptions.TRACE_CONTEXT,
                         ConfigDef.Type.STRING,
                         null,
-                        new HeaderNameValidator(new ConfigDef.NonEmptyString()),
+                        HeaderNameValidator.of(new ConfigDef.NonEmptyString()),
                         Importance.LOW,
                         "Column with the trace that the row belongs to: a W3C traceparent, or a JSON object or"
                                 + " Java properties with traceparent, tracestate and baggage. They"

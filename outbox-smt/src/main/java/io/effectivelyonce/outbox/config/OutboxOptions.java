@@ -135,7 +135,7 @@ public final class OutboxOptions {
                         PLACEMENT,
                         ConfigDef.Type.LIST,
                         null,
-                        new CrossOptionValidator(ColumnPlacement.VALIDATOR, Conflicts::ofPlacement),
+                        new CrossOptionValidator(ColumnPlacement.VALIDATOR),
                         Importance.HIGH,
                         "Additional columns, as a list of column:placement[:alias], where placement is header,"
                                 + " envelope (a field next to the payload) or partition.")
@@ -220,8 +220,7 @@ public final class OutboxOptions {
                         ROUTE_REPLACEMENT,
                         ConfigDef.Type.STRING,
                         "outbox.event.${routedByValue}",
-                        new CrossOptionValidator(
-                                "groups that " + ROUTE_REGEX + " has", (key, any) -> {}, Conflicts::ofTopicReplacement),
+                        new CrossOptionValidator("groups that " + ROUTE_REGEX + " has", (key, any) -> {}),
                         Importance.HIGH,
                         "The topic, with the groups of the regular expression as $1 or ${name}.")
                 .flag(
@@ -240,7 +239,7 @@ public final class OutboxOptions {
                         PARTITION_COUNT,
                         ConfigDef.Type.INT,
                         null,
-                        new CrossOptionValidator(ConfigDef.Range.atLeast(1), Conflicts::ofPartitionCount),
+                        new CrossOptionValidator(ConfigDef.Range.atLeast(1)),
                         Importance.LOW,
                         "The number of partitions of the events' topics, which must be the same for all of them."
                                 + " Changing it moves aggregates to other partitions. If a column contains the"

@@ -42,16 +42,12 @@ public final class RegexOption {
      * Refuses a replacement that refers to a group which the expression doesn't have. To find out, the replacement is applied to an
      * expression that has the same groups and also matches the empty string.
      */
-    static void requireGroups(String key, String replacement, Pattern expression) {
-        Pattern matchesEmptyString = Pattern.compile("(?:" + expression.pattern() + "\n)|");
+    static void requireGroups(String replacement, String expression) {
         try {
-            matchesEmptyString.matcher("").replaceFirst(replacement);
+            Pattern.compile("(?:" + expression + "\n)|").matcher("").replaceFirst(replacement);
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
-            throw new ConfigException(
-                    key,
-                    replacement,
-                    "doesn't match the groups of the regular" + " expression " + expression.pattern() + ": "
-                            + e.getMessage());
+            throw new IllegalArgumentException(
+                    "doesn't match the groups of the regular expression " + expression + ": " + e.getMessage(), e);
         }
     }
 }

@@ -1,13 +1,13 @@
 package io.effectivelyonce.source.config;
 
 import io.effectivelyonce.core.RetryConfig;
+import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.database.TableName;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.kafka.common.config.AbstractConfig;
 
 /**
  * A valid configuration; {@link SourceOptions} describes its parts.
@@ -31,25 +31,25 @@ public record SourceConfig(
         int batchBytes,
         RetryConfig retry) {
     public static SourceConfig of(Map<String, String> props) {
-        AbstractConfig values = SourceOptions.INSTANCE.parse(props);
+        OptionValues values = SourceOptions.INSTANCE.parse(props);
         String name = props.getOrDefault("name", "unnamed");
         ConnectionConfig connection = DatabaseOptions.connection(
                 values, SourceOptions.INSTANCE.driverProperties(props), "outbox-source " + name);
-        Map<String, String> given = SourceOptions.INSTANCE.normalize(props);
-        Optional<SqlFragment> condition = SqlFragment.of(values.getString(SourceOptions.CONDITION));
+
+        Optional<SqlFragment> condition = SqlFragment.of(values.text(SourceOptions.CONDITION));
         return new SourceConfig(
                 name,
                 connection,
-                connection.database().tableName(values.getString(SourceOptions.TABLE)),
-                values.getString(SourceOptions.ORDER),
-                Optional.of(values.getString(SourceOptions.PUBLISHED)).filter(column -> !column.isEmpty()),
-                condition.isPresent() && !given.containsKey(SourceOptions.PUBLISHED),
+                connection.database().tableName(values.text(SourceOptions.TABLE)),
+                values.text(SourceOptions.ORDER),
+                values.optional(SourceOptions.PUBLISHED),
+                condition.isPresent() && !values.isConfigured(SourceOptions.PUBLISHED),
                 condition,
-                SqlFragment.of(values.getString(SourceOptions.ASSIGNMENTS)),
-                Optional.ofNullable(values.getString(SourceOptions.DUE)).filter(column -> !column.isEmpty()),
-                RouterOptions.of(given),
+                SqlFragment.of(values.text(SourceOptions.ASSIGNMENTS)),
+                values.optional(SourceOptions.DUE),
+                RouterOptions.of(values.configured()),
                 values.getLong(SourceOptions.RETENTION),
-                Duration.ofMillis(values.getLong(SourceOptions.INTERVAL)),
+                values.getDuration(SourceOptions.INTERVAL),
                 values.getInt(SourceOptions.BATCH_SIZE),
                 values.getInt(SourceOptions.BATCH_BYTES),
                 RetryConfig.of(values));

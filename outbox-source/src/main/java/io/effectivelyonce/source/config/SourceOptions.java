@@ -3,12 +3,13 @@ package io.effectivelyonce.source.config;
 import io.effectivelyonce.core.RetryConfig;
 import io.effectivelyonce.core.config.ForeignOptions;
 import io.effectivelyonce.core.config.OptionGroup;
+import io.effectivelyonce.core.config.OptionRules;
 import io.effectivelyonce.core.config.OptionText;
+import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.core.config.ParsingValidator;
 import io.effectivelyonce.core.connector.ConnectorOptions;
 import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.database.TableName;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -171,35 +172,30 @@ public final class SourceOptions extends ConnectorOptions {
     }
 
     @Override
-    protected Map<String, String> problems(Map<String, String> props) {
-        Map<String, String> problems = new LinkedHashMap<>(DatabaseOptions.problems(props, driverProperties(props)));
-        boolean deletes = "0".equals(props.get(RETENTION));
-        if ("".equals(props.get(PUBLISHED))
-                && !deletes
-                && OptionText.text(props, CONDITION).isEmpty()) {
-            problems.put(
+    protected void check(OptionValues values, OptionRules rules) {
+        rules.report(DatabaseOptions.problems(values.configured(), driverProperties(values.configured())));
+        boolean deletes = values.is(RETENTION, "0");
+        if (values.is(PUBLISHED, "") && !deletes && !values.isSet(CONDITION)) {
+            rules.refuse(
                     PUBLISHED,
                     "is empty, so rows can't be marked; name a column, or for a status set " + CONDITION + " and "
                             + ASSIGNMENTS + ". Only if the table keeps no sent rows, publish and delete all with "
                             + RETENTION + "=0");
         }
-        if (deletes && !OptionText.text(props, ASSIGNMENTS).isEmpty()) {
-            problems.put(
+        if (deletes && values.isSet(ASSIGNMENTS)) {
+            rules.refuse(
                     ASSIGNMENTS, "would never run, because " + RETENTION + "=0 deletes the rows; remove one of them");
         }
-        if (OptionText.list(props, "transforms").isEmpty()) {
-            problems.put(
+        if (OptionText.list(values.configured(), "transforms").isEmpty()) {
+            rules.report(
                     TABLE,
-                    "its rows would be marked without becoming events; add io.effectivelyonce.outbox.OutboxEventRouter"
-                            + " to transforms");
+                    "its rows would be marked without becoming events; add io.effectivelyonce.outbox.OutboxEventRouter to transforms");
         }
-        if (workerMayDropRecords() && !OptionText.text(props, CONNECT_RETRIES).equals("-1")) {
-            problems.put(
+        if (workerMayDropRecords() && !values.is(CONNECT_RETRIES, "-1")) {
+            rules.refuse(
                     CONNECT_RETRIES,
-                    "must be -1 on a worker before 4.1, which may otherwise drop an event while a converter fails,"
-                            + " and its row would be marked");
+                    "must be -1 on a worker before 4.1, which may otherwise drop an event while a converter fails, and its row would be marked");
         }
-        return problems;
     }
 
     /**
@@ -212,7 +208,7 @@ public final class SourceOptions extends ConnectorOptions {
     }
 
     @Override
-    protected List<String> warnings(Map<String, String> props) {
-        return RetryConfig.of(parse(props)).warning().stream().toList();
+    protected List<String> warnings(OptionValues values) {
+        return RetryConfig.of(values).warning().stream().toList();
     }
 }

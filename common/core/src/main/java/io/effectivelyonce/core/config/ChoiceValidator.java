@@ -5,7 +5,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 
@@ -36,11 +35,6 @@ public final class ChoiceValidator implements NormalizingValidator, ConfigDef.Re
         String word = String.valueOf(value);
         of(type).ensureValid(key, word);
         return Enum.valueOf(type, word.toUpperCase(Locale.ROOT));
-    }
-
-    /** The constant that an option of a parsed configuration names. */
-    public static <E extends Enum<E>> E parse(Class<E> type, AbstractConfig values, String key) {
-        return parse(type, key, values.getString(key));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.effectivelyonce.core.config;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,9 +62,19 @@ public final class ValidatedConfig {
         return byKey.values().stream().anyMatch(value -> !value.errorMessages().isEmpty());
     }
 
-    /** Whether a key has a problem. */
     public boolean hasProblem(String key) {
-        return byKey.containsKey(key) && !byKey.get(key).errorMessages().isEmpty();
+        return !problemsOf(key).isEmpty();
+    }
+
+    public List<String> problemsOf(String key) {
+        return byKey.containsKey(key) ? byKey.get(key).errorMessages() : List.of();
+    }
+
+    /** Returns the values that the definitions have parsed. This has to be called before a value is concealed. */
+    public OptionValues values(Map<String, String> configured) {
+        Map<String, Object> parsed = new HashMap<>();
+        byKey.forEach((key, value) -> parsed.put(key, value.value()));
+        return new OptionValues(configured, parsed);
     }
 
     /** Throws all problems in one message, if there are any, for a task that can't start. */

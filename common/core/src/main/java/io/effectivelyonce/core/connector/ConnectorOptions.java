@@ -3,6 +3,8 @@ package io.effectivelyonce.core.connector;
 import io.effectivelyonce.core.config.ForeignOptions;
 import io.effectivelyonce.core.config.Misspellings;
 import io.effectivelyonce.core.config.NormalizingValidator;
+import io.effectivelyonce.core.config.OptionRules;
+import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.core.config.UnresolvedReferences;
 import io.effectivelyonce.core.config.ValidatedConfig;
 import java.util.ArrayList;
@@ -13,7 +15,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.Config;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.ConfigKey;
@@ -23,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The options of a connector, and the steps in which every connector reads and validates them. The methods that a connector supplies get
- * a {@linkplain #normalize normalized} configuration, and return problems by the option that causes each.
+ * the parsed values of a {@linkplain #normalize normalized} configuration.
  */
 public abstract class ConnectorOptions {
     private static final Logger LOG = LoggerFactory.getLogger(ConnectorOptions.class);
@@ -34,16 +35,17 @@ public abstract class ConnectorOptions {
     /** The options of other vendors' connectors. */
     public abstract ForeignOptions foreign();
 
-    /** The problems that the definitions of single options can't find. */
-    protected abstract Map<String, String> problems(Map<String, String> props);
+    /** States the rules between options, which the definitions of single options can't check. Some of the values may be invalid. */
+    protected abstract void check(OptionValues values, OptionRules rules);
 
-    /** Problems of an otherwise valid configuration that stop no task, because a running connector may be correct with them. */
-    protected Map<String, String> validationProblems(Map<String, String> props) {
-        return Map.of();
-    }
+    /**
+     * States further rules for an otherwise valid configuration. Only validation checks them: they stop no task, because a running connector
+     * may be correct although it breaks them.
+     */
+    protected void checkOnlyInValidation(OptionValues values, OptionRules rules) {}
 
-    /** The likely mistakes in a valid configuration. */
-    protected abstract List<String> warnings(Map<String, String> props);
+    /** Returns the likely mistakes in a valid configuration. */
+    protected abstract List<String> warnings(OptionValues values);
 
     /** Whether the connector reads or checks a key that has no definition. */
     protected boolean reads(String key) {
@@ -81,56 +83,56 @@ public abstract class ConnectorOptions {
      *
      * @throws ConfigException that names the invalid options
      */
-    public final AbstractConfig parse(Map<String, String> configured) {
+    public final OptionValues parse(Map<String, String> configured) {
         Map<String, String> props = normalize(configured);
-        ConfigDef definitions = definitions(props);
-        check(props, definitions).throwProblems();
-        return new AbstractConfig(definitions, props, false);
+        ValidatedConfig validated = new ValidatedConfig(definitions(props).validate(props));
+        OptionValues values = validated.values(props);
+        addProblems(values, validated);
+        validated.throwProblems();
+        return values;
     }
 
     /** Checks each option, then their combination, and then the servers, unless that is turned off. */
     public final Config validate(Map<String, String> configured, UnaryOperator<Map<String, String>> serverProblems) {
         Map<String, String> props = normalize(configured);
-        ValidatedConfig validated = check(props, definitions(props));
-        validated.problems(misspellings(props).in(props));
+        ValidatedConfig validated = new ValidatedConfig(definitions(props).validate(props));
+        OptionValues values = validated.values(props);
+        addProblems(values, validated);
+        validated.problems(misspellings(values).in(props));
         if (!validated.hasProblems()) {
-            validated.problems(validationProblems(props));
-            logWarnings(props);
+            checkOnlyInValidation(values, new OptionRules(values, validated));
+            logWarnings(values);
         }
-        if (!validated.hasProblems() && Boolean.parseBoolean(props.getOrDefault(ServerCheck.ENABLED, "true"))) {
+        if (!validated.hasProblems() && values.getBoolean(ServerCheck.ENABLED)) {
             validated.problems(serverProblems.apply(props));
         }
         foreign().aliasesIn(configured).forEach(validated::move);
         return validated.config();
     }
 
-    private ValidatedConfig check(Map<String, String> props, ConfigDef definitions) {
-        ValidatedConfig validated = new ValidatedConfig(definitions.validate(props));
-        UnresolvedReferences.in(props, definitions.names()::contains).forEach(validated::problemInstead);
+    private void addProblems(OptionValues values, ValidatedConfig validated) {
+        Map<String, String> props = values.configured();
+        UnresolvedReferences.in(props, values.definedKeys()::contains).forEach(validated::problemInstead);
         props.keySet().forEach(key -> foreign().problem(key, props).ifPresent(why -> validated.problem(key, why)));
-        problems(props).forEach((key, why) -> {
-            if (!validated.hasProblem(key)) {
-                validated.problem(key, why);
-            }
-        });
+        check(values, new OptionRules(values, validated));
         // A URL may have been refused for the credentials in it.
         props.keySet().stream()
                 .filter(key -> key.endsWith(".url") && validated.hasProblem(key))
                 .forEach(validated::conceal);
-        return validated;
     }
 
-    /** Logs the unknown options, those without effect and the likely mistakes of a valid, normalized configuration. */
-    public final void logWarnings(Map<String, String> props) {
-        List<String> warnings = new ArrayList<>(misspellings(props).warnings(props.keySet()));
+    /** Logs the unknown options, those without effect and the likely mistakes of a valid configuration. */
+    public final void logWarnings(OptionValues values) {
+        Map<String, String> props = values.configured();
+        List<String> warnings = new ArrayList<>(misspellings(values).warnings(props.keySet()));
         props.keySet().forEach(key -> foreign().warning(key).ifPresent(warnings::add));
-        warnings.addAll(warnings(props));
+        warnings.addAll(warnings(values));
         warnings.forEach(warning -> LOG.warn("{}: {}", props.getOrDefault("name", "unnamed"), warning));
     }
 
-    private Misspellings misspellings(Map<String, String> props) {
+    private Misspellings misspellings(OptionValues values) {
         return new Misspellings(
-                definitions(props).names(),
+                values.definedKeys(),
                 key -> Misspellings.belongsToConnect(key)
                         || reads(key)
                         || foreign().knows(key),

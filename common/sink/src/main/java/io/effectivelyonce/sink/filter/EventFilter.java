@@ -1,7 +1,7 @@
 package io.effectivelyonce.sink.filter;
 
 import io.effectivelyonce.core.config.OptionGroup;
-import io.effectivelyonce.core.config.OptionText;
+import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.sink.RecordConverter;
 import io.effectivelyonce.sink.config.SelectorValidator;
 import io.effectivelyonce.sink.selector.Selector;
@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -54,12 +53,12 @@ public final class EventFilter<E> implements RecordConverter<E> {
     }
 
     /** The likely mistakes in these options, and in the lists of types for statements and deletions. */
-    public static List<String> warnings(Map<String, String> props) {
+    public static List<String> warnings(OptionValues values) {
         List<String> warnings = new ArrayList<>();
-        if (props.containsKey(FROM) && OptionText.text(props, IN).isEmpty()) {
+        if (values.isConfigured(FROM) && !values.isSet(IN)) {
             warnings.add(FROM + " has no effect without " + IN + ": every record is handled");
         }
-        props.forEach((key, value) -> {
+        values.configured().forEach((key, value) -> {
             if (key.endsWith(IN) && NOT_A_LIST.matcher(value).find()) {
                 warnings.add(key + " is compared letter by letter, without patterns or quotes;"
                         + " separate several values with commas");
@@ -72,13 +71,12 @@ public final class EventFilter<E> implements RecordConverter<E> {
     public static <E> RecordConverter<E> around(Map<String, String> props, RecordConverter<E> converter) {
         ConfigDef definitions = new ConfigDef();
         define(new OptionGroup(definitions, ""));
-        AbstractConfig values = new AbstractConfig(definitions, props, false);
+        OptionValues values = OptionValues.parse(definitions, props);
         Set<String> types = Set.copyOf(values.getList(IN));
-        String from = values.getString(FROM);
+        String from = values.optional(FROM).orElse(DEFAULT_FROM);
         return types.isEmpty()
                 ? converter
-                : new EventFilter<>(
-                        new TypeCondition(Selector.parse(from.isEmpty() ? DEFAULT_FROM : from), types), converter);
+                : new EventFilter<>(new TypeCondition(Selector.parse(from), types), converter);
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.effectivelyonce.sink.replay;
 
 import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.config.OptionGroup;
-import java.util.Locale;
 import org.apache.kafka.common.config.ConfigDef;
 
 /** What happens to a record that is too old: it lies before what the sink remembers, so it may have had its effect or not. */
@@ -40,10 +39,5 @@ public enum TooOldBehavior {
     private static void define(OptionGroup group, String byDefault, ChoiceValidator choices, String whatIsTooOld) {
         group.add(
                 OPTION, ConfigDef.Type.STRING, byDefault, choices, ConfigDef.Importance.MEDIUM, whatIsTooOld + CHOICES);
-    }
-
-    /** The behavior that a valid value of the option names. */
-    public static TooOldBehavior of(String word, TooOldBehavior ifEmpty) {
-        return word.isEmpty() ? ifEmpty : valueOf(word.toUpperCase(Locale.ROOT));
     }
 }

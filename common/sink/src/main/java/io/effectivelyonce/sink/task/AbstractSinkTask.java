@@ -1,6 +1,7 @@
 package io.effectivelyonce.sink.task;
 
 import io.effectivelyonce.core.PluginVersion;
+import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.sink.DeadLetterConverter;
 import io.effectivelyonce.sink.ErrorTolerance;
@@ -53,8 +54,9 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
 
     @Override
     public final void start(Map<String, String> configured) {
-        Map<String, String> props = options.normalize(configured);
-        options.logWarnings(props);
+        OptionValues values = options.parse(configured);
+        options.logWarnings(values);
+        Map<String, String> props = values.configured();
         startWith(props, TaskMetrics.of(context), new OutcomeMetrics(), RedriveOptions.isEnabled(props));
     }
 

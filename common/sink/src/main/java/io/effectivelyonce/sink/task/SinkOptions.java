@@ -2,18 +2,17 @@ package io.effectivelyonce.sink.task;
 
 import io.effectivelyonce.core.RetryConfig;
 import io.effectivelyonce.core.config.OptionGroup;
-import io.effectivelyonce.core.config.OptionText;
+import io.effectivelyonce.core.config.OptionRules;
+import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.core.connector.ConnectorOptions;
 import io.effectivelyonce.sink.ErrorTolerance;
 import io.effectivelyonce.sink.config.RedriveOptions;
 import io.effectivelyonce.sink.filter.EventFilter;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 
 /** The options of a sink: those that every sink has, with their problems and warnings, and its own. */
@@ -41,11 +40,11 @@ public abstract class SinkOptions extends ConnectorOptions {
         return new ConfigDef(definitions);
     }
 
-    /** The problems in the combination of the sink's own options. */
-    protected abstract Map<String, String> ownProblems(Map<String, String> props);
+    /** States the rules between the sink's own options. */
+    protected abstract void checkOwn(OptionValues values, OptionRules rules);
 
     /** The likely mistakes in the sink's own options, which are valid. */
-    protected List<String> ownWarnings(Map<String, String> props) {
+    protected List<String> ownWarnings(OptionValues values) {
         return List.of();
     }
 
@@ -55,20 +54,18 @@ public abstract class SinkOptions extends ConnectorOptions {
     }
 
     @Override
-    protected final Map<String, String> problems(Map<String, String> props) {
-        Map<String, String> problems = new LinkedHashMap<>(ownProblems(props));
-        problems.putAll(ErrorTolerance.problems(props));
-        return problems;
+    protected final void check(OptionValues values, OptionRules rules) {
+        checkOwn(values, rules);
+        ErrorTolerance.check(values.configured(), rules);
     }
 
     @Override
-    protected final List<String> warnings(Map<String, String> props) {
-        AbstractConfig values = parse(props);
-        List<String> warnings = new ArrayList<>(ownWarnings(props));
-        ErrorTolerance.warning(props).ifPresent(warnings::add);
+    protected final List<String> warnings(OptionValues values) {
+        List<String> warnings = new ArrayList<>(ownWarnings(values));
+        ErrorTolerance.warning(values.configured()).ifPresent(warnings::add);
         RetryConfig.of(values).warning().ifPresent(warnings::add);
-        warnings.addAll(EventFilter.warnings(props));
-        if (OptionText.text(props, GROUP_PROTOCOL).equalsIgnoreCase("consumer")) {
+        warnings.addAll(EventFilter.warnings(values));
+        if (values.is(GROUP_PROTOCOL, "consumer")) {
             warnings.add(
                     GROUP_PROTOCOL + " is consumer. With it, Connect 4.3.1 fails a task that loses a partition"
                             + " (UnsupportedOperationException in WorkerSinkTask), though no record is lost; remove the option");

@@ -1,0 +1,39 @@
+package io.effectivelyonce.http.config;
+
+import io.effectivelyonce.core.config.OptionRules;
+import io.effectivelyonce.core.config.OptionValues;
+import io.effectivelyonce.http.template.UrlTemplate;
+
+/**
+ * Refuses a configuration whose DELETE requests wouldn't identify what to delete. Only validation checks this, so that a running connector
+ * continues after an upgrade.
+ */
+final class DeleteRequestValidator {
+    private static final String EXAMPLE = ", as in https://api.example.com/products/${key}";
+
+    private DeleteRequestValidator() {}
+
+    static void check(OptionValues values, OptionRules rules) {
+        boolean deletesOnNull = values.is(RequestOptions.ON_NULL, "delete");
+        boolean deletesWithoutBody = values.is(RequestOptions.METHOD, "DELETE") && !values.isSet(RequestOptions.BODY);
+        if (!deletesOnNull && !deletesWithoutBody) {
+            return;
+        }
+        UrlTemplate url = UrlTemplate.parse(values.text(RequestOptions.URL));
+        boolean sameHeaders = HeaderTemplates.of(values.configured()).headers().stream()
+                .allMatch(header -> header.value().isLiteral());
+        if (!url.hasSelectors() && sameHeaders) {
+            rules.refuse(
+                    RequestOptions.URL,
+                    "is the same for every record, so each DELETE would delete everything there; add the record's key"
+                            + EXAMPLE + "; if that is intended, add a header that depends on the record, as in "
+                            + RequestOptions.HEADERS + "=X-Topic:${topic}");
+        }
+        if (deletesOnNull && url.needsValue()) {
+            rules.refuse(
+                    RequestOptions.URL,
+                    "has a selector for the value, which is null when " + RequestOptions.ON_NULL
+                            + "=delete applies; use the record's key" + EXAMPLE);
+        }
+    }
+}
