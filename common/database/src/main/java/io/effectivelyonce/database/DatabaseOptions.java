@@ -56,11 +56,8 @@ public final class DatabaseOptions {
                 null,
                 Importance.HIGH,
                 "Password of the role. Preferably a reference to a config provider.");
-        group.add(
+        group.enabledFlag(
                 ServerCheck.ENABLED,
-                ConfigDef.Type.BOOLEAN,
-                true,
-                null,
                 Importance.LOW,
                 "Whether validation connects to the database and checks " + checked
                         + " there, within 10 seconds. Set it to"

@@ -12,11 +12,8 @@ public final class ProxyOptions {
 
     /** Adds the options under these names. */
     public static void addTo(OptionGroup group, Map<HttpSetting, String> names) {
-        group.add(
+        group.text(
                         names.get(HttpSetting.PROXY_HOST),
-                        ConfigDef.Type.STRING,
-                        "",
-                        null,
                         Importance.LOW,
                         "The host of an HTTP proxy for all requests. Empty: the proxy of the JVM (https.proxyHost and similar), if"
                                 + " it has one.")
@@ -27,18 +24,12 @@ public final class ProxyOptions {
                         Range.between(1, 65_535),
                         Importance.LOW,
                         "The port of the proxy.")
-                .add(
+                .text(
                         names.get(HttpSetting.PROXY_USERNAME),
-                        ConfigDef.Type.STRING,
-                        "",
-                        null,
                         Importance.LOW,
                         "The user for the proxy (basic authentication).")
-                .add(
+                .password(
                         names.get(HttpSetting.PROXY_PASSWORD),
-                        ConfigDef.Type.PASSWORD,
-                        "",
-                        null,
                         Importance.LOW,
                         "The password of " + names.get(HttpSetting.PROXY_USERNAME) + ".");
     }

@@ -44,18 +44,12 @@ public final class TlsOptions {
                         ChoiceValidator.of("https", ""),
                         Importance.LOW,
                         "https: the certificate must match the host name. Empty: a trusted certificate may belong to another host.")
-                .add(
+                .list(
                         names.get(HttpSetting.PROTOCOLS),
-                        ConfigDef.Type.LIST,
-                        "",
-                        null,
                         Importance.LOW,
                         "The TLS versions to offer, as in TLSv1.3,TLSv1.2. Empty: those of the JVM.")
-                .add(
+                .list(
                         names.get(HttpSetting.CIPHER_SUITES),
-                        ConfigDef.Type.LIST,
-                        "",
-                        null,
                         Importance.LOW,
                         "The cipher suites to offer. Empty: those of the JVM.");
     }
@@ -71,26 +65,17 @@ public final class TlsOptions {
                         "The SHA-256 fingerprint of the certificate authority, in hexadecimal digits with or without colons. Only"
                                 + " chains that end in a certificate with this fingerprint are trusted; the server must send that"
                                 + " certificate. Use it instead of a trust store.")
-                .add(
+                .password(
                         names.get(HttpSetting.TRUSTED_CERTIFICATES),
-                        ConfigDef.Type.PASSWORD,
-                        "",
-                        null,
                         Importance.MEDIUM,
                         "The trusted certificates in PEM format, one after the other. Use it instead of a file.")
-                .add(
+                .text(
                         names.get(HttpSetting.TRUST_STORE),
-                        ConfigDef.Type.STRING,
-                        "",
-                        null,
                         Importance.MEDIUM,
                         "The file of trusted certificates, on every worker; it is read again when it changes. Without a fingerprint,"
                                 + " certificates or a file, the certificate authorities of the JVM are trusted.")
-                .add(
+                .password(
                         names.get(HttpSetting.TRUST_STORE_PASSWORD),
-                        ConfigDef.Type.PASSWORD,
-                        "",
-                        null,
                         Importance.LOW,
                         "The password of the trust store. A PEM file has none.")
                 .add(
@@ -103,18 +88,12 @@ public final class TlsOptions {
     }
 
     private static void addKey(OptionGroup group, Map<HttpSetting, String> names) {
-        group.add(
+        group.text(
                         names.get(HttpSetting.KEY_STORE),
-                        ConfigDef.Type.STRING,
-                        "",
-                        null,
                         Importance.LOW,
                         "The file with the client's key and certificate, if the server asks for one; it is read again when it changes.")
-                .add(
+                .password(
                         names.get(HttpSetting.KEY_STORE_PASSWORD),
-                        ConfigDef.Type.PASSWORD,
-                        "",
-                        null,
                         Importance.LOW,
                         "The password of the key store. A PEM file has none.")
                 .add(
@@ -124,27 +103,18 @@ public final class TlsOptions {
                         STORE_TYPES,
                         Importance.LOW,
                         "JKS (reads PKCS12 as well), PKCS12, or PEM: one file with the key and its certificates.")
-                .add(
+                .password(
                         names.get(HttpSetting.KEY_PASSWORD),
-                        ConfigDef.Type.PASSWORD,
-                        "",
-                        null,
                         Importance.LOW,
                         "The password of the client's key. In a store: the password of the store unless set. In PEM: that of an"
                                 + " ENCRYPTED PRIVATE KEY.")
-                .add(
+                .password(
                         names.get(HttpSetting.CERTIFICATE_CHAIN),
-                        ConfigDef.Type.PASSWORD,
-                        "",
-                        null,
                         Importance.LOW,
                         "The client's certificate and the certificates that signed it, in PEM format. Use it with "
                                 + names.get(HttpSetting.PRIVATE_KEY) + " instead of a file.")
-                .add(
+                .password(
                         names.get(HttpSetting.PRIVATE_KEY),
-                        ConfigDef.Type.PASSWORD,
-                        "",
-                        null,
                         Importance.LOW,
                         "The client's key in PEM (PKCS #8). Use a config provider for it.");
     }

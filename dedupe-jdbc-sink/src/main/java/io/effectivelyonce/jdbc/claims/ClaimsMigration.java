@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.claims;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
 import io.effectivelyonce.jdbc.config.DedupeOptions;
+import io.effectivelyonce.sink.event.EventIdOptions;
 import io.effectivelyonce.sink.event.EventIdType;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -63,7 +64,7 @@ public abstract class ClaimsMigration {
                 .findFirst()
                 .map(id -> "If its " + id.name()
                         + " holds the events that this connector must not apply again, stop the program"
-                        + " that fills it, and check that " + DedupeOptions.ID_TYPE
+                        + " that fills it, and check that " + EventIdOptions.TYPE
                         + " fits those ids. Otherwise name another table with "
                         + DedupeOptions.TABLE + ". To keep them as claims, and the table as " + old() + ", run: "
                         + sql(id, definition));

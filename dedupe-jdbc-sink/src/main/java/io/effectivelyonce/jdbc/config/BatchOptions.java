@@ -2,7 +2,6 @@ package io.effectivelyonce.jdbc.config;
 
 import static org.apache.kafka.common.config.ConfigDef.Range.between;
 
-import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.jdbc.sharing.TransactionPerEvent;
 import org.apache.kafka.common.config.ConfigDef;
@@ -32,11 +31,9 @@ public final class BatchOptions {
                 between(1, 100_000),
                 Importance.MEDIUM,
                 "Maximum number of events in one transaction, up to 100000. A batch grows while the database is busy with the previous one.");
-        group.add(
+        group.choice(
                 BATCH_ORDER,
-                ConfigDef.Type.STRING,
-                "event",
-                ChoiceValidator.of("event", "statement"),
+                BatchOrder.EVENT,
                 Importance.MEDIUM,
                 "Order in which the statements of a transaction run. event: all statements of an event before those of the"
                         + " next, unless the catalog proves that another order has the same result."
@@ -46,11 +43,9 @@ public final class BatchOptions {
                         + " only if no statement uses rows that another statement writes for a different event, as"
                         + " when each statement writes to its own tables. It is ignored if events don't share a transaction, or if a statement reads what another left in the"
                         + " session, as last_insert_id() and currval() do.");
-        group.add(
+        group.choice(
                 TransactionPerEvent.OPTION,
-                ConfigDef.Type.STRING,
-                "auto",
-                ChoiceValidator.of("auto", "always", "never"),
+                TransactionPerEvent.AUTO,
                 Importance.LOW,
                 "Whether each event gets a transaction of its own. auto: on PostgreSQL, events share one only if the statements and"
                         + " tables are plain. Otherwise a loop on the server commits each event, with one flush for many, so other"

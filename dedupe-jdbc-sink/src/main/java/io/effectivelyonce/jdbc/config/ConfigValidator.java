@@ -3,8 +3,6 @@ package io.effectivelyonce.jdbc.config;
 import static io.effectivelyonce.jdbc.config.BatchOptions.BATCHES_HELD;
 import static io.effectivelyonce.jdbc.config.BatchOptions.BATCH_SIZE;
 import static io.effectivelyonce.jdbc.config.DedupeOptions.CONSUMER;
-import static io.effectivelyonce.jdbc.config.DedupeOptions.ID_FROM;
-import static io.effectivelyonce.jdbc.config.DedupeOptions.ID_TYPE;
 import static io.effectivelyonce.jdbc.config.RetentionOptions.KEEP;
 import static io.effectivelyonce.jdbc.config.RetentionOptions.LAYOUT;
 import static io.effectivelyonce.jdbc.config.RetentionOptions.TIME_FROM;
@@ -13,6 +11,7 @@ import io.effectivelyonce.core.config.OptionRules;
 import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.jdbc.event.EventTimeExtractor;
+import io.effectivelyonce.sink.event.EventIdOptions;
 import java.util.Map;
 
 /** Checks the rules between the sink's options. These checks need no database. */
@@ -36,8 +35,11 @@ final class ConfigValidator {
                 && values.configured().getOrDefault("name", "").isEmpty()) {
             rules.refuse(CONSUMER, "is missing, and the connector has no name");
         }
-        if (values.is(DedupeOptions.MODE, "table") && values.getList(ID_FROM).isEmpty()) {
-            rules.refuse(ID_FROM, "is empty; name where records carry their id, or leave the option out for header.id");
+        if (values.is(DedupeOptions.MODE, "table")
+                && values.getList(EventIdOptions.FROM).isEmpty()) {
+            rules.refuse(
+                    EventIdOptions.FROM,
+                    "is empty; name where records carry their id, or leave the option out for header.id");
         }
         if (values.is(OffsetOptions.TABLE, values.text(DedupeOptions.TABLE))) {
             rules.refuse(OffsetOptions.TABLE, "names the same table as " + DedupeOptions.TABLE);
@@ -46,14 +48,15 @@ final class ConfigValidator {
 
     private static void checkEventTime(OptionValues values, OptionRules rules) {
         String from = values.text(TIME_FROM);
-        if (EventTimeExtractor.isInId(from) && values.getList(ID_FROM).size() > 1) {
+        if (EventTimeExtractor.isInId(from)
+                && values.getList(EventIdOptions.FROM).size() > 1) {
             rules.refuse(
                     TIME_FROM,
-                    "is " + from + ", but " + ID_FROM
+                    "is " + from + ", but " + EventIdOptions.FROM
                             + " names several selectors, which contain no time together; name the selector of the time");
         }
-        if (EventTimeExtractor.isInId(from) && values.is(ID_TYPE, "text")) {
-            rules.refuse(TIME_FROM, "is " + from + ", but " + ID_TYPE + " is text");
+        if (EventTimeExtractor.isInId(from) && values.is(EventIdOptions.TYPE, "text")) {
+            rules.refuse(TIME_FROM, "is " + from + ", but " + EventIdOptions.TYPE + " is text");
         }
         boolean claimsHaveDays = values.is(LAYOUT, "daily") || !values.is(KEEP, "-1");
         if (claimsHaveDays && from.isEmpty()) {
@@ -78,7 +81,8 @@ final class ConfigValidator {
             rules.refuse(
                     MAX_POLL_RECORDS,
                     "must be between 1 and " + held + ", which is " + BATCHES_HELD + " times " + BATCH_SIZE
-                            + ": the task holds that many records before it pauses. Batches are collected from several polls, so the default of 500 doesn't limit them");
+                            + ": the task holds that many records before it pauses. Batches are"
+                            + " collected from several polls, so the default of 500 doesn't limit them");
         }
     }
 }

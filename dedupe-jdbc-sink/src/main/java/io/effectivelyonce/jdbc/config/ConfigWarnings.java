@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc.config;
 
 import io.effectivelyonce.core.config.OptionValues;
+import io.effectivelyonce.sink.event.EventIdOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -15,10 +16,10 @@ final class ConfigWarnings {
     static List<String> of(OptionValues values) {
         JdbcSinkConfig config = JdbcSinkConfig.of(values);
         List<String> warnings = new ArrayList<>();
-        if (config.table().isPresent() && config.claims().isPresent() && !values.isConfigured(DedupeOptions.ID_FROM)) {
-            warnings.add(DedupeOptions.ID_FROM
+        if (config.table().isPresent() && config.claims().isPresent() && !values.isConfigured(EventIdOptions.FROM)) {
+            warnings.add(EventIdOptions.FROM
                     + " is not set, so a record without the header id is invalid. Set it to header.id if"
-                    + " that is right; for topics without ids set " + DedupeOptions.ID_FROM
+                    + " that is right; for topics without ids set " + EventIdOptions.FROM
                     + "=topic,partition,offset");
         }
         boolean dependsOnOffsets =

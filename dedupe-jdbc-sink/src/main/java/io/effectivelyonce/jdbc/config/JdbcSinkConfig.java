@@ -11,8 +11,10 @@ import io.effectivelyonce.jdbc.sql.ParsedSql;
 import io.effectivelyonce.sink.RecordException.Reaction;
 import io.effectivelyonce.sink.config.RedriveOptions;
 import io.effectivelyonce.sink.event.EventIdExtractor;
+import io.effectivelyonce.sink.event.EventIdOptions;
 import io.effectivelyonce.sink.event.EventIdType;
 import io.effectivelyonce.sink.filter.TypeCondition;
+import io.effectivelyonce.sink.json.UnavailableValue;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
 import io.effectivelyonce.sink.selector.Selector;
 import java.time.Duration;
@@ -81,7 +83,7 @@ public record JdbcSinkConfig(
 
     static JdbcSinkConfig of(OptionValues options) {
         Map<String, String> config = options.configured();
-        EventIdType type = EventIdType.of(options.text(DedupeOptions.ID_TYPE));
+        EventIdExtractor eventId = EventIdOptions.extractor(options);
         String consumer = options.optional(DedupeOptions.CONSUMER).orElse(config.getOrDefault("name", ""));
         return new JdbcSinkConfig(
                 DatabaseOptions.connection(
@@ -89,19 +91,15 @@ public record JdbcSinkConfig(
                         JdbcSinkOptions.driverProperties(config),
                         applicationName(consumer, config.getOrDefault("name", consumer))),
                 options.text(ConnectionOptions.TIME_ZONE),
-                claims(options, consumer, type),
+                claims(options, consumer, eventId.type()),
                 offsets(options, consumer),
                 options.getChoice(TooOldBehavior.OPTION, TooOldBehavior.class),
                 options.getBoolean(RedriveOptions.REDRIVE),
-                new EventIdExtractor(
-                        options.getList(DedupeOptions.ID_FROM).stream()
-                                .map(Selector::parse)
-                                .toList(),
-                        type),
+                eventId,
                 options.optional(RetentionOptions.TIME_FROM).map(EventTimeExtractor::parse),
                 statements(options),
                 TableModeOptions.isChosen(options) ? Optional.of(TableModeOptions.read(options)) : Optional.empty(),
-                options.getChoice(DedupeOptions.ON_MISSING_ID, Reaction.class),
+                EventIdOptions.onMissingId(options),
                 reaction(options.text(StatementOptions.ON_UNMATCHED)),
                 options.getInt(BatchOptions.BATCH_SIZE),
                 options.getChoice(BatchOptions.BATCH_ORDER, BatchOrder.class),
@@ -171,7 +169,7 @@ public record JdbcSinkConfig(
                 options.getList(StatementOptions.orderByOf(name)).stream()
                         .map(Selector::parse)
                         .toList(),
-                ValueOptions.unavailable(options).unlessNamedIn(sql.toString()),
+                UnavailableValue.of(options).unlessNamedIn(sql.toString()),
                 ValueOptions.encoder(options));
     }
 

@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.config;
 import io.effectivelyonce.core.config.OptionRules;
 import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.sink.event.CoordinateIdValidator;
+import io.effectivelyonce.sink.event.EventIdOptions;
 import java.util.List;
 
 /**
@@ -20,14 +21,16 @@ final class MergedTopicsValidator {
                 && (merged || (several && TableModeOptions.tables(values).constant()))) {
             rules.refuse(
                     TableModeOptions.VERSION_FROM,
-                    "is offset, but several topics are written to one table, and offsets of different topics don't show which event is newer; create a connector for each topic if their keys never overlap, or name a version that the producers increment");
+                    "is offset, but several topics are written to one table, and offsets of different"
+                            + " topics don't show which event is newer; create a connector for each topic if"
+                            + " their keys never overlap, or name a version that the producers increment");
         }
         boolean claimsCoordinates = values.is(DedupeOptions.MODE, "table")
-                && values.getList(DedupeOptions.ID_FROM).stream().allMatch(CoordinateIdValidator::isCoordinate);
+                && values.getList(EventIdOptions.FROM).stream().allMatch(CoordinateIdValidator::isCoordinate);
         if (merged && claimsCoordinates) {
             rules.report(
-                    DedupeOptions.ID_FROM,
-                    "a transform gives several topics the same name, so " + DedupeOptions.ID_FROM
+                    EventIdOptions.FROM,
+                    "a transform gives several topics the same name, so " + EventIdOptions.FROM
                             + " can be the same for events of different topics; remove the transform, and set "
                             + TableModeOptions.TABLE_NAME_FORMAT + " if they are written to one table");
         }

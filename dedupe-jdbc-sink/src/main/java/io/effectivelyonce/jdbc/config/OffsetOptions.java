@@ -1,8 +1,8 @@
 package io.effectivelyonce.jdbc.config;
 
-import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.database.TableName;
+import java.util.List;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 
@@ -15,11 +15,9 @@ public final class OffsetOptions {
     private OffsetOptions() {}
 
     static void define(OptionGroup group) {
-        group.add(
+        group.choice(
                 MODE,
-                ConfigDef.Type.STRING,
-                "table",
-                ChoiceValidator.of("table", "none"),
+                List.of("table", "none"),
                 Importance.MEDIUM,
                 "table: each transaction also stores the offsets that it has reached. If a failover to a standby that was"
                         + " behind loses transactions, the stored offsets are lower than before, so the task reads and"
@@ -33,11 +31,8 @@ public final class OffsetOptions {
                 Importance.MEDIUM,
                 "Offsets table, with or without a schema. With PostgreSQL, unquoted names are converted to lower case. The role needs"
                         + " INSERT, SELECT and UPDATE on it, and DELETE for resetting offsets.");
-        group.add(
+        group.enabledFlag(
                 CREATE,
-                ConfigDef.Type.BOOLEAN,
-                true,
-                null,
                 Importance.LOW,
                 "Whether the offsets table is created if it is missing: (consumer text, topic text, partition int,"
                         + " next_offset bigint, updated_at timestamptz default now(), primary key (consumer, topic,"

@@ -1,9 +1,9 @@
 package io.effectivelyonce.jdbc.config;
 
-import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.jdbc.event.EventTimeExtractor;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
+import java.util.List;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigException;
@@ -20,11 +20,9 @@ public final class RetentionOptions {
     private RetentionOptions() {}
 
     static void define(OptionGroup group) {
-        group.add(
+        group.choice(
                 LAYOUT,
-                ConfigDef.Type.STRING,
-                "plain",
-                ChoiceValidator.of("plain", "daily"),
+                List.of("plain", "daily"),
                 Importance.MEDIUM,
                 "Layout of the claims table. plain: one table, from which old claims are deleted in batches; suitable for"
                         + " some ten million claims. daily: a partition for each UTC day of event.time.from, created in"

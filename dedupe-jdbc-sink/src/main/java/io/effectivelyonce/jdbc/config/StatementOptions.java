@@ -50,11 +50,9 @@ public final class StatementOptions {
                         + " statements.NAME.sql and, unless it runs once for every record, statements.NAME.when.in or"
                         + " statements.NAME.for.each. Without statements, the options of table mode determine the row"
                         + " that an event changes.");
-        group.add(
+        group.choice(
                 ON_UNMATCHED,
-                ConfigDef.Type.STRING,
-                "ignore",
-                ChoiceValidator.of("ignore", "reject", "fail"),
+                List.of("ignore", "reject", "fail"),
                 Importance.MEDIUM,
                 "What happens to a record that no statement matches, or in table mode to a tombstone without delete.enabled."
                         + " ignore: it is counted as filtered, and not claimed.");
@@ -80,25 +78,19 @@ public final class StatementOptions {
                 IN_RECORD,
                 Importance.MEDIUM,
                 "Selector of the value that is compared with when.in.");
-        group.add(
+        group.list(
                 whenInOf(name),
-                ConfigDef.Type.LIST,
-                "",
-                null,
                 Importance.HIGH,
                 "The kinds of record that the statement matches; empty for every record.");
         group.add(
                 forEachOf(name),
                 ConfigDef.Type.STRING,
                 "",
-                SelectorValidator.startingAt(SelectorRoot.KEY, SelectorRoot.VALUE, SelectorRoot.HEADER),
+                SelectorValidator.CONTENT,
                 Importance.MEDIUM,
                 "Selector of an array. The statement runs once for each element, in order; :item is the element.");
-        group.add(
+        group.list(
                 mayBeMissingOf(name),
-                ConfigDef.Type.LIST,
-                "",
-                null,
                 Importance.MEDIUM,
                 "Parameters, with or without the colon, that are bound as NULL if the record lacks their field or header. *"
                         + " for all. If the field or header of another parameter is missing, the record is invalid. A"

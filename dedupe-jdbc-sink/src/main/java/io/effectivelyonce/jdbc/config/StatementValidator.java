@@ -45,7 +45,8 @@ final class StatementValidator {
         if (values.isConfigured(whenIn) && !values.isSet(whenIn)) {
             rules.refuse(
                     whenIn,
-                    "is empty, so the statement would run for every record; name the types of event, or leave the option out to run the statement for every record");
+                    "is empty, so the statement would run for every record; name the types of"
+                            + " event, or leave the option out to run the statement for every record");
         }
         rules.ifConfigured(StatementOptions.whenFromOf(name)).hasNoEffectWithout(whenIn);
 
@@ -72,7 +73,8 @@ final class StatementValidator {
         if (sql.verb().equals("CALL") && !values.is(rows, "any")) {
             rules.refuse(
                     rows,
-                    "can't be checked: the database reports no rows for CALL. Let the procedure raise an exception, or select from a function that returns rows");
+                    "can't be checked: the database reports no rows for CALL. Let the procedure"
+                            + " raise an exception, or select from a function that returns rows");
         }
     }
 

@@ -1,12 +1,12 @@
 package io.effectivelyonce.jdbc.config;
 
-import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.database.DriverSettingsValidator;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.sharing.TransactionPerEvent;
+import io.effectivelyonce.sink.json.UnavailableValue;
 import io.effectivelyonce.sink.selector.Selector;
 import java.util.List;
 import java.util.Optional;
@@ -65,29 +65,22 @@ public final class TableModeOptions {
     }
 
     static void define(OptionGroup group) {
-        group.add(
+        group.choice(
                 INSERT_MODE,
-                ConfigDef.Type.STRING,
-                "insert",
-                ChoiceValidator.of("insert", "upsert", "update"),
+                TableConfig.InsertMode.INSERT,
                 Importance.HIGH,
                 "insert: the row must be new. upsert: the row is inserted or updated. update: the row must exist, and is updated."
                         + " Only the fields that a record has are written: a column whose field is missing keeps its value,"
                         + " and one whose field is null becomes null.");
-        group.add(
+        group.choice(
                 PK_MODE,
-                ConfigDef.Type.STRING,
-                "none",
-                ChoiceValidator.of("none", "kafka", "record_key", "record_value", "record_header"),
+                TableConfig.KeyMode.NONE,
                 Importance.HIGH,
                 "Where the key of the row comes from. none: rows have no key (insert only). kafka: the original topic, partition"
                         + " and offset. record_key: the record key, or its fields. record_value: fields of the value."
                         + " record_header: headers.");
-        group.add(
+        group.list(
                 PK_FIELDS,
-                ConfigDef.Type.LIST,
-                "",
-                null,
                 Importance.HIGH,
                 "Fields of the key, and the columns for them. For kafka: three columns, by default __connect_topic,"
                         + " __connect_partition and __connect_offset. For a record key without fields: its column. For"
@@ -103,18 +96,13 @@ public final class TableModeOptions {
                         + " in the topic; quote the topic if it is a single name, as in app.\"${topic}\". If a topic has more"
                         + " parts, such as Debezium's prefix.schema.table, only the last ones are used, as many as fit."
                         + " On MySQL and MariaDB only the last one is, so a topic never chooses a database.");
-        group.add(
+        group.list(
                 FIELDS_WHITELIST,
-                ConfigDef.Type.LIST,
-                "",
-                null,
                 Importance.MEDIUM,
                 "Fields of the value that are written in addition to the key. Empty: all fields, each of which needs a column.");
-        group.add(
+        group.choice(
                 QUOTE,
-                ConfigDef.Type.STRING,
-                "always",
-                ChoiceValidator.of("always", "never", "ALWAYS", "NEVER"),
+                List.of("always", "never", "ALWAYS", "NEVER"),
                 Importance.MEDIUM,
                 "always: names of tables and columns keep their case. never: they are converted to lower case, as PostgreSQL does"
                         + " with unquoted names.");
@@ -128,21 +116,17 @@ public final class TableModeOptions {
                 Importance.MEDIUM,
                 "Whether missing columns are added: for fields, the version and soft deletes. A column that follows another table"
                         + " is widened if it would change or refuse a value. Columns are never dropped.");
-        group.add(
+        group.choice(
                 REPLICATION_ROLE,
-                ConfigDef.Type.STRING,
-                "origin",
-                ChoiceValidator.of("origin", "replica"),
+                List.of("origin", "replica"),
                 Importance.MEDIUM,
                 "origin: rows are written as by any client. replica: the tables are a copy, so their foreign keys, cascades and"
                         + " triggers don't act again. If the role may not set PostgreSQL's session_replication_role, rows wait for"
                         + " each other instead, and tables with cascades are refused. A row that waits long for a unique value is"
                         + " removed until its change can be written. MySQL and MariaDB only switch off foreign keys.");
-        group.add(
+        group.choice(
                 ON_MISSING_ROW,
-                ConfigDef.Type.STRING,
-                "reject",
-                ChoiceValidator.of("reject", "fail", "ignore"),
+                List.of("reject", "fail", "ignore"),
                 Importance.MEDIUM,
                 "What happens to an update that finds no row. reject: the record is invalid. fail: the task stops at it."
                         + " ignore: it is skipped and counted as applied, as other sinks do.");
@@ -157,18 +141,13 @@ public final class TableModeOptions {
                 StatementOptions.IN_RECORD,
                 Importance.LOW,
                 "Selector of the value that is compared with delete.when.in.");
-        group.add(
+        group.list(
                 DELETE_WHEN_IN,
-                ConfigDef.Type.LIST,
-                "",
-                null,
                 Importance.LOW,
                 "Kinds of record that delete their row in addition to tombstones, such as OrderDeleted, or true for a field __deleted.");
-        group.add(
+        group.choice(
                 DELETE_MODE,
-                ConfigDef.Type.STRING,
-                "hard",
-                ChoiceValidator.of("hard", "soft"),
+                List.of("hard", "soft"),
                 Importance.MEDIUM,
                 "hard: the row is deleted; with version.from, its version is kept in the guard table, so that no older event"
                         + " restores it. soft: the row is kept, and a column marks it as deleted.");
@@ -187,11 +166,8 @@ public final class TableModeOptions {
                         + " than the row's, regardless of the order in which events arrive. An event with a lower version is"
                         + " counted as stale, and one with the same version as a duplicate. Requires version.column, and"
                         + " insert.mode upsert or update.");
-        group.add(
+        group.text(
                 VERSION_COLUMN,
-                ConfigDef.Type.STRING,
-                "",
-                null,
                 Importance.HIGH,
                 "Column of type bigint that stores the version of the row. Null is older than any version.");
         group.add(
@@ -202,11 +178,8 @@ public final class TableModeOptions {
                 Importance.LOW,
                 "Table that stores the versions of rows deleted with delete.mode=hard, if version.from is set. In PostgreSQL: (table_name text, row_key jsonb, version"
                         + " bigint, deleted_at timestamptz default now(), primary key (table_name, row_key)).");
-        group.add(
+        group.enabledFlag(
                 GUARD_CREATE,
-                ConfigDef.Type.BOOLEAN,
-                true,
-                null,
                 Importance.LOW,
                 "Whether the guard table is created if it is needed and missing, and the consumer has never written.");
     }
@@ -224,7 +197,7 @@ public final class TableModeOptions {
                 options.getBoolean(AUTO_CREATE),
                 options.getBoolean(AUTO_EVOLVE),
                 JdbcSinkConfig.reaction(options.text(ON_MISSING_ROW)),
-                options.text(ValueOptions.UNAVAILABLE),
+                options.text(UnavailableValue.OPTION),
                 ValueOptions.encoder(options),
                 KnownTopics.in(options.configured()),
                 options.is(REPLICATION_ROLE, "replica"),

@@ -3,14 +3,12 @@ package io.effectivelyonce.jdbc.config;
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.jdbc.encoding.NamedValueEncoder;
-import io.effectivelyonce.sink.json.PlaceholderValidator;
 import io.effectivelyonce.sink.json.UnavailableValue;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 
 /** The options about values, which apply to statements and to table mode. */
 public final class ValueOptions {
-    public static final String UNAVAILABLE = "unavailable.value.placeholder";
     private static final String DECODE = "json.decode.logical.types";
 
     static final String ERROR_LENGTH = "response.error.max.length";
@@ -18,15 +16,10 @@ public final class ValueOptions {
     private ValueOptions() {}
 
     static void define(OptionGroup group) {
-        group.add(
-                UNAVAILABLE,
-                ConfigDef.Type.STRING,
-                "__debezium_unavailable_value",
-                new PlaceholderValidator(),
-                Importance.LOW,
-                "Placeholder that Debezium sends instead of a large value that an update has not changed. Set it to the value that"
-                        + " this option has in the source connector. In table mode the column keeps its value. A statement rejects"
-                        + " the record, unless its SQL names the placeholder. Empty: there is no placeholder.");
+        UnavailableValue.define(
+                group,
+                "In table mode the column then keeps its value. With statements the"
+                        + " record is rejected, unless the SQL contains the placeholder.");
         group.flag(
                 DECODE,
                 Importance.LOW,
@@ -45,9 +38,5 @@ public final class ValueOptions {
 
     static NamedValueEncoder encoder(OptionValues options) {
         return new NamedValueEncoder(options.getBoolean(DECODE));
-    }
-
-    static UnavailableValue unavailable(OptionValues options) {
-        return new UnavailableValue(options.text(UNAVAILABLE), UNAVAILABLE);
     }
 }

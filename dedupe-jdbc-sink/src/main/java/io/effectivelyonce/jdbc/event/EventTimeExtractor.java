@@ -7,7 +7,6 @@ import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.config.SelectorValidator;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import io.effectivelyonce.sink.selector.Selector;
-import io.effectivelyonce.sink.selector.SelectorRoot;
 import java.time.Clock;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -29,9 +28,6 @@ import org.apache.kafka.connect.sink.SinkRecord;
 public final class EventTimeExtractor {
     private static final String IN_ID = "uuidv7";
 
-    private static final SelectorValidator SELECTORS =
-            SelectorValidator.startingAt(SelectorRoot.KEY, SelectorRoot.VALUE, SelectorRoot.HEADER);
-
     /** Accepts what {@link #parse(String)} does, and also null and an empty string. */
     public static final ConfigDef.Validator VALIDATOR = (key, value) -> {
         if (isInId(String.valueOf(value))) {
@@ -44,7 +40,7 @@ public final class EventTimeExtractor {
                     "is refused: a record that is produced again gets another timestamp, so its event could be claimed"
                             + " under another day and applied twice; name a field or header with the event's time, or uuidv7");
         }
-        SELECTORS.ensureValid(key, value);
+        SelectorValidator.CONTENT.ensureValid(key, value);
     };
 
     private static final Pattern MILLIS = Pattern.compile("-?\\d{1,18}");

@@ -3,7 +3,6 @@ package io.effectivelyonce.jdbc.row;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.config.TableModeOptions;
-import io.effectivelyonce.jdbc.config.ValueOptions;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.RecordException.Reaction;
 import io.effectivelyonce.sink.event.VersionExtractor;
@@ -42,7 +41,7 @@ public final class RowChangeConverter {
         this.config = config;
         this.keyExtractor = new RowKeyExtractor(config);
         this.versions = config.guard().map(guard -> new VersionExtractor(guard.from(), Reaction.REJECT));
-        this.unavailable = new UnavailableValue(config.unavailable(), ValueOptions.UNAVAILABLE);
+        this.unavailable = new UnavailableValue(config.unavailable());
         this.deletions = config.deletes()
                 .filter(deletes -> !deletes.whenIn().isEmpty())
                 .map(deletes -> new TypeMatcher(
@@ -189,7 +188,7 @@ public final class RowChangeConverter {
         if (config.mode() == TableConfig.InsertMode.INSERT) {
             throw new RecordException("column " + ColumnValue.quoted(name)
                     + " has no value in the record: the source sent "
-                    + ValueOptions.UNAVAILABLE
+                    + UnavailableValue.OPTION
                     + " instead, and a new row has no old value to keep. Set REPLICA IDENTITY"
                     + " FULL on the source table, or " + TableModeOptions.INSERT_MODE + "=upsert");
         }

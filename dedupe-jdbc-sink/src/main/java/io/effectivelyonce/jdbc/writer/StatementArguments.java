@@ -2,10 +2,10 @@ package io.effectivelyonce.jdbc.writer;
 
 import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.config.StatementOptions;
-import io.effectivelyonce.jdbc.config.ValueOptions;
 import io.effectivelyonce.jdbc.sql.NamedParameter;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.event.EventId;
+import io.effectivelyonce.sink.json.UnavailableValue;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,7 +59,7 @@ final class StatementArguments {
         return new RecordException("statement '" + statement.name() + "', parameter :" + parameter
                 + ": the record has Debezium's placeholder instead of a large value that the change left as it was. Set REPLICA"
                 + " IDENTITY FULL on the source table, or let the statement test for the placeholder, as in coalesce(nullif(:name,"
-                + " '__debezium_unavailable_value'), name). To store it, set " + ValueOptions.UNAVAILABLE
+                + " '__debezium_unavailable_value'), name). To store it, set " + UnavailableValue.OPTION
                 + " to an empty value");
     }
 }

@@ -1,6 +1,5 @@
 package io.effectivelyonce.elasticsearch.client;
 
-import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.core.config.OptionRules;
 import io.effectivelyonce.core.config.OptionValues;
@@ -37,46 +36,32 @@ public final class AwsOptions {
     }
 
     private static void signatures(OptionGroup group) {
-        group.add(
+        group.text(
                         REGION,
-                        ConfigDef.Type.STRING,
-                        "",
-                        null,
                         Importance.LOW,
                         "The region of an Amazon OpenSearch Service domain that requires signed requests (IAM), such as"
                                 + " eu-central-1. If it is set, requests are signed (Signature Version 4), and the credentials of other"
                                 + " options can't be used.")
                 .name(SERVICE, "es", Importance.LOW, "The name of the service in the signature.")
-                .add(
+                .choice(
                         PROVIDER,
-                        ConfigDef.Type.STRING,
-                        KEYS,
-                        ChoiceValidator.of(KEYS, WEB_IDENTITY, CONTAINER),
+                        List.of(KEYS, WEB_IDENTITY, CONTAINER),
                         Importance.LOW,
                         "Where the credentials come from; no other place is tried. keys: see aws.access_key_id. web_identity: the role of a"
                                 + " Kubernetes service account (AWS_ROLE_ARN and AWS_WEB_IDENTITY_TOKEN_FILE in the worker's environment). container: the"
                                 + " role of an ECS task or of EKS Pod Identity (AWS_CONTAINER_CREDENTIALS_RELATIVE_URI or _FULL_URI).")
-                .add(
+                .text(
                         ACCESS_KEY_ID,
-                        ConfigDef.Type.STRING,
-                        "",
-                        null,
                         Importance.LOW,
                         "The id of the access key. If it isn't set, the key comes from aws.credentials.file; or from"
                                 + " AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_SESSION_TOKEN in the worker's environment; or from the"
                                 + " file that AWS_SHARED_CREDENTIALS_FILE names, or ~/.aws/credentials.")
-                .add(
+                .password(
                         SECRET_ACCESS_KEY,
-                        ConfigDef.Type.PASSWORD,
-                        "",
-                        null,
                         Importance.LOW,
                         "The secret of aws.access_key_id. Use a config provider for it.")
-                .add(
+                .text(
                         CREDENTIALS_FILE,
-                        ConfigDef.Type.STRING,
-                        "",
-                        null,
                         Importance.LOW,
                         "A credentials file in the format of the AWS command line, on every worker. The profile is the one in"
                                 + " AWS_PROFILE, or default. The file is read for each request, so the key can be replaced at any time, even"
@@ -84,11 +69,8 @@ public final class AwsOptions {
     }
 
     private static void roles(OptionGroup group) {
-        group.add(
+        group.text(
                         ROLE,
-                        ConfigDef.Type.STRING,
-                        "",
-                        null,
                         Importance.LOW,
                         "A role to assume with the credentials of aws.credentials.provider. Empty: they sign the requests themselves.")
                 .name(
@@ -96,18 +78,12 @@ public final class AwsOptions {
                         "effectively-once",
                         Importance.LOW,
                         "The name of the session in aws.sts.role.arn, which CloudTrail shows.")
-                .add(
+                .password(
                         EXTERNAL_ID,
-                        ConfigDef.Type.PASSWORD,
-                        "",
-                        null,
                         Importance.LOW,
                         "The external id, if the trust policy of aws.sts.role.arn requires one.")
-                .add(
+                .text(
                         STS_ENDPOINT,
-                        ConfigDef.Type.STRING,
-                        "",
-                        null,
                         Importance.LOW,
                         "The address of the Security Token Service, such as a VPC endpoint. Empty: that of aws.region.");
     }

@@ -1,6 +1,5 @@
 package io.effectivelyonce.elasticsearch.client;
 
-import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.core.config.OptionRules;
 import io.effectivelyonce.core.config.OptionValues;
@@ -82,11 +81,9 @@ public final class SecurityOptions {
     public static void addTo(ConfigDef definitions) {
         credentials(new OptionGroup(definitions, "Credentials"));
         OptionGroup tls = new OptionGroup(definitions, "TLS");
-        tls.add(
+        tls.choice(
                 PROTOCOL,
-                ConfigDef.Type.STRING,
-                "PLAINTEXT",
-                ChoiceValidator.of("PLAINTEXT", "SSL"),
+                List.of("PLAINTEXT", "SSL"),
                 Importance.LOW,
                 "Confluent's option for TLS. This connector uses TLS for addresses in connection.url that begin with"
                         + " https; SSL is refused if an address begins with http:.");
@@ -95,20 +92,14 @@ public final class SecurityOptions {
     }
 
     private static void credentials(OptionGroup group) {
-        group.add(
+        group.text(
                         USERNAME,
-                        ConfigDef.Type.STRING,
-                        "",
-                        null,
                         Importance.MEDIUM,
                         "The user for basic authentication. It needs the privileges write and view_index_metadata on the indices,"
                                 + " and create_index if the sink has to create them. With manage instead of write it can also record the"
                                 + " version source in indices that the sink didn't create, if write doesn't include that.")
-                .add(
+                .password(
                         PASSWORD,
-                        ConfigDef.Type.PASSWORD,
-                        "",
-                        null,
                         Importance.MEDIUM,
                         "The password of connection.username. Use a config provider for it.")
                 .add(

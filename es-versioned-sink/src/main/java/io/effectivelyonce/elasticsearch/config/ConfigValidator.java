@@ -71,7 +71,8 @@ final class ConfigValidator {
         if (values.getBoolean(KEY_IGNORE) && values.is("key.ignore.id.strategy", "record.key")) {
             rules.refuse(
                     KEY_IGNORE,
-                    "makes topic, partition and offset the id, but key.ignore.id.strategy names the record's key; remove both, because the key is the id by default");
+                    "makes topic, partition and offset the id, but key.ignore.id.strategy names"
+                            + " the record's key; remove both, because the key is the id by default");
         }
     }
 

@@ -53,11 +53,8 @@ public final class ConnectionOptions {
                         Importance.LOW,
                         "Whether to compress requests with gzip. The server has to allow it (http.compression, on by default)."
                                 + " Saves network traffic and costs CPU on both sides.")
-                .add(
+                .enabledFlag(
                         ServerCheck.ENABLED,
-                        ConfigDef.Type.BOOLEAN,
-                        true,
-                        null,
                         Importance.LOW,
                         "Whether to contact the server when the configuration is validated, for at most ten seconds. Set it to"
                                 + " false to create the connector before the server exists; its tasks start without the server in any case.");

@@ -1,13 +1,14 @@
 package io.effectivelyonce.elasticsearch.config;
 
-import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.core.config.ParsingValidator;
 import io.effectivelyonce.elasticsearch.index.IndexOptions;
+import io.effectivelyonce.sink.RecordException.Reaction;
 import io.effectivelyonce.sink.config.SelectorValidator;
-import io.effectivelyonce.sink.json.PlaceholderValidator;
+import io.effectivelyonce.sink.json.UnavailableValue;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
 import io.effectivelyonce.sink.selector.SelectorRoot;
+import java.util.List;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 
@@ -19,7 +20,6 @@ public final class DocumentOptions {
     static final String KEY_IGNORE = "key.ignore";
     static final String COMPACT_MAPS = "compact.map.entries";
     static final String DATE_FORMAT = "date.format";
-    public static final String UNAVAILABLE = "unavailable.value.placeholder";
     public static final String ROUTING_FROM = "routing.from";
     public static final String PIPELINE = IndexOptions.PIPELINE;
 
@@ -85,60 +85,44 @@ public final class DocumentOptions {
                         Importance.LOW,
                         "Confluent's option for ids of the form topic+partition+offset, which make each record a separate"
                                 + " document. version.from is then offset by default.")
-                .add(
+                .enabledFlag(
                         COMPACT_MAPS,
-                        ConfigDef.Type.BOOLEAN,
-                        true,
-                        null,
                         Importance.LOW,
                         "Whether maps with text keys are written as objects. If false, and always for other keys, a map is written"
                                 + " as a list of {\"key\":…,\"value\":…}.")
-                .add(
+                .choice(
                         DATE_FORMAT,
-                        ConfigDef.Type.STRING,
-                        "iso",
-                        ChoiceValidator.of("iso", "numeric"),
+                        List.of("iso", "numeric"),
                         Importance.LOW,
                         "How dates and times with a schema (Connect's and Debezium's) are written. iso: as text, such as"
                                 + " 2026-11-30 and 2026-11-30T10:00:00.000Z. numeric: as numbers, as Confluent's connector does:"
                                 + " a Date counts days, Time and Timestamp milliseconds, and Debezium's"
                                 + " types the unit in their names. A field that exists as a number gets numbers in either case. With"
-                                + " numeric, new fields other than numbers with fractions are left to dynamic mapping.")
-                .add(
-                        UNAVAILABLE,
-                        ConfigDef.Type.STRING,
-                        "__debezium_unavailable_value",
-                        new PlaceholderValidator(),
-                        Importance.LOW,
-                        "The value of the option with the same name in Debezium's source connector. Debezium sends this text"
-                                + " instead of a large value that an update didn't change. A record with it, also as bytes or in an array,"
-                                + " is rejected because the document would lose the value: set REPLICA IDENTITY FULL on the source table."
-                                + " Empty: no check.")
-                .add(
+                                + " numeric, new fields other than numbers with fractions are left to dynamic mapping.");
+        UnavailableValue.define(
+                group,
+                "A record that contains the placeholder, also as bytes or in an array, is rejected, because the"
+                        + " document would lose the value. To prevent that, set REPLICA IDENTITY FULL on the source table.");
+        group.add(
                         ROUTING_FROM,
                         ConfigDef.Type.STRING,
                         "",
-                        SelectorValidator.startingAt(SelectorRoot.KEY, SelectorRoot.VALUE, SelectorRoot.HEADER),
+                        SelectorValidator.CONTENT,
                         Importance.LOW,
                         "Where the routing value is, which determines the shard. Empty: the id determines it. A document's"
                                 + " routing value must never change, or a copy stays in the old shard. Deletes need it too, so"
                                 + " it can't be in the value if there are tombstones.")
-                .add(
+                .text(
                         PIPELINE,
-                        ConfigDef.Type.STRING,
-                        "",
-                        null,
                         Importance.LOW,
                         "The ingest pipeline for documents. Empty: the index's own pipeline, if it has one. It must not change _index,"
                                 + " _id, _version and _routing. Deletes don't go through it, nor do soft deletes.");
     }
 
     private static void deletes(OptionGroup group) {
-        group.add(
+        group.choice(
                         ON_NULL,
-                        ConfigDef.Type.STRING,
-                        "fail",
-                        ChoiceValidator.of("ignore", "delete", "fail"),
+                        ElasticsearchSinkConfig.NullValues.FAIL,
                         Importance.MEDIUM,
                         "What to do with a record whose value is null. ignore: skip it (counted as filtered). delete: delete the"
                                 + " document with the record's version. fail: stop the task. The server remembers the version of a deleted"
@@ -148,22 +132,17 @@ public final class DocumentOptions {
                         DELETE_WHEN_FROM,
                         ConfigDef.Type.STRING,
                         "",
-                        SelectorValidator.startingAt(SelectorRoot.KEY, SelectorRoot.VALUE, SelectorRoot.HEADER),
+                        SelectorValidator.CONTENT,
                         Importance.LOW,
                         "A selector, such as header.eventType. A record deletes its document if this value is one of"
                                 + " delete.when.in. The limits of deletes are described at behavior.on.null.values.")
-                .add(
+                .list(
                         DELETE_WHEN_IN,
-                        ConfigDef.Type.LIST,
-                        "",
-                        null,
                         Importance.LOW,
                         "The values of delete.when.from that mean a delete, such as ProductDeleted,ProductWithdrawn.")
-                .add(
+                .choice(
                         DELETE_MODE,
-                        ConfigDef.Type.STRING,
-                        "hard",
-                        ChoiceValidator.of("hard", "soft"),
+                        List.of("hard", "soft"),
                         Importance.MEDIUM,
                         "hard: a delete removes the document, and the server remembers its version only for a while"
                                 + " (index.gc_deletes). soft: a delete replaces the document with one that has only soft.delete.field, with"
@@ -195,35 +174,26 @@ public final class DocumentOptions {
                                 + " accepted; a Connect timestamp counts in milliseconds. Use offset only for a topic whose number of"
                                 + " partitions never changes and whose key is the document id, and timestamp only if no two changes happen in"
                                 + " the same millisecond.")
-                .add(
+                .text(
                         VERSION_HEADER,
-                        ConfigDef.Type.STRING,
-                        "",
-                        null,
                         Importance.LOW,
                         "Confluent's option for a version in a header: NAME is short for version.from=header.NAME.")
-                .add(
+                .choice(
                         VERSION_TYPE,
-                        ConfigDef.Type.STRING,
-                        "external",
-                        ChoiceValidator.of("external", "external_gte"),
+                        List.of("external", "external_gte"),
                         Importance.MEDIUM,
                         "external: only a higher version is written. external_gte: an equal version is written again, so that two"
                                 + " different contents with the same version overwrite each other in the order in which they arrive.")
-                .add(
+                .choice(
                         ON_MISSING_VERSION,
-                        ConfigDef.Type.STRING,
-                        "reject",
-                        ChoiceValidator.of("reject", "fail"),
+                        Reaction.REJECT,
                         Importance.MEDIUM,
                         "What to do with a record whose version is missing or invalid. reject: apply errors.tolerance, with the"
                                 + " dead letter queue. fail: stop the task at this record. The version is never taken from another field"
                                 + " instead.")
-                .add(
+                .choice(
                         TooOldBehavior.OPTION,
-                        ConfigDef.Type.STRING,
-                        "fail",
-                        ChoiceValidator.of("fail", "skip", "reject"),
+                        List.of("fail", "skip", "reject"),
                         Importance.LOW,
                         "What to do with a record of a recreated topic that the index refuses as a duplicate or as stale, if ids or versions are"
                                 + " made of offsets. fail: the task stops at it. skip: it is logged and counted in reused-offsets-total. reject:"

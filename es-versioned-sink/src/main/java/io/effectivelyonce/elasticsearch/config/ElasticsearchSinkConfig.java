@@ -102,10 +102,7 @@ public final class ElasticsearchSinkConfig {
 
     /** How the values of documents are written. */
     public ValueFormat valueFormat() {
-        return new ValueFormat(
-                compactMaps(),
-                numericDates(),
-                new UnavailableValue(values.text(DocumentOptions.UNAVAILABLE), DocumentOptions.UNAVAILABLE));
+        return new ValueFormat(compactMaps(), numericDates(), UnavailableValue.of(values));
     }
 
     /** The selector of the routing value; empty if the id determines the shard. */

@@ -1,6 +1,5 @@
 package io.effectivelyonce.elasticsearch.config;
 
-import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.core.config.OptionRules;
 import io.effectivelyonce.core.config.OptionValues;
@@ -31,11 +30,9 @@ final class WriteOnceOptions {
 
     static void addTo(ConfigDef definitions) {
         new OptionGroup(definitions, "Data streams and rollover")
-                .add(
+                .choice(
                         METHOD,
-                        ConfigDef.Type.STRING,
-                        "insert",
-                        ChoiceValidator.of("insert", "create", "upsert"),
+                        List.of("insert", "create", "upsert"),
                         Importance.MEDIUM,
                         "insert: a record replaces its document if its version is higher. create: the first record with an id is written, and"
                                 + " later ones are duplicates; there are no versions and no deletes. Only create writes to data streams and to aliases"
@@ -48,13 +45,7 @@ final class WriteOnceOptions {
                         null,
                         Importance.LOW,
                         "Confluent's way to name a data stream, as TYPE-DATASET-NAMESPACE, instead of index.name.format: for instance logs.")
-                .add(
-                        DATASET,
-                        ConfigDef.Type.STRING,
-                        "",
-                        null,
-                        Importance.LOW,
-                        "The second part of the name that data.stream.type begins.")
+                .text(DATASET, Importance.LOW, "The second part of the name that data.stream.type begins.")
                 .add(
                         NAMESPACE,
                         ConfigDef.Type.STRING,
@@ -62,11 +53,8 @@ final class WriteOnceOptions {
                         null,
                         Importance.LOW,
                         "The third part of the name that data.stream.type begins.")
-                .add(
+                .list(
                         TIMESTAMP_FIELD,
-                        ConfigDef.Type.LIST,
-                        "",
-                        null,
                         Importance.LOW,
                         "A document for a data stream that lacks @timestamp gets it from the first of these fields that it has, or else from"
                                 + " the record's timestamp.");

@@ -1,10 +1,10 @@
 package io.effectivelyonce.elasticsearch.index;
 
-import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.core.config.OptionRules;
 import io.effectivelyonce.core.config.OptionValues;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.config.ConfigDef;
@@ -36,11 +36,8 @@ public final class IndexOptions {
     /** Adds the options of this package. */
     public static void addTo(ConfigDef definitions) {
         new OptionGroup(definitions, "Indices")
-                .add(
+                .enabledFlag(
                         CREATE,
-                        ConfigDef.Type.BOOLEAN,
-                        true,
-                        null,
                         Importance.MEDIUM,
                         "Whether to create a missing index before its first write, with a marker for the version source. Index"
                                 + " templates apply. false leaves it to the server's automatic creation, or to you.")
@@ -77,11 +74,9 @@ public final class IndexOptions {
                         "Whether to ignore the schema of the records for the mapping. false: fields that an index lacks are added"
                                 + " with the types of the record's schema, unless the mapping has rules for new fields. With index.mapping only"
                                 + " numbers with fractions are added. Records without a schema are left to dynamic mapping.")
-                .add(
+                .choice(
                         ON_OTHER_SOURCE,
-                        ConfigDef.Type.STRING,
-                        "fail",
-                        ChoiceValidator.of("fail", "accept"),
+                        List.of("fail", "accept"),
                         Importance.LOW,
                         "What to do if the mapping of an index states (in _meta, under effectively-once) that its versions come from"
                                 + " a different source than version.from. fail: stop, because lower versions would freeze all documents. accept:"

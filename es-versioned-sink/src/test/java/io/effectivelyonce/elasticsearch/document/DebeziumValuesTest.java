@@ -62,11 +62,7 @@ class DebeziumValuesTest {
     void numbersBecomeDatesAndTimes(String type, long number, String text) {
         Schema schema = SchemaBuilder.int64().name("io.debezium." + type).build();
         assertThat(document(schema, number)).isEqualTo("{\"f\":\"" + text + "\"}");
-        assertThat(document(
-                        schema,
-                        number,
-                        new ValueFormat(
-                                true, true, new UnavailableValue(PLACEHOLDER, "unavailable.value.placeholder"))))
+        assertThat(document(schema, number, new ValueFormat(true, true, new UnavailableValue(PLACEHOLDER))))
                 .isEqualTo("{\"f\":" + number + "}");
     }
 
@@ -194,17 +190,14 @@ class DebeziumValuesTest {
         assertUnavailable(Map.of("body", "n/a"), "n/a");
         assertUnavailable(Map.of("body", new byte[] {(byte) 0xff, 0}), "hex:ff00");
         assertThat(document(null, "n/a")).isEqualTo("{\"body\":\"n/a\"}");
-        ValueFormat none = new ValueFormat(true, false, new UnavailableValue("", "unavailable.value.placeholder"));
+        ValueFormat none = new ValueFormat(true, false, new UnavailableValue(""));
         assertThat(written(null, Map.of("a", "", "b", List.of()), none)).contains("\"a\":\"\"", "\"b\":[]");
         assertThat(written(null, "{\"a\":[\"\"]}", none)).isEqualTo("{\"a\":[\"\"]}");
     }
 
     private static void assertUnavailable(Object document, String placeholder) {
-        assertThatThrownBy(() -> written(
-                        null,
-                        document,
-                        new ValueFormat(
-                                true, false, new UnavailableValue(placeholder, "unavailable.value.placeholder"))))
+        assertThatThrownBy(
+                        () -> written(null, document, new ValueFormat(true, false, new UnavailableValue(placeholder))))
                 .isInstanceOf(RecordException.class)
                 .hasMessageContaining("unavailable.value.placeholder");
     }

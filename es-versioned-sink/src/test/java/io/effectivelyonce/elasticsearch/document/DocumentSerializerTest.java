@@ -126,7 +126,7 @@ class DocumentSerializerTest {
                 .put("time", Date.from(Instant.parse("1970-01-01T10:00:00Z")))
                 .put("at", Date.from(Instant.parse("1970-01-01T00:00:01.500Z")));
         JsonLineBuffer line = new JsonLineBuffer().begin();
-        ValueFormat numeric = new ValueFormat(true, true, new UnavailableValue("", "unavailable.value.placeholder"));
+        ValueFormat numeric = new ValueFormat(true, true, new UnavailableValue(""));
         DocumentSerializer.write(schema, struct, numeric, line);
         assertThat(new String(line.end(), StandardCharsets.UTF_8))
                 .isEqualTo("{\"day\":7441,\"time\":36000000,\"at\":1500}");

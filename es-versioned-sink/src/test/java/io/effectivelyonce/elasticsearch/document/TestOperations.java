@@ -14,10 +14,7 @@ public final class TestOperations {
     private TestOperations() {}
 
     static ValueFormat format(boolean compactMaps) {
-        return new ValueFormat(
-                compactMaps,
-                false,
-                new UnavailableValue("__debezium_unavailable_value", "unavailable.value.placeholder"));
+        return new ValueFormat(compactMaps, false, new UnavailableValue("__debezium_unavailable_value"));
     }
 
     public static BulkOperation write(String id, long version) {

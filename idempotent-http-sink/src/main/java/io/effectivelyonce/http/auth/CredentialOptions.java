@@ -1,6 +1,5 @@
 package io.effectivelyonce.http.auth;
 
-import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.httpcommon.StatusCodes;
 import java.util.List;
@@ -46,31 +45,20 @@ public final class CredentialOptions {
     }
 
     private static void credentials(OptionGroup group) {
-        group.add(
+        group.choice(
                         TYPE,
-                        ConfigDef.Type.STRING,
-                        "NONE",
-                        ChoiceValidator.of("NONE", "BASIC", "BEARER", "API_KEY", "OAUTH2"),
+                        List.of("NONE", "BASIC", "BEARER", "API_KEY", "OAUTH2"),
                         Importance.HIGH,
                         "The kind of credentials. BASIC: connection.user and connection.password. BEARER: bearer.token. API_KEY:"
                                 + " api.key.value in the header api.key.name. OAUTH2: a token that is fetched with client"
                                 + " credentials, and replaced before it expires. If the receiver refuses the credentials, the sink reads them"
                                 + " from the config provider again.")
-                .add(USER, ConfigDef.Type.STRING, "", null, Importance.MEDIUM, "The user for auth.type=BASIC.")
-                .add(
+                .text(USER, Importance.MEDIUM, "The user for auth.type=BASIC.")
+                .password(
                         PASSWORD,
-                        ConfigDef.Type.PASSWORD,
-                        "",
-                        null,
                         Importance.MEDIUM,
                         "The password of connection.user. Use a config provider or credentials.file for it.")
-                .add(
-                        BEARER_TOKEN,
-                        ConfigDef.Type.PASSWORD,
-                        "",
-                        null,
-                        Importance.MEDIUM,
-                        "The token for auth.type=BEARER.")
+                .password(BEARER_TOKEN, Importance.MEDIUM, "The token for auth.type=BEARER.")
                 .add(
                         API_KEY_NAME,
                         ConfigDef.Type.STRING,
@@ -78,12 +66,9 @@ public final class CredentialOptions {
                         null,
                         Importance.LOW,
                         "The header for auth.type=API_KEY.")
-                .add(API_KEY, ConfigDef.Type.PASSWORD, "", null, Importance.MEDIUM, "The key for auth.type=API_KEY.")
-                .add(
+                .password(API_KEY, Importance.MEDIUM, "The key for auth.type=API_KEY.")
+                .text(
                         FILE,
-                        ConfigDef.Type.STRING,
-                        "",
-                        null,
                         Importance.MEDIUM,
                         "A properties file on every worker whose entries override the options with the same names:"
                                 + " connection.user, connection.password, bearer.token, api.key.value, oauth2.client.id,"
@@ -92,39 +77,19 @@ public final class CredentialOptions {
     }
 
     private static void oauth(OptionGroup group) {
-        group.add(
+        group.text(
                         TOKEN_URL,
-                        ConfigDef.Type.STRING,
-                        "",
-                        null,
                         Importance.MEDIUM,
                         "The address for fetching tokens, such as https://login.example.com/oauth2/token.")
-                .add(
-                        CLIENT_ID,
-                        ConfigDef.Type.STRING,
-                        "",
-                        null,
-                        Importance.MEDIUM,
-                        "The client's id at the token server.")
-                .add(
-                        CLIENT_SECRET,
-                        ConfigDef.Type.PASSWORD,
-                        "",
-                        null,
-                        Importance.MEDIUM,
-                        "The client's secret at the token server.")
-                .add(
+                .text(CLIENT_ID, Importance.MEDIUM, "The client's id at the token server.")
+                .password(CLIENT_SECRET, Importance.MEDIUM, "The client's secret at the token server.")
+                .text(
                         SCOPE,
-                        ConfigDef.Type.STRING,
-                        "",
-                        null,
                         Importance.LOW,
                         "The scope to request. Empty: none is sent. Confluent's connector sends the scope 'any' by default.")
-                .add(
+                .choice(
                         AUTH_MODE,
-                        ConfigDef.Type.STRING,
-                        "header",
-                        ChoiceValidator.of("header", "url"),
+                        List.of("header", "url"),
                         Importance.LOW,
                         "How the client's id and secret are sent to the token server. header: with basic authentication. url: in the"
                                 + " body, as client_id and client_secret.")
@@ -133,18 +98,12 @@ public final class CredentialOptions {
                         Importance.LOW,
                         "Whether basic authentication uses the id and secret unchanged. The standard requires them to be form-encoded,"
                                 + " which only changes characters other than letters, digits and *-._; some token servers don't expect that.")
-                .add(
+                .password(
                         FIELDS,
-                        ConfigDef.Type.PASSWORD,
-                        "",
-                        null,
                         Importance.LOW,
                         "Additional fields of the token request, such as audience=https://api.example.com&resource=mails.")
-                .add(
+                .password(
                         TOKEN_HEADERS,
-                        ConfigDef.Type.PASSWORD,
-                        "",
-                        null,
                         Importance.LOW,
                         "Additional headers of the token request, such as X-Tenant:shop|Accept:application/json.")
                 .name(TOKEN_HEADER_SEPARATOR, "|", Importance.LOW, "The separator between those headers.")
@@ -164,20 +123,15 @@ public final class CredentialOptions {
     }
 
     private static void webhooks(OptionGroup group) {
-        group.add(
+        group.password(
                         WEBHOOK_SECRETS,
-                        ConfigDef.Type.PASSWORD,
-                        "",
-                        null,
                         Importance.MEDIUM,
                         "Secrets for signatures by Standard Webhooks (v1), each whsec_ and base64, separated by commas. While you"
                                 + " replace a secret, list the new one and the old one. The event id is the webhook-id, by which"
                                 + " receivers recognise a repeated request.")
-                .add(
+                .choice(
                         WEBHOOK_PREFIX,
-                        ConfigDef.Type.STRING,
-                        "webhook-",
-                        ChoiceValidator.of("webhook-", "svix-"),
+                        List.of("webhook-", "svix-"),
                         Importance.LOW,
                         "The prefix of the signature headers; older receivers expect svix-.");
     }

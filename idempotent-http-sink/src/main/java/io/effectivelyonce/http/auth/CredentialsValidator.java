@@ -82,7 +82,8 @@ public final class CredentialsValidator {
         if (values.isSet(CredentialOptions.TOKEN_URL) && !isUrl(values.text(CredentialOptions.TOKEN_URL))) {
             rules.refuse(
                     CredentialOptions.TOKEN_URL,
-                    "must start with http:// or https:// and name a host, without credentials, as in https://login.example.com/oauth2/token");
+                    "must start with http:// or https:// and name a host, without"
+                            + " credentials, as in https://login.example.com/oauth2/token");
         }
         if (!HeaderSyntax.isName(values.text(CredentialOptions.API_KEY_NAME))) {
             rules.refuse(CredentialOptions.API_KEY_NAME, "is not a valid header name");

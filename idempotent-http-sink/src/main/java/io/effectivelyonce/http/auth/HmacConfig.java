@@ -1,11 +1,10 @@
 package io.effectivelyonce.http.auth;
 
-import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.core.config.OptionValues;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 
 /**
@@ -22,35 +21,21 @@ public record HmacConfig(String header, String algorithm, String prefix, boolean
     private static final String ENCODING = "hmac.encoding";
 
     static void define(OptionGroup group) {
-        group.add(
+        group.text(
                         HEADER,
-                        ConfigDef.Type.STRING,
-                        "",
-                        null,
                         Importance.LOW,
                         "The header for an HMAC of the body, such as X-Hub-Signature-256. Empty: none is sent.")
-                .add(SECRET, ConfigDef.Type.PASSWORD, "", null, Importance.LOW, "The key of that HMAC, as text.")
-                .add(
+                .password(SECRET, Importance.LOW, "The key of that HMAC, as text.")
+                .text(
                         PREFIX,
-                        ConfigDef.Type.STRING,
-                        "",
-                        null,
                         Importance.LOW,
                         "Text before the HMAC in its header, such as sha256= for X-Hub-Signature-256.")
-                .add(
+                .choice(
                         ALGORITHM,
-                        ConfigDef.Type.STRING,
-                        "sha256",
-                        ChoiceValidator.of("sha256", "sha512", "sha1"),
+                        List.of("sha256", "sha512", "sha1"),
                         Importance.LOW,
                         "The hash function of the HMAC.")
-                .add(
-                        ENCODING,
-                        ConfigDef.Type.STRING,
-                        "hex",
-                        ChoiceValidator.of("hex", "base64"),
-                        Importance.LOW,
-                        "How the HMAC is written in its header.");
+                .choice(ENCODING, List.of("hex", "base64"), Importance.LOW, "How the HMAC is written in its header.");
     }
 
     static Optional<HmacConfig> of(OptionValues values) {

@@ -1,11 +1,11 @@
 package io.effectivelyonce.http.config;
 
-import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.database.ConnectionOptionNames;
 import io.effectivelyonce.database.DriverSettingsValidator;
 import io.effectivelyonce.httpcommon.StatusCodes;
 import java.net.URL;
+import java.util.List;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigException;
@@ -41,27 +41,18 @@ public final class DeliveryOptions {
     }
 
     static void define(OptionGroup group) {
-        group.add(
+        group.text(
                         TABLE,
-                        ConfigDef.Type.STRING,
-                        "",
-                        null,
                         Importance.HIGH,
                         "A table in PostgreSQL, MySQL or MariaDB, with or without a schema name, that records each request before it is sent, and its"
                                 + " result afterwards. Recommended also with idempotency keys, because receivers forget them: what the table"
                                 + " has as sent is never sent again, and after a crash it shows which requests have an unknown outcome. Empty: no table.")
-                .add(
+                .enabledFlag(
                         CREATE,
-                        ConfigDef.Type.BOOLEAN,
-                        true,
-                        null,
                         Importance.LOW,
                         "Whether to create the delivery table if it is missing, and to add its column response if that is needed.")
-                .add(
+                .text(
                         CONSUMER,
-                        ConfigDef.Type.STRING,
-                        "",
-                        null,
                         Importance.MEDIUM,
                         "The name under which events are recorded in the delivery table. Default: the connector's name; with"
                                 + " redrive.dead.letters, that of the connector that first rejected the record. Set it if the"
@@ -74,20 +65,8 @@ public final class DeliveryOptions {
                         Importance.HIGH,
                         "The JDBC URL of the delivery table's database, as in jdbc:postgresql://host:5432/database or"
                                 + " jdbc:mysql://host:3306/database. Credentials in it are refused, because the REST API shows it.")
-                .add(
-                        USER,
-                        ConfigDef.Type.STRING,
-                        "",
-                        null,
-                        Importance.HIGH,
-                        "The role for the connection to that database.")
-                .add(
-                        PASSWORD,
-                        ConfigDef.Type.PASSWORD,
-                        "",
-                        null,
-                        Importance.HIGH,
-                        "The password of the role. Use a config provider for it.")
+                .text(USER, Importance.HIGH, "The role for the connection to that database.")
+                .password(PASSWORD, Importance.HIGH, "The password of the role. Use a config provider for it.")
                 .add(
                         RETENTION,
                         ConfigDef.Type.LONG,
@@ -97,38 +76,27 @@ public final class DeliveryOptions {
                         "How long the results of requests are kept in the delivery table, in milliseconds: at least a day"
                                 + " (86400000), or -1 to keep them forever. It should be longer than the topics keep their records, because"
                                 + " behavior.on.too.old decides about older ones.")
-                .add(
+                .list(
                         RESPONSE_FIELDS,
-                        ConfigDef.Type.LIST,
-                        "",
-                        null,
                         Importance.MEDIUM,
                         "What is kept of the response to a successful request, in the column response of the delivery table: fields of its JSON,"
                                 + " such as id or messages.0.id, and headers, such as header.X-Message-Id. Each is stored as text of up to 1024 characters.")
-                .add(
+                .enabledFlag(
                         RESEND_REJECTED,
-                        ConfigDef.Type.BOOLEAN,
-                        true,
-                        null,
                         Importance.MEDIUM,
                         "Whether a replay sends requests again that the delivery table has as rejected. With false they become dead letters again, and"
                                 + " only a re-drive sends them. Set false for payments: a card that was declined weeks ago may be accepted today.")
-                .add(
+                .choice(
                         ON_UNKNOWN,
-                        ConfigDef.Type.STRING,
-                        "",
-                        ChoiceValidator.of("", "resend", "skip", "fail", "reconcile"),
+                        List.of("", "resend", "skip", "fail", "reconcile"),
                         Importance.HIGH,
                         "What to do with a request without a valid idempotency key if it is unknown, after a crash or a timeout, whether it"
                                 + " was processed. resend: send it again; it may take effect twice (at-least-once). skip: don't send it again; it may"
                                 + " never take effect (at-most-once). fail: stop the task at the record. reconcile: ask the receiver at reconcile.url. All"
                                 + " but resend require the delivery table. Default: fail with a delivery table, resend without."
                                 + " If this is set, the id of a signed webhook doesn't count as a key, because receivers needn't honour it.")
-                .add(
+                .password(
                         RECONCILE_URL,
-                        ConfigDef.Type.PASSWORD,
-                        "",
-                        null,
                         Importance.MEDIUM,
                         "Where the receiver shows whether it has processed a request, as in https://api.example.com/mails?reference=${header.id}."
                                 + " The sink sends a GET request, with the headers and credentials of the other requests. Selectors work as in"
@@ -150,11 +118,8 @@ public final class DeliveryOptions {
                         "Statuses of that response that mean that the request was processed. 404 and 410 mean that it was not, and so do"
                                 + " these statuses if the body doesn't contain reconcile.delivered.text. After any other status the"
                                 + " receiver is asked again.")
-                .add(
+                .text(
                         RECONCILE_TEXT,
-                        ConfigDef.Type.STRING,
-                        "",
-                        null,
                         Importance.LOW,
                         "Text that the response contains only if the request was processed, as in \"reference\":\"${header.id}\". Empty:"
                                 + " only the status counts.");

@@ -13,14 +13,12 @@ import io.effectivelyonce.sink.Limits;
 import io.effectivelyonce.sink.RecordException.Reaction;
 import io.effectivelyonce.sink.config.RedriveOptions;
 import io.effectivelyonce.sink.event.EventIdExtractor;
-import io.effectivelyonce.sink.event.EventIdType;
+import io.effectivelyonce.sink.event.EventIdOptions;
 import io.effectivelyonce.sink.json.UnavailableValue;
 import io.effectivelyonce.sink.json.ValueFormat;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
 import io.effectivelyonce.sink.selector.RecordTemplate;
-import io.effectivelyonce.sink.selector.Selector;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -154,7 +152,7 @@ public final class HttpSinkConfig {
                 new ValueFormat(
                         true,
                         values.is(RequestOptions.DATES, "numeric"),
-                        new UnavailableValue(values.text(RequestOptions.UNAVAILABLE), RequestOptions.UNAVAILABLE),
+                        UnavailableValue.of(values),
                         values.is(RequestOptions.DECIMALS, "base64"),
                         true),
                 onNull(),
@@ -176,17 +174,12 @@ public final class HttpSinkConfig {
                 : Optional.empty();
     }
 
-    /** Extracts event ids. An empty option counts as not set, because without a selector all events would have the same id. */
     public EventIdExtractor eventId() {
-        List<String> selectors = values.getList(IdempotencyOptions.ID_FROM);
-        return new EventIdExtractor(
-                (selectors.isEmpty() ? List.of(IdempotencyOptions.DEFAULT_ID) : selectors)
-                        .stream().map(Selector::parse).toList(),
-                EventIdType.of(values.text(IdempotencyOptions.ID_TYPE)));
+        return EventIdOptions.extractor(values);
     }
 
     public Reaction onMissingId() {
-        return values.getChoice(IdempotencyOptions.ON_MISSING_ID, Reaction.class);
+        return EventIdOptions.onMissingId(values);
     }
 
     /** The credentials for the receiver. */

@@ -1,10 +1,11 @@
 package io.effectivelyonce.http.config;
 
-import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.sink.config.SelectorValidator;
+import io.effectivelyonce.sink.event.EventIdOptions;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
 import io.effectivelyonce.sink.selector.SelectorRoot;
+import java.util.List;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigDef.Range;
@@ -18,46 +19,31 @@ public final class IdempotencyOptions {
     public static final String MAX_LENGTH = "idempotency.key.max.length";
     public static final String WINDOW = "key.window.ms";
     public static final String MAX_AGE = "max.record.age.ms";
-    public static final String ID_FROM = "event.id.from";
-    static final String DEFAULT_ID = "header.id";
-    static final String ID_TYPE = "event.id.type";
-    static final String ON_MISSING_ID = "behavior.on.missing.id";
 
     private static final long DAY = 86_400_000;
 
     private IdempotencyOptions() {}
 
     static void define(OptionGroup group) {
-        group.add(
+        group.text(
                         HEADER,
-                        ConfigDef.Type.STRING,
-                        "",
-                        null,
                         Importance.HIGH,
                         "The header for the idempotency key, by which the receiver recognises a repeated request, such as"
                                 + " Idempotency-Key. Set it only if the receiver documents it: a repeated request that the receiver doesn't"
                                 + " recognise takes effect again.")
-                .add(
+                .text(
                         BODY_FIELD,
-                        ConfigDef.Type.STRING,
-                        "",
-                        null,
                         Importance.MEDIUM,
                         "The field of the body for the idempotency key, for receivers that expect it there, such as idempotency_key or"
                                 + " headers.idempotencyKey.")
-                .add(
+                .choice(
                         FORMAT,
-                        ConfigDef.Type.STRING,
-                        "bare",
-                        ChoiceValidator.of("bare", "quoted"),
+                        List.of("bare", "quoted"),
                         Importance.LOW,
                         "bare: the key as it is. quoted: in double quotes, as in the IETF draft; few receivers expect that."
                                 + " If you change this, every key changes.")
-                .add(
+                .text(
                         PREFIX,
-                        ConfigDef.Type.STRING,
-                        "",
-                        null,
                         Importance.LOW,
                         "Text before the event id in the key. Needed if one event causes two requests to the same receiver.")
                 .add(
@@ -83,38 +69,17 @@ public final class IdempotencyOptions {
                         Range.atLeast(-1),
                         Importance.MEDIUM,
                         "The age beyond which a record is too old, in milliseconds by its timestamp; -1 sets no limit. With behavior.on.too.old=skip"
-                                + " nothing older is sent, except requests that the delivery table has already recorded.")
-                .add(
-                        ID_FROM,
-                        ConfigDef.Type.LIST,
-                        DEFAULT_ID,
-                        SelectorValidator.startingAt(
-                                SelectorRoot.KEY,
-                                SelectorRoot.VALUE,
-                                SelectorRoot.HEADER,
-                                SelectorRoot.TOPIC,
-                                SelectorRoot.PARTITION,
-                                SelectorRoot.OFFSET),
-                        Importance.HIGH,
-                        "The selector of the event id, or several selectors whose values together are the id. If ids are unique only"
-                                + " within a topic, add topic. For topics without ids, use topic,partition,offset, as long as the topic is never"
-                                + " recreated. Used only if an idempotency key, a signature or the delivery table needs the id.")
-                .add(
-                        ID_TYPE,
-                        ConfigDef.Type.STRING,
-                        "uuid",
-                        ChoiceValidator.of("uuid", "text"),
-                        Importance.MEDIUM,
-                        "uuid: the formats of a UUID are normalised, and any other id makes the record invalid; an id with several parts"
-                                + " is hashed. text: the id is used unchanged, up to 1024 bytes.")
-                .add(
-                        ON_MISSING_ID,
-                        ConfigDef.Type.STRING,
-                        "reject",
-                        ChoiceValidator.of("reject", "fail"),
-                        Importance.MEDIUM,
-                        "What to do with a record without an event id if one is needed. reject: apply errors.tolerance, with the dead"
-                                + " letter queue. fail: stop the task at this record.");
+                                + " nothing older is sent, except requests that the delivery table has already recorded.");
+        EventIdOptions.define(
+                group,
+                SelectorValidator.startingAt(
+                        SelectorRoot.KEY,
+                        SelectorRoot.VALUE,
+                        SelectorRoot.HEADER,
+                        SelectorRoot.TOPIC,
+                        SelectorRoot.PARTITION,
+                        SelectorRoot.OFFSET),
+                "The id is read only if an idempotency key, a signature or the delivery table needs it.");
         TooOldBehavior.defineWithoutDefault(
                 group,
                 "What to do with a record that has no row in the delivery table and is too old by its timestamp."

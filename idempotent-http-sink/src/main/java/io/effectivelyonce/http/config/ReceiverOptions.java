@@ -55,11 +55,8 @@ public final class ReceiverOptions {
                         Range.between(1, 1_000_000),
                         Importance.LOW,
                         "How many records without an outcome a task holds before it pauses its partitions.")
-                .add(
+                .enabledFlag(
                         ServerCheck.ENABLED,
-                        ConfigDef.Type.BOOLEAN,
-                        true,
-                        null,
                         Importance.LOW,
                         "Whether to connect to the receiver and the delivery table when the configuration is validated, and to fetch a"
                                 + " token if one is needed, for at most ten seconds. No request is sent to the receiver. Set it to false to create"

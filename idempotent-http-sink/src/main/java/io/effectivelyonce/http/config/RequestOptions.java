@@ -1,8 +1,8 @@
 package io.effectivelyonce.http.config;
 
-import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.config.OptionGroup;
-import io.effectivelyonce.sink.json.PlaceholderValidator;
+import io.effectivelyonce.sink.json.UnavailableValue;
+import java.util.List;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 
@@ -20,7 +20,6 @@ public final class RequestOptions {
     static final String SUFFIX = "batch.suffix";
     static final String DECIMALS = "json.decimal.format";
     static final String DATES = "date.format";
-    static final String UNAVAILABLE = "unavailable.value.placeholder";
     static final String ON_NULL = "behavior.on.null.values";
 
     private RequestOptions() {}
@@ -36,37 +35,27 @@ public final class RequestOptions {
                                 + " Selectors are allowed in the path and the query; their values are percent-encoded, so they can't change another"
                                 + " part of the address. Scheme, host and port are fixed. The address is hidden like a password, because webhook"
                                 + " addresses often contain a secret.")
-                .add(
+                .choice(
                         METHOD,
-                        ConfigDef.Type.STRING,
-                        "POST",
-                        ChoiceValidator.of("POST", "PUT", "PATCH", "DELETE"),
+                        List.of("POST", "PUT", "PATCH", "DELETE"),
                         Importance.HIGH,
                         "The method of the requests.")
-                .add(
+                .password(
                         HEADERS,
-                        ConfigDef.Type.PASSWORD,
-                        "",
-                        null,
                         Importance.MEDIUM,
                         "Headers of the requests, as in Accept:application/json|X-Tenant:${value.tenant}|traceparent:${header.traceparent?}."
                                 + " A record's own headers are sent only if they are listed like this; one with a question mark may be missing."
                                 + " Values must be printable ASCII; otherwise the record is rejected.")
                 .name(HEADER_SEPARATOR, DEFAULT_SEPARATOR, Importance.LOW, "The separator between the headers.")
-                .add(
+                .choice(
                         BODY_FORMAT,
-                        ConfigDef.Type.STRING,
-                        "json",
-                        ChoiceValidator.of("json", "string", "form"),
+                        RequestConfig.BodyFormat.JSON,
                         Importance.MEDIUM,
                         "The format of the body. json: objects, lists and numbers are written as JSON; text and bytes must already contain"
                                 + " JSON and are sent unchanged. string: the same, sent as text/plain, or as application/octet-stream for bytes."
                                 + " form: fields as in an HTML form (application/x-www-form-urlencoded).")
-                .add(
+                .text(
                         BODY,
-                        ConfigDef.Type.STRING,
-                        "",
-                        null,
                         Importance.HIGH,
                         "A template for the body. For JSON, such as {\"to\": \"${value.to}\", \"text\": \"Order ${value.id}\"}: a string that is"
                                 + " only a selector becomes the value with its type, a selector within other text becomes text, and the"
@@ -78,53 +67,30 @@ public final class RequestOptions {
                         AS_ARRAY,
                         Importance.LOW,
                         "Whether a JSON body is wrapped in an array. Confluent's connector does that by default.")
-                .add(
-                        PREFIX,
-                        ConfigDef.Type.STRING,
-                        "",
-                        null,
-                        Importance.LOW,
-                        "Text before the record's value in the body.")
-                .add(
-                        SUFFIX,
-                        ConfigDef.Type.STRING,
-                        "",
-                        null,
-                        Importance.LOW,
-                        "Text after the record's value in the body.")
-                .add(
+                .text(PREFIX, Importance.LOW, "Text before the record's value in the body.")
+                .text(SUFFIX, Importance.LOW, "Text after the record's value in the body.")
+                .choice(
                         DECIMALS,
-                        ConfigDef.Type.STRING,
-                        "numeric",
-                        ChoiceValidator.of("numeric", "base64"),
+                        List.of("numeric", "base64"),
                         Importance.LOW,
                         "How decimals with a schema are written in JSON. numeric: with all their digits."
                                 + " base64: as other connectors do by default.")
-                .add(
+                .choice(
                         DATES,
-                        ConfigDef.Type.STRING,
-                        "iso",
-                        ChoiceValidator.of("iso", "numeric"),
+                        List.of("iso", "numeric"),
                         Importance.LOW,
                         "How dates and times with a schema are written in JSON. iso: as text, as in 2026-11-30 and"
-                                + " 2026-11-30T10:00:00.000Z. numeric: as numbers.")
-                .add(
-                        UNAVAILABLE,
-                        ConfigDef.Type.STRING,
-                        "__debezium_unavailable_value",
-                        new PlaceholderValidator(),
-                        Importance.LOW,
-                        "The value of the option with the same name in Debezium's source connector. Debezium sends this text instead of a"
-                                + " large value that an update didn't change. A record with it is rejected, because the receiver would take the"
-                                + " text for the value. Empty: no check.")
-                .add(
-                        ON_NULL,
-                        ConfigDef.Type.STRING,
-                        "ignore",
-                        ChoiceValidator.of("ignore", "log", "delete", "reject", "fail"),
-                        Importance.MEDIUM,
-                        "What to do with a record whose value is null. ignore: skip it (counted as filtered). log: the same."
-                                + " delete: send a DELETE request without a body. reject: apply errors.tolerance, with the dead letter queue. fail: stop the task"
-                                + " at this record.");
+                                + " 2026-11-30T10:00:00.000Z. numeric: as numbers.");
+        UnavailableValue.define(
+                group,
+                "A record that contains the placeholder is rejected, because the"
+                        + " receiver would mistake the placeholder for the value.");
+        group.choice(
+                ON_NULL,
+                List.of("ignore", "log", "delete", "reject", "fail"),
+                Importance.MEDIUM,
+                "What to do with a record whose value is null. ignore: skip it (counted as filtered). log: the same."
+                        + " delete: send a DELETE request without a body. reject: apply errors.tolerance, with the dead letter queue. fail: stop the task"
+                        + " at this record.");
     }
 }

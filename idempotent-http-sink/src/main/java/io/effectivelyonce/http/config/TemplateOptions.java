@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 
 /** Options for Mustache templates, whose results are placed in the body. */
@@ -37,11 +36,8 @@ final class TemplateOptions {
     }
 
     private static void add(OptionGroup group, Markup markup, String documentation) {
-        group.add(
+        group.text(
                 markup.option(),
-                ConfigDef.Type.STRING,
-                "",
-                null,
                 Importance.MEDIUM,
                 documentation + " Its result is placed where request.body has ${" + markup.option() + "}.");
     }

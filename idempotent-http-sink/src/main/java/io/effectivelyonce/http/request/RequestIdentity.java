@@ -5,6 +5,7 @@ import io.effectivelyonce.http.config.IdempotencyConfig;
 import io.effectivelyonce.http.config.IdempotencyOptions;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.event.EventIdExtractor;
+import io.effectivelyonce.sink.event.EventIdOptions;
 import java.util.Optional;
 import org.apache.kafka.connect.sink.SinkRecord;
 
@@ -39,7 +40,7 @@ final class RequestIdentity {
                 .orElseThrow(() -> new RecordException(
                         config.onMissingId(),
                         "the record has no event id at " + ids.places() + ids.hint(record) + "; set "
-                                + IdempotencyOptions.ID_FROM + " to where it is in the records"))
+                                + EventIdOptions.FROM + " to where it is in the records"))
                 .text();
     }
 
@@ -62,7 +63,7 @@ final class RequestIdentity {
         if (signed && key.indexOf('.') >= 0) {
             throw new RecordException(
                     "the event id has a dot, which a signed webhook-id must not contain, because dots separate the"
-                            + " parts of the signed text; set " + IdempotencyOptions.ID_FROM
+                            + " parts of the signed text; set " + EventIdOptions.FROM
                             + " to an id without dots");
         }
         return Optional.of(key);

@@ -189,12 +189,14 @@ public final class SourceOptions extends ConnectorOptions {
         if (OptionText.list(values.configured(), "transforms").isEmpty()) {
             rules.report(
                     TABLE,
-                    "its rows would be marked without becoming events; add io.effectivelyonce.outbox.OutboxEventRouter to transforms");
+                    "its rows would be marked without becoming events; add"
+                            + " io.effectivelyonce.outbox.OutboxEventRouter to transforms");
         }
         if (workerMayDropRecords() && !values.is(CONNECT_RETRIES, "-1")) {
             rules.refuse(
                     CONNECT_RETRIES,
-                    "must be -1 on a worker before 4.1, which may otherwise drop an event while a converter fails, and its row would be marked");
+                    "must be -1 on a worker before 4.1, which may otherwise drop an"
+                            + " event while a converter fails, and its row would be marked");
         }
     }
 

@@ -1,5 +1,6 @@
 package io.effectivelyonce.core.config;
 
+import java.util.List;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigDef.Width;
@@ -38,6 +39,27 @@ public final class OptionGroup {
         return this;
     }
 
+    /** Adds an option for any text, which is empty by default. */
+    public OptionGroup text(String key, Importance importance, String documentation) {
+        return add(key, ConfigDef.Type.STRING, "", null, importance, documentation);
+    }
+
+    /** Adds an option for a secret, which is empty by default. Connect hides its value. */
+    public OptionGroup password(String key, Importance importance, String documentation) {
+        return add(key, ConfigDef.Type.PASSWORD, "", null, importance, documentation);
+    }
+
+    /** Adds an option for a list of any texts, which is empty by default. */
+    public OptionGroup list(String key, Importance importance, String documentation) {
+        return add(key, ConfigDef.Type.LIST, "", null, importance, documentation);
+    }
+
+    /** Adds an option whose value is one of these words. The first word is the default. */
+    public OptionGroup choice(String key, List<String> words, Importance importance, String documentation) {
+        ChoiceValidator validator = ChoiceValidator.of(words.toArray(String[]::new));
+        return add(key, ConfigDef.Type.STRING, words.get(0), validator, importance, documentation);
+    }
+
     /** Adds an option for the name of something, which can't be empty. */
     public OptionGroup name(String key, String defaultValue, Importance importance, String documentation) {
         return add(key, ConfigDef.Type.STRING, defaultValue, new ConfigDef.NonEmptyString(), importance, documentation);
@@ -47,6 +69,11 @@ public final class OptionGroup {
     public OptionGroup choice(String key, Enum<?> defaultValue, Importance importance, String documentation) {
         ChoiceValidator words = ChoiceValidator.of(defaultValue.getDeclaringClass());
         return add(key, ConfigDef.Type.STRING, ChoiceValidator.word(defaultValue), words, importance, documentation);
+    }
+
+    /** Adds an option that is true by default. */
+    public OptionGroup enabledFlag(String key, Importance importance, String documentation) {
+        return add(key, ConfigDef.Type.BOOLEAN, true, null, importance, documentation);
     }
 
     /** Adds an option that is false by default. */

@@ -12,6 +12,10 @@ import org.apache.kafka.common.config.ConfigException;
 
 /** Accepts a selector, or a list of them, that starts at one of the allowed roots. Also accepts null and an empty value. */
 public final class SelectorValidator implements ConfigDef.Validator {
+    /** Accepts selectors of the record's key, value and headers, which stay the same if the record is produced again. */
+    public static final SelectorValidator CONTENT =
+            startingAt(SelectorRoot.KEY, SelectorRoot.VALUE, SelectorRoot.HEADER);
+
     private final Set<SelectorRoot> allowed;
 
     private SelectorValidator(Set<SelectorRoot> allowed) {

@@ -2,7 +2,6 @@ package io.effectivelyonce.sink.event;
 
 import io.effectivelyonce.sink.RecordException;
 import java.nio.charset.StandardCharsets;
-import java.util.Locale;
 
 /** How event ids are stored and compared. */
 public enum EventIdType {
@@ -43,10 +42,6 @@ public enum EventIdType {
 
     EventIdType(String columnType) {
         this.columnType = columnType;
-    }
-
-    public static EventIdType of(String word) {
-        return valueOf(word.toUpperCase(Locale.ROOT));
     }
 
     /** The type of the column {@code event_id}, which is also the configured value. */

@@ -34,11 +34,8 @@ public final class EventFilter<E> implements RecordConverter<E> {
     }
 
     public static void define(OptionGroup group) {
-        group.add(
+        group.list(
                         IN,
-                        ConfigDef.Type.LIST,
-                        "",
-                        null,
                         Importance.MEDIUM,
                         "The types of event that the sink handles, such as OrderPlaced,OrderPaid; empty for all. Other records are counted as"
                                 + " filtered, and each of their types is logged once. A tombstone without a type is always handled.")

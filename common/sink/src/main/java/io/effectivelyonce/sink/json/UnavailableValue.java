@@ -1,5 +1,8 @@
 package io.effectivelyonce.sink.json;
 
+import io.effectivelyonce.core.config.OptionGroup;
+import io.effectivelyonce.core.config.OptionValues;
+import io.effectivelyonce.core.config.ParsingValidator;
 import io.effectivelyonce.core.data.ConnectValues;
 import io.effectivelyonce.sink.RecordException;
 import java.nio.ByteBuffer;
@@ -12,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.data.Struct;
 
 /**
@@ -20,31 +24,59 @@ import org.apache.kafka.connect.data.Struct;
  * compaction.
  */
 public final class UnavailableValue {
+    public static final String OPTION = "unavailable.value.placeholder";
+
     /** Recognizes nothing. */
-    public static final UnavailableValue NONE = new UnavailableValue("", "");
+    public static final UnavailableValue NONE = new UnavailableValue("");
 
     private static final String HEX = "hex:";
 
     private final byte[] bytes;
     private final List<String> strings;
     private final BytePatterns inJson;
-    private final String option;
 
-    /**
-     * @param placeholder the value of Debezium's option of that name: text, or {@code hex:} and hexadecimal bytes; empty if there is none
-     * @param option the option that sets the placeholder, for messages
-     */
-    public UnavailableValue(String placeholder, String option) {
-        this.option = option;
-        bytes = placeholder.startsWith(HEX)
-                ? HexFormat.of().parseHex(placeholder.substring(HEX.length()))
-                : placeholder.getBytes(StandardCharsets.UTF_8);
+    /** @param placeholder text, or {@code hex:} and hexadecimal bytes, as in Debezium's option; empty if there is no placeholder */
+    public UnavailableValue(String placeholder) {
+        bytes = bytesOf(placeholder);
         strings = bytes.length == 0 ? List.of() : strings(bytes);
         Stream<String> numbers = bytes.length == 0
                 ? Stream.empty()
                 : Stream.of(Arrays.toString(bytes).replace(" ", ""));
         inJson = new BytePatterns(Stream.concat(strings.stream().map(UnavailableValue::quoted), numbers)
                 .toList());
+    }
+
+    /**
+     * Adds the option that sets the placeholder.
+     *
+     * @param effect sentences that say what the sink does with a record that contains the placeholder
+     */
+    public static void define(OptionGroup group, String effect) {
+        group.add(
+                OPTION,
+                ConfigDef.Type.STRING,
+                "__debezium_unavailable_value",
+                ParsingValidator.of("text, or hex: and hexadecimal bytes", UnavailableValue::bytesOf),
+                ConfigDef.Importance.LOW,
+                "The placeholder that Debezium sends instead of a large value that an update didn't change. Set it to the"
+                        + " value that this option has in the source connector, or leave it empty to turn the check off. "
+                        + effect);
+    }
+
+    public static UnavailableValue of(OptionValues values) {
+        return new UnavailableValue(values.text(OPTION));
+    }
+
+    private static byte[] bytesOf(String placeholder) {
+        if (!placeholder.startsWith(HEX)) {
+            return placeholder.getBytes(StandardCharsets.UTF_8);
+        }
+        try {
+            return HexFormat.of().parseHex(placeholder.substring(HEX.length()));
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    "starts with hex: and must continue with pairs of hexadecimal digits", e);
+        }
     }
 
     private static List<String> strings(byte[] bytes) {
@@ -167,6 +199,6 @@ public final class UnavailableValue {
                 + " send; the document would lose that value. Set REPLICA IDENTITY FULL on the source table (ALTER"
                 + " TABLE in PostgreSQL), then take a snapshot of it for the rows that have changed before. The"
                 + " placeholder is set by "
-                + option);
+                + OPTION);
     }
 }

@@ -76,11 +76,8 @@ public record TaskNote(State state, WaitCause cause, Instant since, Instant writ
     }
 
     static void define(OptionGroup group) {
-        group.add(
+        group.enabledFlag(
                 OPTION,
-                ConfigDef.Type.BOOLEAN,
-                true,
-                null,
                 ConfigDef.Importance.LOW,
                 "Whether a task notes why it waits, its rate and lost records in the metadata of its committed offsets, in at"
                         + " most 256 bytes. The command effectively-once status reads these notes.");

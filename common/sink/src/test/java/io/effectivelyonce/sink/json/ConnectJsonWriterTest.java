@@ -9,7 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ConnectJsonWriterTest {
-    private static final UnavailableValue NONE = new UnavailableValue("", "unavailable.value.placeholder");
+    private static final UnavailableValue NONE = new UnavailableValue("");
 
     @Test
     void mapsCanBeWrittenInTheOrderOfTheirKeys() {

@@ -29,7 +29,7 @@ class UnavailableValueTest {
             .field("value", Schema.BYTES_SCHEMA)
             .build();
 
-    private final UnavailableValue unavailable = new UnavailableValue(PLACEHOLDER, "unavailable.value.placeholder");
+    private final UnavailableValue unavailable = new UnavailableValue(PLACEHOLDER);
 
     /** The strings that Debezium's PostgreSQL connector sends for columns of the types text, hstore, uuid[] and bytea. */
     static Stream<String> strings() {
@@ -80,7 +80,7 @@ class UnavailableValueTest {
 
     @Test
     void withoutAPlaceholderNothingIsFound() {
-        UnavailableValue none = new UnavailableValue("", "unavailable.value.placeholder");
+        UnavailableValue none = new UnavailableValue("");
         assertThat(none.is("")).isFalse();
         assertThat(none.is(List.of())).isFalse();
         assertThat(none.isIn("{\"a\":\"\"}".getBytes(StandardCharsets.UTF_8))).isFalse();

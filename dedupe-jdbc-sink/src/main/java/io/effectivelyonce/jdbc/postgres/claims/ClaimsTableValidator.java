@@ -10,6 +10,7 @@ import io.effectivelyonce.jdbc.config.RetentionOptions;
 import io.effectivelyonce.postgres.Catalog;
 import io.effectivelyonce.postgres.PostgresTableDescription;
 import io.effectivelyonce.postgres.PostgresTableDescription.Column;
+import io.effectivelyonce.sink.event.EventIdOptions;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -87,7 +88,7 @@ final class ClaimsTableValidator {
             return Optional.of("has no columns consumer and event_id");
         }
         if (!idType.equals(config.type().columnType())) {
-            return Optional.of("has event_id of type " + idType + ", but " + DedupeOptions.ID_TYPE + " is "
+            return Optional.of("has event_id of type " + idType + ", but " + EventIdOptions.TYPE + " is "
                     + config.type().columnType() + "; name another table with " + DedupeOptions.TABLE);
         }
         if (!consumerType.equals("text")) {

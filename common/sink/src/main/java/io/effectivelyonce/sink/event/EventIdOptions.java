@@ -1,0 +1,62 @@
+package io.effectivelyonce.sink.event;
+
+import io.effectivelyonce.core.config.OptionGroup;
+import io.effectivelyonce.core.config.OptionValues;
+import io.effectivelyonce.sink.RecordException.Reaction;
+import io.effectivelyonce.sink.selector.Selector;
+import java.util.List;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigDef.Importance;
+
+/** The options for event ids, in the sinks that deduplicate events by their ids. */
+public final class EventIdOptions {
+    public static final String FROM = "event.id.from";
+    public static final String TYPE = "event.id.type";
+    private static final String ON_MISSING = "behavior.on.missing.id";
+    private static final String DEFAULT_FROM = "header.id";
+
+    private EventIdOptions() {}
+
+    /**
+     * Adds the options.
+     *
+     * @param selectors accepts the selectors that the sink allows for ids
+     * @param use a sentence that says when the sink needs the id
+     */
+    public static void define(OptionGroup group, ConfigDef.Validator selectors, String use) {
+        group.add(
+                FROM,
+                ConfigDef.Type.LIST,
+                DEFAULT_FROM,
+                selectors,
+                Importance.HIGH,
+                "The selector of the event id, or several selectors whose values together form the"
+                        + " id. If ids are unique only within a topic, add topic. For topics without ids, use"
+                        + " topic,partition,offset, provided that the topic is never recreated. "
+                        + use);
+        group.choice(
+                TYPE,
+                EventIdType.UUID,
+                Importance.MEDIUM,
+                "The type of the event ids. uuid: an id must be a UUID, in any of the usual"
+                        + " formats, or the record is invalid; an id from several selectors is hashed to a"
+                        + " UUID. text: an id is any text of up to 1024 bytes, and is used unchanged.");
+        group.choice(
+                ON_MISSING,
+                Reaction.REJECT,
+                Importance.MEDIUM,
+                "What happens to a record that lacks an event id although the sink needs one. reject:"
+                        + " errors.tolerance and the dead letter queue apply. fail: the task stops at the record.");
+    }
+
+    /** An empty list of selectors counts as not set, because without a selector all events would have the same id. */
+    public static EventIdExtractor extractor(OptionValues values) {
+        List<String> selectors = values.isSet(FROM) ? values.getList(FROM) : List.of(DEFAULT_FROM);
+        return new EventIdExtractor(
+                selectors.stream().map(Selector::parse).toList(), values.getChoice(TYPE, EventIdType.class));
+    }
+
+    public static Reaction onMissingId(OptionValues values) {
+        return values.getChoice(ON_MISSING, Reaction.class);
+    }
+}
