@@ -59,7 +59,7 @@ final class ClusterValidator {
         if (isOtherServer(response)) {
             return Map.of(
                     ConnectionOptions.URL,
-                    response.node() + " doesn't answer like Elasticsearch or OpenSearch (status " + response.status()
+                    response.node() + " doesn't respond like Elasticsearch or OpenSearch (status " + response.status()
                             + "); check the address, and the path if there is a proxy");
         }
         Optional<String> outdated = outdatedVersion(response);

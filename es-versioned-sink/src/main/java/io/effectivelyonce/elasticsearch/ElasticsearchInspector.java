@@ -96,7 +96,7 @@ public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
         try {
             indices.readOnly(key.index(), this::ask);
         } catch (ConnectException e) {
-            note = "The document is not fitted to the index's mapping: " + e.getMessage();
+            note = "The document is not adapted to the index's mapping: " + e.getMessage();
         }
         BulkOperation operation =
                 new DocumentAdapter(config, indices).newRequest().adapt(read.event(), read.record());

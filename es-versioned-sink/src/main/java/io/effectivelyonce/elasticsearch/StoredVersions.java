@@ -76,7 +76,7 @@ final class StoredVersions {
                 .get("docs");
         if (!(answer instanceof List<?> documents) || documents.size() != operations.size()) {
             throw new ConnectException(
-                    "the server doesn't answer like Elasticsearch or OpenSearch; check connection.url");
+                    "the server doesn't respond like Elasticsearch or OpenSearch; check connection.url");
         }
         return documents.stream()
                 .<Map<?, ?>>map(document -> (Map<?, ?>) document)
@@ -128,7 +128,7 @@ final class StoredVersions {
             if (rules.target().writesOnce()) {
                 return new Evidence(
                         Finding.UNPROTECTED,
-                        index + " can't be asked for an id, and knows none from before a rollover");
+                        index + " can't look up a document by its id, and doesn't detect duplicates across a rollover");
             }
             if (!"index_not_found_exception".equals(error.get("type"))) {
                 throw new ConnectException("index " + index + " can't be read (" + error.get("type")

@@ -60,7 +60,7 @@ final class PayloadConverter {
         if (warned) {
             LOGGER.debug(message, identity.eventId(), identity.table(), why);
         } else {
-            LOGGER.warn(message + " (further rows at DEBUG)", identity.eventId(), identity.table(), why);
+            LOGGER.warn(message + " (further rows are logged at DEBUG)", identity.eventId(), identity.table(), why);
             warned = true;
         }
     }

@@ -57,7 +57,7 @@ final class Marking {
                     .key()
                     .equals(outbox.table().key())) {
                 // The old key may no longer be unique. The retry reads the definition again.
-                throw new SQLException("the table has got another primary key", "40001");
+                throw new SQLException("the table's primary key has changed", "40001");
             }
             List<List<String>> unchanged = marker.unchanged(connection, rows);
             marked = marker.mark(connection, rows);
@@ -104,9 +104,10 @@ final class Marking {
     private void warnOfChanged(Outbox outbox, int rows) {
         if (changed.isDue("")) {
             LOG.warn(
-                    "{} published rows of {} were changed, marked or gone before their mark. Those that still wait are"
-                            + " published again. That is expected after a failover or a change of the primary key. If it is"
-                            + " repeated, stop the other relay that reads the table, or whatever changes the events of waiting rows.",
+                    "{} published rows of {} were changed, marked or deleted before the task could mark"
+                            + " them. The rows that are still pending are published again. That is expected after a"
+                            + " failover or a change of the primary key. If this happens repeatedly, stop the other"
+                            + " relay that reads the table, or the application that changes pending rows.",
                     rows,
                     outbox.table().name());
         }
@@ -114,7 +115,7 @@ final class Marking {
 
     private void refuse(Outbox outbox, List<List<String>> stillPending) {
         if (!stillPending.isEmpty()) {
-            throw new ConnectException("Published rows of " + outbox.table().name() + " still wait after "
+            throw new ConnectException("Published rows of " + outbox.table().name() + " are still pending after "
                     + (outbox.table().deletesAtOnce(config)
                             ? "their DELETE"
                             : "SET " + outbox.table().rows().marking())

@@ -57,7 +57,7 @@ final class OutboxCleaner {
     }
 
     private void warn(String reason) {
-        LOG.warn("Old rows of {} stay until the next attempt in a minute: {}", config.table(), reason);
+        LOG.warn("Old rows of {} could not be deleted; the next attempt is in a minute: {}", config.table(), reason);
     }
 
     private void clean(Connection connection) throws SQLException {

@@ -176,7 +176,7 @@ final class OutboxPoller {
             }
         } catch (SQLException e) {
             LOG.warn(
-                    "{}; the next task marks or repeats it",
+                    "{}; the next task marks the batch or publishes it again",
                     SqlStateClassifier.ofStatement(config.connection().kind(), "Marking the last batch", e)
                             .getMessage());
         } catch (ConnectException e) {

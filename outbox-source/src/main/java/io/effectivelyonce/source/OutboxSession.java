@@ -85,8 +85,8 @@ final class OutboxSession implements AutoCloseable {
             }
             connection.rollback();
             LOG.warn(
-                    "The search for the last mark in {} took too long, so a retention deletes none of the rows that this task marks."
-                            + " Create an index on column {}, and restart the task.",
+                    "The search for the most recently published row in {} took too long, so published.retention.ms deletes"
+                            + " none of the rows that this task marks. Create an index on column {}, and restart the task.",
                     outbox.table().name(),
                     mark.name());
         }
@@ -120,7 +120,7 @@ final class OutboxSession implements AutoCloseable {
             advice.firstWarnings(connection).forEach(LOG::warn);
         } catch (SQLException | RuntimeException e) {
             LOG.warn(
-                    "The task could not check the outbox for missing indexes and unsafe columns ({}), and publishes all the same."
+                    "The task could not check the outbox for missing indexes and unsafe columns ({}), and publishes anyway."
                             + " Validate the connector's configuration to see why.",
                     e.getClass().getName());
         }

@@ -143,8 +143,9 @@ public final class PollingOutboxSourceTask extends SourceTask {
     private void warnOfUnconfirmed() {
         batch.describeUnconfirmed()
                 .ifPresent(rows -> LOG.warn(
-                        "After {} s, Kafka has not confirmed {}. They stay unmarked; nothing is lost. If this is repeated, create the topic"
-                                + " if it is missing, or check the brokers, a schema registry, and the size limits of the producer and the topic.",
+                        "After {} s, Kafka has not confirmed {}. They stay unmarked; nothing is lost. If"
+                                + " this happens repeatedly, create the topic if it is missing, or check the brokers,"
+                                + " a schema registry, and the size limits of the producer and the topic.",
                         (System.currentTimeMillis() - sentAt) / 1000,
                         rows));
     }
@@ -185,9 +186,8 @@ public final class PollingOutboxSourceTask extends SourceTask {
         }
         warnOfUnconfirmed();
         if (!batch.isConfirmed() && silence.mayExplainFailure() && poller.requestRestart()) {
-            LOG.info(
-                    "The brokers may have forgotten the transactional id of the silent producer. If the task has failed,"
-                            + " the connector restarts it once.");
+            LOG.info("The producer has been idle for so long that its transactional id may have"
+                    + " expired. If the task has failed, the connector restarts it once.");
         }
         poller.stop(batch);
     }

@@ -15,14 +15,15 @@ import java.util.concurrent.atomic.AtomicLong;
 final class SourceMetrics {
     private static final Metric AGE = Metric.of(
             "oldest-unpublished-age-ms",
-            "How long the first row that is due has waited, in milliseconds; 0 if there is none. It also rises while the task is"
-                    + " paused or held up. It is taken from due.column, and from order.column or created_at if one is a timestamptz"
-                    + " (timestamp in MySQL). Without those, or while the database doesn't answer, it is the time since the task"
-                    + " last saw the end of the table.");
+            "How long the first row that is due has waited, in milliseconds; 0 if there is none. It also rises"
+                    + " while the task is paused or blocked. It is computed from due.column, and from order.column or"
+                    + " created_at if one is a timestamptz (timestamp in MySQL). Without such a column, or while the"
+                    + " database doesn't respond, it is the time since the task last saw the end of the table.");
     private static final Metric PUBLISHED = Metric.of(
             "rows-published-total", "Rows that were marked or deleted, including those that a transform dropped.");
     private static final Metric DURATION = Metric.of(
-            "poll-duration-ms", "How long the last poll took in the database, with the marks of the batch before.");
+            "poll-duration-ms",
+            "How long the last poll took in the database, including the time to mark the previous batch.");
 
     static final List<Metric> METRICS = List.of(AGE, PUBLISHED, DURATION, WaitingMetrics.WAITING, WaitingMetrics.SINCE);
 

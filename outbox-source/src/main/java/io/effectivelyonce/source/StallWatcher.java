@@ -50,7 +50,9 @@ final class StallWatcher implements AutoCloseable {
             }
         } catch (SQLException | ConnectException e) {
             // the task's own thread reports what is wrong with the database
-            LOG.debug("The watcher could not ask the database: {}", e.getClass().getName());
+            LOG.debug(
+                    "The check for a stalled outbox could not query the database: {}",
+                    e.getClass().getName());
             metrics.lookFailed();
         }
     }

@@ -52,13 +52,15 @@ final class TaskRestarter {
                     && SqlStateClassifier.beforeAnyRecord(config.connection().kind(), "connecting", refusal)
                             .refusesLogin()) {
                 // unlike a task, a connector can't read its configuration again
-                LOG.warn("The database refuses the connector's own login, so it can't restart its task after a silence."
-                        + " If the password has changed, restart the connector.");
+                LOG.warn(
+                        "The database refuses the connector's own login, so the connector can't restart its task if the"
+                                + " transactional id of the idle producer expires. If the password has changed, restart the connector.");
                 TimeUnit.MINUTES.sleep(MINUTES_AFTER_REFUSAL);
             }
             // the task reports what is wrong with the database
             LOG.debug(
-                    "The connector could not ask the database: {}", e.getClass().getName());
+                    "The connector could not query the database: {}",
+                    e.getClass().getName());
             return List.of();
         }
     }

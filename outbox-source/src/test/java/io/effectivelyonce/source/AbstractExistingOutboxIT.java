@@ -90,7 +90,8 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
         assertThat(problems(options)).isEmpty();
         indexAdvice(options).forEach(database::run);
         assertThat(indexAdvice(options)).isEmpty();
-        assertThat(notes(options)).noneMatch(note -> note.contains("looks like") || note.contains("gave a row up"));
+        assertThat(notes(options))
+                .noneMatch(note -> note.contains("looks like") || note.contains("has given up on a row"));
         try (SourceHarness source = start(options).labelledBy(label)) {
             return source.drain();
         }
@@ -316,7 +317,7 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
             "3 rows of ",
             "outbox_event will be published now, and then deleted",
             "Column status looks like a status, but rows are published and deleted whatever it says",
-            "Column attempts may show that your relay gave a row up",
+            "Column attempts may show that your relay has given up on a row",
             "Set due.column=available_at",
             "Column sent_at looks like the mark"
         };

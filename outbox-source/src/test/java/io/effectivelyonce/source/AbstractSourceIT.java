@@ -281,11 +281,12 @@ abstract class AbstractSourceIT extends SourceFixture {
         Map<String, Object> offset;
         try (SourceHarness source = start()) {
             assertThat(source.confirm(source.poll())).containsExactly("a", "b");
-            assertThatThrownBy(source::poll).hasMessageContainingAll("still wait after SET", "Remove the trigger");
+            assertThatThrownBy(source::poll)
+                    .hasMessageContainingAll("are still pending after SET", "Remove the trigger");
             offset = source.offset(BatchOffset.PARTITION);
         }
         try (SourceHarness next = new SourceHarness(SourceHarness.config(database), offset)) {
-            assertThatThrownBy(next::poll).hasMessageContaining("still wait");
+            assertThatThrownBy(next::poll).hasMessageContaining("are still pending");
         }
         database.run(dropThatTrigger());
         insert("c");

@@ -92,7 +92,7 @@ class PostgresSourceIT extends AbstractSourceIT {
                 create trigger keep before delete on outbox_event for each row execute function keep()""");
         try (SourceHarness source = start("published.retention.ms", "0")) {
             source.confirm(source.poll());
-            assertThatThrownBy(source::poll).hasMessageContaining("still wait after their DELETE");
+            assertThatThrownBy(source::poll).hasMessageContaining("are still pending after their DELETE");
         }
     }
 
@@ -109,7 +109,7 @@ class PostgresSourceIT extends AbstractSourceIT {
                             published.addAll(source.confirm(source.poll()));
                         }
                     })
-                    .hasMessageContaining("still wait");
+                    .hasMessageContaining("are still pending");
         }
         assertThat(Collections.frequency(published, "350")).isBetween(1, 2);
     }

@@ -124,7 +124,7 @@ public final class ConnectionProbe {
             return Optional.of(
                     new Problem(
                             option,
-                            "leads to a server that doesn't answer the TLS handshake in time; check that it uses TLS on this port"));
+                            "leads to a server that doesn't complete the TLS handshake in time; check that it uses TLS on this port"));
         } catch (SSLException e) {
             return Optional.of(
                     HttpSender.isCausedBy(CertificateException.class, e)

@@ -63,10 +63,11 @@ final class FingerprintTrustManager extends X509ExtendedTrustManager {
                 }
             }
         } catch (IOException | GeneralSecurityException e) {
-            throw new CertificateException("the certificate with the fingerprint can't be an authority", e);
+            throw new CertificateException("the certificate with the fingerprint is not a certificate authority", e);
         }
-        throw new CertificateException("none of the certificates that the server sends has the fingerprint in " + option
-                + "; if it is that of the certificate authority, the server must send that certificate too");
+        throw new CertificateException(
+                "none of the certificates that the server sends has the fingerprint in " + option
+                        + "; if the fingerprint belongs to the certificate authority, the server must send that certificate too");
     }
 
     @Override

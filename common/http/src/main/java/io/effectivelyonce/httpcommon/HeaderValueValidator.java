@@ -13,8 +13,8 @@ public final class HeaderValueValidator implements ConfigDef.Validator {
     public void ensureValid(String name, Object value) {
         if (value != null && !SENDABLE.matcher(((Password) value).value()).matches()) {
             throw new ConfigException(name
-                    + " contains a space, a line break or a non-ASCII character, which neither a token nor the encoded"
-                    + " form of an API key (base64 of id:key) has; leave out a leading Bearer or ApiKey");
+                    + " contains a space, a line break or a non-ASCII character, which can't occur in a token or in"
+                    + " the encoded form of an API key (base64 of id:key); leave out a leading Bearer or ApiKey");
         }
     }
 

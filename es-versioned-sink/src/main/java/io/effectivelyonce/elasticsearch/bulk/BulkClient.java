@@ -194,6 +194,6 @@ final class BulkClient {
         } catch (IOException e) {
             // incomplete, or not a bulk response: whether the operations were applied is unknown
         }
-        return new BulkReply.Unavailable(response.node() + ": status 200, but the answer doesn't match the request");
+        return new BulkReply.Unavailable(response.node() + ": status 200, but the response doesn't match the request");
     }
 }

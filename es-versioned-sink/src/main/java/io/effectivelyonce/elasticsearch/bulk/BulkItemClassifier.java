@@ -106,7 +106,7 @@ final class BulkItemClassifier {
                 && operation.key().routing().isEmpty()) {
             return new ItemResult.Misconfigured(
                     error + ": the mapping of the index requires a routing value (_routing.required); set "
-                            + DocumentOptions.ROUTING_FROM + " to where it is in the record");
+                            + DocumentOptions.ROUTING_FROM + " to the selector of that value");
         }
         String reason = item.reason();
         if (item.errorType().equals("invalid_index_name_exception") && reason.contains("already exists as alias")) {
@@ -135,7 +135,7 @@ final class BulkItemClassifier {
         }
         if (reason.startsWith("only write ops with an op_type of create are allowed in data streams")) {
             return new ItemResult.Misconfigured(error
-                    + ": this is a data stream, which takes no writes with versions; name an index in "
+                    + ": this is a data stream, which accepts no writes with versions; name an index in "
                     + DocumentOptions.INDEX + IndexOptions.WRITE_ONCE_REMEDY);
         }
         return invalid(operation, item);

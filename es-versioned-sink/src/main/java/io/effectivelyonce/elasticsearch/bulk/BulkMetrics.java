@@ -30,7 +30,8 @@ public final class BulkMetrics {
     private static final Metric RETRIES = Metric.by(
             "cause",
             "retries-total",
-            "Operations that had to be retried, by the status of the operation or its request; none if there was no answer.");
+            "Operations that had to be retried, by the status of the"
+                    + " operation or its request; none if there was no response.");
 
     /** The metrics that only this sink has. */
     static final List<Metric> METRICS = BatchMetrics.and(BATCH_BYTES_AVG, BYTES, IN_FLIGHT, SUPERSEDED, RETRIES);

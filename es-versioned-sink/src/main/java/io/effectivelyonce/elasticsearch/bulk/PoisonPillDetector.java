@@ -57,7 +57,7 @@ final class PoisonPillDetector {
             suspects.forEach((queued, error) -> reject(
                     queued,
                     "server-failure",
-                    "makes the server fail repeatedly while it accepts others (" + error + ")"));
+                    "makes the server fail repeatedly while it accepts other documents (" + error + ")"));
         } else {
             toRetry.addAll(suspects.keySet());
         }
@@ -67,7 +67,10 @@ final class PoisonPillDetector {
     /** Checks an operation that was alone in a failed request, when the node accepts the probe. Returns true if it is rejected. */
     boolean checkSingle(QueuedOperation queued, Failed failed) {
         if (failed.cause() == Cause.TOO_LARGE) {
-            reject(queued, "too-large", "is too large for the server, alone in a request (" + failed.reason() + ")");
+            reject(
+                    queued,
+                    "too-large",
+                    "is too large for the server, even as the only document of a request (" + failed.reason() + ")");
             return true;
         }
         if (queued.countRequestFailure() < REQUEST_FAILURES) {
@@ -76,7 +79,8 @@ final class PoisonPillDetector {
         reject(
                 queued,
                 "request-refused",
-                "makes its request fail repeatedly, alone, while the server accepts others (" + failed.reason()
+                "fails repeatedly as the only document of its request, while the server accepts other documents ("
+                        + failed.reason()
                         + (failed.cause() == Cause.CONNECTION_LOST ? "), so it may be too large" : ")"));
         return true;
     }

@@ -20,14 +20,14 @@ final class StaleWriteMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(StaleWriteMonitor.class);
 
     private static final String NEW_RECORDS =
-            "{} of the last {} new records were ignored because the index already has higher versions, among them {}. Unless old records"
-                    + " were published again, {} gives smaller numbers than before (then write to a new index), or something else"
-                    + " writes to the index and raises the versions.";
+            "{} of the last {} new records were ignored because the index already has higher versions, among"
+                    + " them {}. Unless old records were published again, {} has lower values than before, or another"
+                    + " writer raises the versions in the index. If the values are lower, write to a new index.";
 
     private static final String OLD_RECORDS =
-            "{} of the last {} writes were older than the documents in the index, among them {}. This is expected while records are"
-                    + " replayed. Otherwise {} gives smaller numbers than before (then write to a new index), or something else writes"
-                    + " to the index and raises the versions.";
+            "{} of the last {} writes were older than the documents in the index, among them {}. This is"
+                    + " expected while records are replayed. Otherwise {} has lower values than before, or another"
+                    + " writer raises the versions in the index. If the values are lower, write to a new index.";
 
     private final long startedAt = System.currentTimeMillis();
     private final Window newRecords = new Window();

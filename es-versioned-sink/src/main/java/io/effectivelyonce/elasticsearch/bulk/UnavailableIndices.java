@@ -72,7 +72,7 @@ final class UnavailableIndices {
     }
 
     private void reject(Refusal refusal, Duration duration) {
-        String message = "index " + refusal.index() + " has taken no writes for " + duration.toMillis()
+        String message = "index " + refusal.index() + " has accepted no writes for " + duration.toMillis()
                 + " ms, which is more than " + BatchOptions.UNAVAILABLE_INDEX_TIMEOUT + "; the last reason: "
                 + refusal.reason() + ". Make it writable and send the record again";
         refusal.operations()

@@ -14,12 +14,12 @@ import java.util.Optional;
 final class ConfluentKeys {
 
     private static final String DATA_STREAMS = "set write.method=create, and name the data stream in index.name.format";
-    private static final String JVM = "the JVM's own is used";
+    private static final String JVM = "the JVM's default is used";
 
     static final ForeignOptions TABLE = new ForeignOptions(ElasticsearchSinkOptions.INSTANCE.keys())
             .ignored("writes are retried until " + RetryConfig.TIMEOUT + " has passed", "max.retries")
-            .ignored("nothing here blocks on a flush", "flush.timeout.ms")
-            .ignored("nothing here blocks on a flush", "flush.synchronously")
+            .ignored("the sink never blocks on a flush", "flush.timeout.ms")
+            .ignored("the sink never blocks on a flush", "flush.synchronously")
             .ignored("the sink itself decides how long a connection may be idle", "max.connection.idle.time.ms")
             .ignored("any number of topics can be mapped", "max.external.resource.mappings")
             .ignored(

@@ -90,7 +90,7 @@ final class WriteOnceOptions {
                             "can't be combined with " + METHOD
                                     + "=create, which never changes or deletes a document; remove one of the two"));
         } else if (dataStream.isPresent()) {
-            rules.report(TYPE, "a data stream takes no writes with versions" + IndexOptions.WRITE_ONCE_REMEDY);
+            rules.report(TYPE, "a data stream accepts no writes with versions" + IndexOptions.WRITE_ONCE_REMEDY);
         }
         if (dataStream.isPresent()) {
             rules.parse(TYPE, type -> IndexNameFormat.parse(dataStream.get()));

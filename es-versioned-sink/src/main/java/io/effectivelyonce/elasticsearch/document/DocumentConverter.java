@@ -115,9 +115,9 @@ public final class DocumentConverter implements RecordConverter<BulkOperation> {
         return routingFrom.map(from -> {
             SelectedValue found = from.select(record);
             if (!found.hasValue()) {
-                throw new RecordException(
-                        "there is no routing value: " + from + " is missing or null" + from.hint(record) + "; set "
-                                + DocumentOptions.ROUTING_FROM + " to where it is, for tombstones too");
+                throw new RecordException("there is no routing value: " + from + " is missing or null"
+                        + from.hint(record) + "; set " + DocumentOptions.ROUTING_FROM
+                        + " to a selector that every record has, including tombstones");
             }
             return IdText.of(from, found);
         });

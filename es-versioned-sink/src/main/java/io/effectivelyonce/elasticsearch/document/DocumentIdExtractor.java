@@ -100,7 +100,7 @@ final class DocumentIdExtractor {
     private static String part(Selector selector, SelectedValue found, SinkRecord record) {
         if (!found.hasValue()) {
             throw new RecordException("there is no document id: " + selector + " is missing or null"
-                    + selector.hint(record) + "; set " + DocumentOptions.ID_FROM + " to where the id is");
+                    + selector.hint(record) + "; set " + DocumentOptions.ID_FROM + " to the selector of the id");
         }
         // header converters turn both 007 and 7 into the same number, so a header must be text
         Optional<String> ofColumn =
@@ -115,8 +115,8 @@ final class DocumentIdExtractor {
     private String checked(String id) {
         if (id.length() > MAX_BYTES / MAX_BYTES_OF_A_CHAR && bytes(id) > MAX_BYTES) {
             throw new RecordException(
-                    "the document id at " + this + " has " + bytes(id) + " bytes, and the server takes " + MAX_BYTES
-                            + " at most; set " + DocumentOptions.ID_FROM + " to a shorter one");
+                    "the document id at " + this + " has " + bytes(id) + " bytes, and the server accepts " + MAX_BYTES
+                            + " at most; set " + DocumentOptions.ID_FROM + " to a shorter id");
         }
         if (!Surrogates.arePaired(id)) {
             throw new RecordException("the document id at " + this

@@ -69,7 +69,7 @@ final class DocumentSerializer {
         try {
             JsonText.Content content = JsonText.check(text);
             if (content.first() != JsonToken.START_OBJECT) {
-                throw new RecordException("the value is text but not a JSON object; a document must be one");
+                throw new RecordException("the value is text but not a JSON object; a document must be a JSON object");
             }
             if (!content.single()) {
                 throw new RecordException(

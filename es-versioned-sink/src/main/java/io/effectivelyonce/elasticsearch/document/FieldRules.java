@@ -102,9 +102,9 @@ final class FieldRules {
         return value -> {
             if (changes.test(value) && warning.isDue(path)) {
                 LOG.warn(
-                        "Field '{}' of index {} has the type {}, which can't hold a value that a record has for it. A document that"
-                                + " the server accepts keeps its value, but searches, sorting and aggregations see another number. The type"
-                                + " of a field can't be changed: move to a new index",
+                        "Field '{}' of index {} has the type {}, which can't hold a value that a record has for it. If"
+                                + " the server accepts the document, its _source keeps the value, but searches, sorting and"
+                                + " aggregations see another number. The type of a field can't be changed: move to a new index",
                         path,
                         index,
                         field.type());
@@ -118,8 +118,9 @@ final class FieldRules {
         String before = timeTypes.put(path, schema.name());
         if (before == null ? !numericDates : !before.equals(schema.name())) {
             LOG.warn(
-                    "Field '{}' of index {} has the type {} and takes no times as text, so it gets numbers in the unit of {}. If the"
-                            + " source had another type before, older documents have another unit: then move to a new index",
+                    "Field '{}' of index {} has the type {} and doesn't accept times as text,"
+                            + " so it gets numbers in the unit of {}. If the source had another type"
+                            + " before, older documents have another unit: then move to a new index",
                     path,
                     index,
                     field.type(),

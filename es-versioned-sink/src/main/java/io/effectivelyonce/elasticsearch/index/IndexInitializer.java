@@ -114,8 +114,7 @@ final class IndexInitializer {
                         "the version source is not recorded there, so a change of it would not be noticed");
             }
         }
-        return NotReady.outage(
-                "index " + index + " is being created, changed and deleted by somebody else at the same time");
+        return NotReady.outage("index " + index + " is repeatedly created, changed or deleted by another client");
     }
 
     private Result unreadable(String index, Response response) {
@@ -144,7 +143,7 @@ final class IndexInitializer {
             return rules.target().writesOnce()
                     ? createDataStream(index)
                     : Optional.of(NotReady.misconfigured("'" + index
-                            + "' matches a template that creates data streams only, which take no writes with versions; change "
+                            + "' matches a template that creates data streams only, which accept no writes with versions; change "
                             + IndexOptions.INDEX + IndexOptions.WRITE_ONCE_REMEDY));
         }
         if (reply instanceof Response response
@@ -205,10 +204,10 @@ final class IndexInitializer {
     private NodeResponse mark(IndexState.Concrete index) throws InterruptedException {
         if (VersionSourceMarker.in(index.meta()).isEmpty() && markedBefore.contains(index.name())) {
             LOG.warn(
-                    "The mapping of index {} no longer says where its versions come from. Probably the index was deleted while the task"
-                            + " was running, and the next write made the server create it again, with a mapping of its own: then it has"
-                            + " only the documents written since. To rebuild it, stop the connector, delete the index, and replay the"
-                            + " topic",
+                    "The mapping of index {} no longer says where its versions come from. Probably the index was"
+                            + " deleted while the task was running, and the next write made the server create it again, with"
+                            + " a dynamic mapping. In that case the index has only the documents that were written since"
+                            + " then. To rebuild it, stop the connector, delete the index, and replay the topic",
                     index.name());
         }
         LOG.info(

@@ -20,8 +20,8 @@ public final class IndexOptions {
     public static final String PIPELINE = "pipeline";
 
     /** The end of a message that refuses a data stream or an alias that rolls over. */
-    public static final String WRITE_ONCE_REMEDY =
-            ". For events that never change set write.method=create; a record that comes again after a rollover is then written twice";
+    public static final String WRITE_ONCE_REMEDY = ". For events that never change set write.method=create; a record"
+            + " that is redelivered after a rollover is then written twice";
 
     static final String ON_OTHER_SOURCE = "behavior.on.version.source.change";
 

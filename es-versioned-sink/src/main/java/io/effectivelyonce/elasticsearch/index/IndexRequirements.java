@@ -49,9 +49,10 @@ public record IndexRequirements(
                             "index '" + state.name() + "' has documents with versions from '" + source
                                     + "' (see _meta in its mapping), but this connector takes versions from '"
                                     + versionSource
-                                    + "': lower versions would never change a document again, and after higher ones, late"
-                                    + " events with an old version would be lost. Write to a new index; or, if every new version"
-                                    + " is higher than all versions in the index, set " + IndexOptions.ON_OTHER_SOURCE
+                                    + "': if the new versions are lower, they would never change a document again; if they are"
+                                    + " higher, late events with a version from the old source would be lost. Write to a new"
+                                    + " index; or, if every new version is higher than all versions in the index, set "
+                                    + IndexOptions.ON_OTHER_SOURCE
                                     + "=accept"));
         }
         return problems;

@@ -118,8 +118,8 @@ record IndexState(String name, List<Concrete> indices) {
     /** Why documents can't be written safely under this name; empty if they can. */
     Optional<String> unsafeReason(WriteTarget target) {
         if (indices.stream().anyMatch(Concrete::ofTimeSeries)) {
-            return Optional.of(
-                    "'" + name + "' is an index in time_series mode, which takes no document ids; name another index");
+            return Optional.of("'" + name
+                    + "' is an index in time_series mode, which accepts no document ids; name another index");
         }
         return target.writesOnce()
                 ? Optional.empty()
@@ -129,7 +129,7 @@ record IndexState(String name, List<Concrete> indices) {
     private Optional<String> whyVersionsFail() {
         if (indices.stream().anyMatch(Concrete::ofDataStream)) {
             return Optional.of(
-                    "'" + name + "' is a data stream, which takes no writes with versions; name an index instead");
+                    "'" + name + "' is a data stream, which accepts no writes with versions; name an index instead");
         }
 
         if (indices.size() > 1) {

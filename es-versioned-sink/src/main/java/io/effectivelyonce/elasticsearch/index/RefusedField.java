@@ -31,7 +31,8 @@ public final class RefusedField {
             new Reason(
                     "failed\\sto\\sparse\\sfield\\s\\[([^\\]]*)]\\sof\\stype\\s\\[keyword]",
                     in -> "field '" + in.group(1)
-                            + "' is a keyword in the mapping, and the value is an object or longer than 32766 bytes; map long ones as text, or with ignore_above"),
+                            + "' is a keyword in the mapping, and the value is an object or longer than"
+                            + " 32766 bytes; map fields with long values as text, or with ignore_above"),
             new Reason(
                     "failed\\sto\\sparse\\sfield\\s\\[([^\\]]*)]\\sof\\stype\\s\\[([^\\]]*)]",
                     in -> "field '" + in.group(1) + "' has the type " + in.group(2)
@@ -54,7 +55,8 @@ public final class RefusedField {
             new Reason(
                     "Limit\\sof\\stotal\\sfields\\s\\[(\\d+)]",
                     in -> "the index allows no more than " + in.group(1)
-                            + " fields; raise its index.mapping.total_fields.limit, or map objects whose names are data as flattened"),
+                            + " fields; raise its index.mapping.total_fields.limit, or give the"
+                            + " type flattened to objects whose field names vary with the data"),
             new Reason(
                     "Limit\\sof\\snested\\sfields\\s\\[(\\d+)]",
                     in -> "the index has no room for more than " + in.group(1)

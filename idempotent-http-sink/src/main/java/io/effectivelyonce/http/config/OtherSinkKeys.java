@@ -21,13 +21,13 @@ final class OtherSinkKeys {
             "set errors.tolerance=all and errors.deadletterqueue.topic.name, which loses no records";
     private static final String ANSWERS = "responses are not published; query the receiver, or let it call a webhook";
     private static final String EACH_ITS_REQUEST =
-            "each record is a request, because an idempotency key covers one event";
+            "each record is sent in its own request, because an idempotency key covers one event";
     private static final String TEMPLATE = "use " + RequestOptions.BODY + ", or a transform";
     private static final String LITERAL_HOST =
             "the host is fixed and redirects are never followed, so records can't choose an address";
     private static final String STORES =
             "put the file on every worker, and set https.ssl.keystore.location or https.ssl.truststore.location";
-    private static final String JVM = "the JVM's own is used";
+    private static final String JVM = "the JVM's default is used";
     private static final String STANDARD_FIELDS = "the fields have their standard names";
     private static final String ONE_RECEIVER = "use a separate connector for each receiver, with ";
 
@@ -45,9 +45,9 @@ final class OtherSinkKeys {
             .ignored("requests are retried until " + RetryConfig.TIMEOUT + " has passed", "max.retries")
             .ignored("pauses double, with jitter", "retry.backoff.policy")
             .ignored("the sink itself decides how long to pause", "kafka.retry.backoff.ms")
-            .ignored("each record is a request", "batch.separator")
-            .ignored("each record is a request", "batch.seperator")
-            .ignored("each record is a request", "batch.key.pattern")
+            .ignored("each record is sent in its own request", "batch.separator")
+            .ignored("each record is sent in its own request", "batch.seperator")
+            .ignored("each record is sent in its own request", "batch.key.pattern")
             .ignored("there are no regular expressions to separate", "regex.separator")
             .ignored("there is no reporter; errors go to the dead letter queue", "report.errors.as")
             .ignored("no license is needed", "confluent.license")
@@ -58,10 +58,10 @@ final class OtherSinkKeys {
             .refused("reporter.error.topic.name", DEAD_LETTERS)
             .refused("reporter.result.topic.name", ANSWERS)
             .refused("oauth2.jwt.enabled", "use auth.type=OAUTH2 with a client secret", "false")
-            .refused("oauth2.flow.type", "only client credentials are", "client_credentials")
+            .refused("oauth2.flow.type", "only client credentials are supported", "client_credentials")
             .refused("oauth2.refresh.token", "use client credentials")
             .refused("oauth2.query.params", "use " + CredentialOptions.FIELDS)
-            .refused("oauth2.grant.type", "only client credentials are", "client_credentials")
+            .refused("oauth2.grant.type", "only client credentials are supported", "client_credentials")
             .refused("oauth2.request.grant.type.property", STANDARD_FIELDS, "grant_type")
             .refused("oauth2.request.client.id.property", STANDARD_FIELDS, "client_id")
             .refused("oauth2.request.client.secret.property", STANDARD_FIELDS, "client_secret")

@@ -117,7 +117,8 @@ final class AnswerClassifier {
     static String remedy(int status) {
         return CREDENTIALS.contains(status) || CONFIGURATION.contains(status)
                 ? "; check the credentials, " + RequestOptions.URL + " and " + RequestOptions.METHOD
-                        + ". If the receiver means the record, add reject:" + status + ":TEXT to " + RetryOptions.RULES
+                        + ". If this status means that the record is invalid, add reject:" + status + ":TEXT to "
+                        + RetryOptions.RULES
                         + ", with a text that only those responses contain"
                 : "";
     }

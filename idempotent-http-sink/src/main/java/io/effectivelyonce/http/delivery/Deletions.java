@@ -42,9 +42,9 @@ final class Deletions {
                 AttemptOutcome.UNRESOLVED,
                 result.cause(),
                 "status " + result.cause()
-                        + " to a DELETE, which counts as a duplicate once another request succeeds, or once the receiver's header"
-                        + " Allow shows that it accepts DELETE at this address; if neither happens, check "
-                        + RequestOptions.URL + ", and if it is right set " + RetryOptions.RULES
+                        + " in response to a DELETE. The record counts as a duplicate once another request succeeds, or once the"
+                        + " receiver's header Allow shows that it accepts DELETE at this address. If neither happens, check "
+                        + RequestOptions.URL + "; if that address is right, set " + RetryOptions.RULES
                         + "=success:404,410 until all deletions are done");
         client.ask(
                 "OPTIONS",

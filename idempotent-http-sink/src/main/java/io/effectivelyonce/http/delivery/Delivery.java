@@ -76,7 +76,7 @@ final class Delivery {
                     .orElse(new Doubt(
                             asked - stored.age().toNanos(),
                             now,
-                            "an earlier task has left no result",
+                            "an earlier task sent it and recorded no result",
                             Optional.empty()));
             doubt = Optional.of(new Doubt(known.first(), known.latest(), known.reason(), stored.sentEvent()));
             request = stored.body().map(request::withBody).orElse(request);

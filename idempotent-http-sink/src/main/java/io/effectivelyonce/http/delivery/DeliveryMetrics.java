@@ -20,10 +20,12 @@ public final class DeliveryMetrics {
             Metric.of("requests-total", "Requests sent since the task started, including retries.");
     private static final Metric REQUEST_MS_AVG = Metric.of(
             "request-ms-avg",
-            "Average milliseconds from sending a request to the end of its answer, of the last half minute to minute.");
+            "Average milliseconds from sending a request to the end of"
+                    + " its response, of the last half minute to minute.");
     private static final Metric REQUEST_MS_MAX = Metric.of(
             "request-ms-max",
-            "Longest milliseconds from sending a request to the end of its answer, of the last half minute to minute.");
+            "Longest milliseconds from sending a request to the end of"
+                    + " its response, of the last half minute to minute.");
     private static final Metric IN_FLIGHT =
             Metric.of("requests-in-flight", "Requests in flight, at most max.in.flight.requests.");
     private static final Metric BYTES =
@@ -31,8 +33,9 @@ public final class DeliveryMetrics {
     private static final Metric RETRIES = Metric.by(
             "cause",
             "retries-total",
-            "Requests that had to be sent again, by the status of the response; none if there was no response, credentials if"
-                    + " there were no credentials, reconcile while the receiver is asked about them.");
+            "Requests that had to be sent again, by the status of the response. The tag is"
+                    + " none if there was no response, credentials if the sink had no credentials,"
+                    + " and reconcile while the sink asks the receiver for the outcome.");
     private static final Metric UNKNOWN = Metric.by(
             "choice",
             "unknown-total",

@@ -89,7 +89,7 @@ final class EventClaims {
         if (sent.recordTime().isEmpty()) {
             offsets.checkMadeBefore(record, sent.at());
         } else if (!time.equals(sent.recordTime().get())) {
-            String evidence = "the record has the timestamp " + time + ", and the one at this offset had "
+            String evidence = "the record has the timestamp " + time + ", and the earlier record at this offset had "
                     + sent.recordTime().get();
             if (time.isAfter(sent.recordTime().get())) {
                 return Optional.of(offsets.error(evidence));

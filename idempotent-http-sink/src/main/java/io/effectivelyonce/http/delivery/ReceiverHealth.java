@@ -110,8 +110,9 @@ final class ReceiverHealth {
         }
         if (refusesAll() && refusalWarning.isDue("")) {
             LOG.warn(
-                    "The last {} different records have all failed ({}: {}), so the configuration is suspected: none of them is rejected until a"
-                            + " request succeeds. Check {}; if the records are really invalid, add reject:{} to {}.",
+                    "The last {} different records have all failed ({}: {}), so the configuration"
+                            + " may be wrong. None of these records is rejected until a request succeeds."
+                            + " Check {}; if the records are really invalid, add reject:{} to {}.",
                     failedInRow,
                     delivery,
                     result.message(),

@@ -65,7 +65,8 @@ final class Reconciliation {
                             AttemptOutcome.UNRESOLVED,
                             CAUSE,
                             DeliveryOptions.RECONCILE_URL
-                                    + " doesn't know the request, but it hasn't found any that was delivered either; check this address and "
+                                    + " doesn't know the request, but it hasn't reported any other request as"
+                                    + " delivered either, so it may be the wrong address; check this address and "
                                     + DeliveryOptions.RECONCILE_TEXT
                                     + ", or set the status of the event in the delivery table to sent or to not_done")
                     .atOnceIf(found));

@@ -61,7 +61,8 @@ final class RequestSender implements Sender {
                                 status == 0 ? "none" : Integer.toString(status),
                                 "the receiver is still unavailable: an OPTIONS request gets "
                                         + (status == 0 ? "no response" : "status " + status)
-                                        + ". If it never answers such requests, restart the task when it is back"));
+                                        + ". If the receiver never responds to OPTIONS requests,"
+                                        + " restart the task when the receiver is available again"));
                     } else {
                         ready.run();
                     }

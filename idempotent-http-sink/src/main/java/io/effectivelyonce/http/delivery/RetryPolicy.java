@@ -80,8 +80,9 @@ final class RetryPolicy {
     private String withDoubt(String why, Delivery delivery, AttemptResult result) {
         if (keyed && result.keyConflict()) {
             return RecordException.PROBABLY_DELIVERED
-                    + "the receiver seems to know the idempotency key from a request with another body, as after a lost response and a change"
-                    + " of the template; ask it before you send this again. Otherwise " + why;
+                    + "the receiver seems to know the idempotency key from a request with"
+                    + " another body, as after a lost response and a change of the template;"
+                    + " check with the receiver before you send this record again. Otherwise " + why;
         }
         return delivery.doubt().isPresent() ? why + "; " + RecordException.MAY_BE_PROCESSED : why;
     }

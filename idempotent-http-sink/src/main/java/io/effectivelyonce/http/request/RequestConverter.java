@@ -56,7 +56,7 @@ public final class RequestConverter implements RecordConverter<DeliveryRequest> 
             if (reaction != NullValues.DELETE) {
                 throw new RecordException(
                         reaction == NullValues.FAIL ? Reaction.FAIL : Reaction.REJECT,
-                        "the value is null; set behavior.on.null.values to what to do with such records");
+                        "the value is null; set behavior.on.null.values to choose what happens to such records");
             }
             deletes = true;
         }
@@ -82,8 +82,9 @@ public final class RequestConverter implements RecordConverter<DeliveryRequest> 
         if (!hasLoggedTombstone) {
             hasLoggedTombstone = true;
             LOG.warn(
-                    "{}: the record is counted as filtered, because its value is null. Set behavior.on.null.values=delete to send DELETE"
-                            + " requests for such records. Others like it are not logged.",
+                    "{}: the record is counted as filtered, because its value is null. Set"
+                            + " behavior.on.null.values=delete to send DELETE requests for such records. Further such records"
+                            + " are not logged.",
                     Coordinates.of(record));
         }
     }

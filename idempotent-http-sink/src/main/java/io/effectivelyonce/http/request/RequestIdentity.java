@@ -40,7 +40,7 @@ final class RequestIdentity {
                 .orElseThrow(() -> new RecordException(
                         config.onMissingId(),
                         "the record has no event id at " + ids.places() + ids.hint(record) + "; set "
-                                + EventIdOptions.FROM + " to where it is in the records"))
+                                + EventIdOptions.FROM + " to the selector of the id"))
                 .text();
     }
 

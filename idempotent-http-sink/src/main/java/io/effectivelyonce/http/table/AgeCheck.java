@@ -40,7 +40,7 @@ record AgeCheck(AgeLimits limits, Instant began, Instant cutoff, InstantSource c
             return tooOld(
                     time,
                     TooOldBehavior.FAIL,
-                    "and results of that time are no longer kept (" + DeliveryOptions.RETENTION + ")");
+                    "and results from that time are no longer kept (" + DeliveryOptions.RETENTION + ")");
         }
         if (isOlder(time, limits.maxAge())) {
             return tooOld(time, TooOldBehavior.FAIL, "which is longer ago than " + IdempotencyOptions.MAX_AGE);
@@ -61,7 +61,7 @@ record AgeCheck(AgeLimits limits, Instant began, Instant cutoff, InstantSource c
     }
 
     private Optional<ClaimAnswer.TooOld> tooOld(Instant time, TooOldBehavior byDefault, String why) {
-        return Optional.of(
-                new ClaimAnswer.TooOld(limits.behavior().orElse(byDefault), "the record is of " + time + ", " + why));
+        return Optional.of(new ClaimAnswer.TooOld(
+                limits.behavior().orElse(byDefault), "the record has the timestamp " + time + ", " + why));
     }
 }

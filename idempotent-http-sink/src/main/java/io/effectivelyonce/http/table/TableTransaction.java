@@ -52,9 +52,9 @@ final class TableTransaction {
         Optional<UUID> own = Optional.of(claim.id());
         if (!own.equals(written.results().getOrDefault(claim.eventId(), own)) && warning.isDue("")) {
             LOG.warn(
-                    "The delivery table no longer had the claim of event {}; its request is now recorded as {}. Either another task has"
-                            + " taken the request over, or the database has lost commits. In that case a replay may send other requests of this time"
-                            + " again: use synchronous replication.",
+                    "The delivery table no longer had the claim of event {}; its request is now recorded as {}. Either"
+                            + " another task has taken the request over, or the database has lost commits. In that case a replay may"
+                            + " send other requests from the same period again; to prevent that, use synchronous replication.",
                     claim.eventId(),
                     result.status().word());
         }

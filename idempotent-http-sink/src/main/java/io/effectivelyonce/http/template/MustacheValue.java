@@ -32,12 +32,11 @@ record MustacheValue(SinkRecord record, ValueWriter values, Placeholder tag, Sel
                     .ifPresent(hint -> {
                         throw new RecordException("{{" + inner.name() + "}} is missing; " + hint);
                     });
-            throw new RecordException(
-                    "{{" + inner.name() + "}} is missing; let the producer write it, or add a question mark to its name"
-                            + " if it may be missing"
-                            + (item.present() && inner.isShort()
-                                    ? ". For a field outside of this section write " + inner.selector()
-                                    : ""));
+            throw new RecordException("{{" + inner.name() + "}} is missing; let the producer write the field, or add a"
+                    + " question mark to its name if it may be missing"
+                    + (item.present() && inner.isShort()
+                            ? ". For a field outside of this section write " + inner.selector()
+                            : ""));
         }
         boolean isObject = selected.value() instanceof Map || selected.value() instanceof Struct;
         return new MustacheValue(record, values, inner, selected, isObject ? selected : item);

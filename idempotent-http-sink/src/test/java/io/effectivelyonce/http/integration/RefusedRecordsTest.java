@@ -51,7 +51,7 @@ class RefusedRecordsTest {
                         .treating(mail -> mail.body().equals("good") ? Reply.ok() : Reply.refused(422));
                 SinkTaskHarness task = TestConfigs.start(receiver.url(), Map.of())) {
             task.put(mails.mails(12));
-            await().until(() -> log.text().contains("the configuration is suspected"));
+            await().until(() -> log.text().contains("the configuration may be wrong"));
             task.write(mails.mail("a", "good"));
 
             assertThat(task.deadLetters()).hasSize(12);

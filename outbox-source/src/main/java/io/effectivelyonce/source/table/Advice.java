@@ -112,7 +112,7 @@ public final class Advice {
                 + SourceOptions.RETENTION
                 + ", because nothing proves that they were published"
                 + (retention.needsTakeover()
-                        ? ": their marks are from before this source noted that it took the table over, and a relay may have"
+                        ? ": they were marked before this connector took the table over, and a relay may have"
                                 + " recorded a failure in " + String.join(", ", retention.otherColumns())
                         : "")
                 + ". Delete those that were sent yourself, or set a constant status in " + SourceOptions.ASSIGNMENTS

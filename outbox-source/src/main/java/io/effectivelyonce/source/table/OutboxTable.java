@@ -36,7 +36,7 @@ public record OutboxTable<C extends Column>(
         if (config.deletesAtOnce() && cascade.isPresent() && rows.mark().isEmpty()) {
             throw new OptionException(
                     SourceOptions.RETENTION,
-                    "foreign key " + cascade.get() + " would delete rows that wait together with a published one."
+                    "foreign key " + cascade.get() + " would also delete pending rows when a published row is deleted."
                             + " Remove its ON DELETE CASCADE, or name a column for a mark in "
                             + SourceOptions.PUBLISHED);
         }

@@ -113,7 +113,7 @@ public final class Retention {
     public Optional<String> obstacle() {
         return table.cascade()
                 .map(key ->
-                        "foreign key " + key + " would delete other rows of the outbox with it, also those that wait."
+                        "foreign key " + key + " would also delete other rows of the outbox, including pending rows."
                                 + " Remove its ON DELETE CASCADE")
                 .or(() -> config.deletesLater() && status().isEmpty() ? doubtAboutMark() : Optional.empty())
                 .map(reason -> SourceOptions.RETENTION + " deletes no row of " + table.name() + ", because " + reason);
@@ -131,7 +131,8 @@ public final class Retention {
                         .filter(all -> all.mentions(column.name()))
                         .isPresent())
                 .findFirst()
-                .map(column -> "column " + column.name() + " decides which rows wait, and the value that it gets"
-                        + " doesn't tell a published row from a failed one. Leave it out of the assignments" + remedy);
+                .map(column -> "column " + column.name()
+                        + " decides which rows are pending, and the value that it gets doesn't"
+                        + " distinguish a published row from a failed row. Leave it out of the assignments" + remedy);
     }
 }

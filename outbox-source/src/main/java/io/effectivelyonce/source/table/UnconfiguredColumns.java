@@ -33,7 +33,7 @@ final class UnconfiguredColumns {
     }
 
     private static Optional<String> warning(Column column, PendingRows<?> rows, String fate) {
-        String condition = ". Say in " + SourceOptions.CONDITION + " which rows wait";
+        String condition = ". Say in " + SourceOptions.CONDITION + " which rows are pending";
         if (!column.isTimestamp() && hasWord(column, STATUS)) {
             return Optional.of("looks like a status, but rows are " + fate + " whatever it says" + condition
                     + ", and in " + SourceOptions.ASSIGNMENTS + " how they are marked");
@@ -51,7 +51,7 @@ final class UnconfiguredColumns {
         }
         if (rows.condition().isEmpty() && hasWord(column, GIVEN_UP)) {
             return Optional.of(
-                    "may show that your relay gave a row up, but such rows are " + fate + " too" + condition);
+                    "may show that your relay has given up on a row, but such rows are " + fate + " too" + condition);
         }
         return Optional.empty();
     }

@@ -133,7 +133,7 @@ public final class InFlightLimit {
                             + " the metric {} shows it.",
                     end == End.REFUSAL
                             ? "is too busy"
-                            : "has not answered within " + request.took() / 1_000_000 + " ms",
+                            : "has not responded within " + request.took() / 1_000_000 + " ms",
                     current(),
                     before,
                     METRIC.name());

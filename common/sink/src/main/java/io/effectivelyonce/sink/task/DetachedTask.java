@@ -81,7 +81,7 @@ public final class DetachedTask implements AutoCloseable {
                                 .longest()
                                 .map(wait -> " (" + ChoiceValidator.word(wait.cause()) + ")")
                                 .orElse("")
-                        + "; try again with --verbose to see the server's answers");
+                        + "; try again with --verbose to see the server's responses");
     }
 
     @Override
