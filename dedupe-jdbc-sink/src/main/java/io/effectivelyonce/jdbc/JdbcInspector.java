@@ -62,13 +62,13 @@ public final class JdbcInspector extends SinkInspector<JdbcEvent> {
 
     private final JdbcSinkConfig config;
     private final OnDemandConnection database;
-    private final StatementReach statements;
+    private final StatementWriteSets statements;
     private final Optional<StoredClaims> claims;
 
     private JdbcInspector(Map<String, String> props, JdbcSinkConfig config) {
         super(props, new JdbcRecordConverter(config), Optional.of(config.eventId()));
         this.config = config;
-        this.statements = new StatementReach(config.statements());
+        this.statements = new StatementWriteSets(config.statements());
         this.database = new OnDemandConnection(config.connection());
         JdbcSinkConfig claiming = JdbcSinkConfig.of(withoutOffsets(props));
         Dialect dialect = Dialects.of(claiming);

@@ -116,7 +116,7 @@ public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
     @Override
     protected List<Evidence> examine(List<ConvertedRecord<BulkOperation>> events) {
         DocumentAdapter.Request request = new DocumentAdapter(config, indices).newRequest();
-        return new StoredVersions(this::ask, config.indexRules())
+        return new DocumentVersionComparator(this::ask, config.indexRules())
                 .compare(events.stream().map(ConvertedRecord::event).toList(), i -> document(request, events.get(i)));
     }
 

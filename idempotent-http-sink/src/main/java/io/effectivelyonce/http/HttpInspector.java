@@ -9,9 +9,9 @@ import io.effectivelyonce.http.config.RequestOptions;
 import io.effectivelyonce.http.request.DeliveryRequest;
 import io.effectivelyonce.http.request.RequestConverter;
 import io.effectivelyonce.http.table.Claim;
-import io.effectivelyonce.http.table.ClaimAnswer;
+import io.effectivelyonce.http.table.ClaimResponse;
+import io.effectivelyonce.http.table.DeliveryTableInspector;
 import io.effectivelyonce.http.table.NoRequestLog;
-import io.effectivelyonce.http.table.StoredRequests;
 import io.effectivelyonce.sink.inspect.DedupeTable;
 import io.effectivelyonce.sink.inspect.Effect;
 import io.effectivelyonce.sink.inspect.Evidence;
@@ -76,13 +76,14 @@ public final class HttpInspector extends SinkInspector<DeliveryRequest> {
     }
 
     private final HttpSinkConfig config;
-    private final Optional<StoredRequests> stored;
+    private final Optional<DeliveryTableInspector> stored;
     private final NoRequestLog noTable;
 
     private HttpInspector(Map<String, String> props, HttpSinkConfig config) {
         super(props, new RequestConverter(config), Optional.of(config.eventId()));
         this.config = config;
-        this.stored = config.deliveryTable().map(table -> new StoredRequests(table, config.ageLimits(), config.name()));
+        this.stored = config.deliveryTable()
+                .map(table -> new DeliveryTableInspector(table, config.ageLimits(), config.name()));
         this.noTable = new NoRequestLog(config.ageLimits());
     }
 
@@ -104,13 +105,14 @@ public final class HttpInspector extends SinkInspector<DeliveryRequest> {
 
     @Override
     protected List<Evidence> examine(List<ConvertedRecord<DeliveryRequest>> events) {
-        Optional<StoredRequests.Coverage> table = stored.map(StoredRequests::coverage);
+        Optional<DeliveryTableInspector.Coverage> table = stored.map(DeliveryTableInspector::coverage);
         return events.stream().map(read -> withoutRow(read, table)).toList();
     }
 
-    private Evidence withoutRow(ConvertedRecord<DeliveryRequest> read, Optional<StoredRequests.Coverage> table) {
+    private Evidence withoutRow(
+            ConvertedRecord<DeliveryRequest> read, Optional<DeliveryTableInspector.Coverage> table) {
         Claim claim = Claim.of("", read.event(), read.record());
-        Optional<ClaimAnswer.TooOld> tooOld = table.isPresent() ? table.get().tooOld(claim) : noTable.tooOld(claim);
+        Optional<ClaimResponse.TooOld> tooOld = table.isPresent() ? table.get().tooOld(claim) : noTable.tooOld(claim);
         if (tooOld.isPresent()) {
             return Evidence.tooOld(tooOld.get().behavior(), tooOld.get().finding());
         }
@@ -167,6 +169,6 @@ public final class HttpInspector extends SinkInspector<DeliveryRequest> {
 
     @Override
     public void close() {
-        stored.ifPresent(StoredRequests::close);
+        stored.ifPresent(DeliveryTableInspector::close);
     }
 }

@@ -12,8 +12,8 @@ import io.effectivelyonce.source.config.SourceConfig;
 import io.effectivelyonce.source.config.SourceOptions;
 import io.effectivelyonce.source.table.Advice;
 import io.effectivelyonce.source.table.Column;
+import io.effectivelyonce.source.table.FrameworkOutboxWarning;
 import io.effectivelyonce.source.table.Grants;
-import io.effectivelyonce.source.table.LibraryOutbox;
 import io.effectivelyonce.source.table.Outbox;
 import io.effectivelyonce.source.table.OutboxTable;
 import io.effectivelyonce.source.table.ReadRows;
@@ -105,9 +105,9 @@ final class OutboxValidator {
         Optional<String> problem = outbox.state().problem(connection);
         if (problem.isEmpty() && !outbox.state().isOwner(connection)) {
             // A connector that runs already gets only the warning, so that it can still be changed.
-            problem = LibraryOutbox.of(table, config)
-                    .filter(LibraryOutbox::losesEvents)
-                    .map(LibraryOutbox::warning);
+            problem = FrameworkOutboxWarning.of(table, config)
+                    .filter(FrameworkOutboxWarning::losesEvents)
+                    .map(FrameworkOutboxWarning::warning);
         }
         return problem.or(() -> config.router().flatMap(router -> transformProblem(table, router)));
     }

@@ -176,7 +176,7 @@ public final class StartedSinkTask<E> {
         } catch (RecordException error) {
             reject(tracker.add(assignment, record, null, 0), error);
         } catch (StackOverflowError | OutOfMemoryError e) {
-            reject(tracker.add(assignment, record, null, 0), ExcessiveRecord.exception(e));
+            reject(tracker.add(assignment, record, null, 0), MemoryErrorClassifier.exception(e));
         } catch (RuntimeException e) {
             tracker.add(assignment, record, null, 0);
             stopAt(new ConnectException(Coordinates.of(record) + ": reading the record failed unexpectedly ("

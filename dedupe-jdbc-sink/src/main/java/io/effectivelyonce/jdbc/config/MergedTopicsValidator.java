@@ -14,7 +14,7 @@ final class MergedTopicsValidator {
     private MergedTopicsValidator() {}
 
     static void check(OptionValues values, OptionRules rules) {
-        List<String> names = KnownTopics.in(values.configured());
+        List<String> names = TransformedTopicNames.in(values.configured());
         boolean merged = names.stream().distinct().count() < names.size();
         boolean several = values.text("topics").contains(",");
         if (values.text(TableModeOptions.VERSION_FROM).equals("offset")

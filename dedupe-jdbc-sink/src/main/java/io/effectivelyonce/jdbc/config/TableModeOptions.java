@@ -199,7 +199,7 @@ public final class TableModeOptions {
                 JdbcSinkConfig.reaction(options.text(ON_MISSING_ROW)),
                 options.text(UnavailableValue.OPTION),
                 ValueOptions.encoder(options),
-                KnownTopics.in(options.configured()),
+                TransformedTopicNames.in(options.configured()),
                 options.is(REPLICATION_ROLE, "replica"),
                 options.getChoice(TransactionPerEvent.OPTION, TransactionPerEvent.class));
     }

@@ -30,7 +30,7 @@ final class TableModeValidator {
             checkVersions(values, rules);
             rules.parse(TABLE_NAME_FORMAT, format -> {
                 TableModeOptions.tables(values).of("topic");
-                KnownTopics.in(values.configured()).forEach(TableModeOptions.tables(values)::of);
+                TransformedTopicNames.in(values.configured()).forEach(TableModeOptions.tables(values)::of);
             });
         } else if (values.isSet(STATEMENTS)) {
             TableModeOptions.ALL.stream()

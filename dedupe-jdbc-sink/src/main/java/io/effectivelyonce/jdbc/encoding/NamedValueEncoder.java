@@ -1,6 +1,6 @@
 package io.effectivelyonce.jdbc.encoding;
 
-import io.effectivelyonce.sink.ExcessiveRecord;
+import io.effectivelyonce.sink.MemoryErrorClassifier;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import java.util.Set;
@@ -36,7 +36,7 @@ public final class NamedValueEncoder {
         } catch (RecordException error) {
             throw error.withContext(name.get());
         } catch (StackOverflowError | OutOfMemoryError e) {
-            throw ExcessiveRecord.exception(e).withContext(name.get());
+            throw MemoryErrorClassifier.exception(e).withContext(name.get());
         }
     }
 

@@ -3,7 +3,7 @@ package io.effectivelyonce.jdbc.offsets;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable.Start;
 import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PendingRecord;
-import io.effectivelyonce.sink.replay.ReusedOffsets;
+import io.effectivelyonce.sink.replay.ReusedOffsetDetector;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -141,7 +141,7 @@ public final class PartitionStarts {
     }
 
     /** Stops the task if the record has the offset of its partition's first record, and is another one. */
-    public void checkFirstRecord(PendingRecord<?> record, ReusedOffsets reused) {
+    public void checkFirstRecord(PendingRecord<?> record, ReusedOffsetDetector reused) {
         Start first = firstRecords.get(record.assignment().partition());
         Long timestamp = record.record().timestamp();
         // a table that was made by hand may round times to seconds

@@ -13,7 +13,7 @@ import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.RecordException.Reaction;
 import io.effectivelyonce.sink.event.EventId;
 import io.effectivelyonce.sink.event.EventIdExtractor;
-import io.effectivelyonce.sink.filter.FilteredTypes;
+import io.effectivelyonce.sink.filter.FilteredTypeWarning;
 import io.effectivelyonce.sink.filter.TypeMatcher;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import java.time.Instant;
@@ -34,7 +34,7 @@ public final class JdbcRecordConverter implements RecordConverter<JdbcEvent> {
     private final boolean needsTime;
     private final Reaction onMissingId;
     private final Optional<Reaction> onUnmatched;
-    private final FilteredTypes filtered = new FilteredTypes("statements.NAME.when.in");
+    private final FilteredTypeWarning filtered = new FilteredTypeWarning("statements.NAME.when.in");
 
     public JdbcRecordConverter(JdbcSinkConfig config) {
         this.statements = config.statements();

@@ -20,7 +20,7 @@ import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.QueuedSinkWriter;
 import io.effectivelyonce.sink.WriteResult;
 import io.effectivelyonce.sink.limit.InFlightLimit;
-import io.effectivelyonce.sink.replay.TooOldRecords;
+import io.effectivelyonce.sink.replay.TooOldRecordHandler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -99,7 +99,7 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
     private void startThreads(WriterContext context, Supplier<SessionSource> sources, String task, TaskMetrics shown) {
         ExplanationLog explanations = new ExplanationLog();
         AtomicBoolean connectedBefore = new AtomicBoolean();
-        TooOldRecords tooOld = new TooOldRecords(config.tooOld(), shown);
+        TooOldRecordHandler tooOld = new TooOldRecordHandler(config.tooOld(), shown);
         RecreatedTopicCheck recreatedTopics = new RecreatedTopicCheck(config, shown);
         for (int i = 0; i < queues.size(); i++) {
             boolean first = i == 0;

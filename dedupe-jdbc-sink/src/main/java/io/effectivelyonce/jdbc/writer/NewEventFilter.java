@@ -18,7 +18,7 @@ import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.WriteResult;
 import io.effectivelyonce.sink.event.EventId;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
-import io.effectivelyonce.sink.replay.TooOldRecords;
+import io.effectivelyonce.sink.replay.TooOldRecordHandler;
 import java.sql.SQLException;
 import java.time.InstantSource;
 import java.time.LocalDate;
@@ -41,7 +41,7 @@ final class NewEventFilter {
     private final boolean redrives;
     private final InstantSource clock;
     private final ErrorTolerance tolerance;
-    private final TooOldRecords tooOld;
+    private final TooOldRecordHandler tooOld;
     private final RecreatedTopicCheck recreatedTopics;
 
     /**
@@ -50,7 +50,7 @@ final class NewEventFilter {
      */
     private final Map<PendingRecord<JdbcEvent>, String> unreported = new LinkedHashMap<>();
 
-    NewEventFilter(WriterContext task, TooOldRecords tooOld, RecreatedTopicCheck recreatedTopics) {
+    NewEventFilter(WriterContext task, TooOldRecordHandler tooOld, RecreatedTopicCheck recreatedTopics) {
         JdbcSinkConfig config = task.config();
         this.kind = config.connection().kind();
         this.clock = task.scheduler();

@@ -11,7 +11,7 @@ import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.WriteResult;
-import io.effectivelyonce.sink.replay.ReusedOffsets;
+import io.effectivelyonce.sink.replay.ReusedOffsetDetector;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +26,7 @@ final class RecreatedTopicCheck {
     private final boolean needed;
     private final boolean offsetsAreVersions;
     private final boolean hasOneTable;
-    private final ReusedOffsets reused;
+    private final ReusedOffsetDetector reused;
     private final Set<String> checkedTopics = ConcurrentHashMap.newKeySet();
 
     RecreatedTopicCheck(JdbcSinkConfig config, TaskMetrics metrics) {
@@ -41,7 +41,8 @@ final class RecreatedTopicCheck {
         this.offsetsAreVersions = clearVersions.isPresent();
         this.hasOneTable =
                 config.table().filter(table -> table.tables().constant()).isPresent();
-        this.reused = new ReusedOffsets("set another " + DedupeOptions.CONSUMER + clearVersions.orElse(""), metrics);
+        this.reused =
+                new ReusedOffsetDetector("set another " + DedupeOptions.CONSUMER + clearVersions.orElse(""), metrics);
     }
 
     boolean isNeeded() {
@@ -70,7 +71,9 @@ final class RecreatedTopicCheck {
                 .filter(topic -> hasOneTable || lastPart(topic).equals(own))
                 .toList();
         if (topics.size() > 1) {
-            record.event().row().ifPresent(row -> ReusedOffsets.warnOfSeveralTopics("table " + row.table(), topics));
+            record.event()
+                    .row()
+                    .ifPresent(row -> ReusedOffsetDetector.warnOfSeveralTopics("table " + row.table(), topics));
         }
     }
 

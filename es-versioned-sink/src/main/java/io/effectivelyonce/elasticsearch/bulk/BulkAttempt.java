@@ -26,7 +26,7 @@ import org.apache.kafka.connect.errors.ConnectException;
  * its index, or left to retry.
  *
  * <p>Records must not go to the dead letter queue because a server or proxy rejects every request. So when a whole request fails, a
- * {@link BulkProbe} is sent to the node where it failed, and the request is split only if the node accepts the probe. A single operation is
+ * {@link NoOpBulkRequest} is sent to the node where it failed, and the request is split only if the node accepts the probe. A single operation is
  * sent twice in a row before the probe. If requests and probes alternated, a load balancer with one broken server could send all requests
  * there and all probes to another server. If the operation fails again, {@link PoisonPillDetector} decides about the record.
  */

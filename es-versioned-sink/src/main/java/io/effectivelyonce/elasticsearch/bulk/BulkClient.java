@@ -141,9 +141,9 @@ final class BulkClient {
         }
     }
 
-    /** Sends a {@link BulkProbe} to the node where a request failed. Another node's response would say nothing about this one. */
+    /** Sends a {@link NoOpBulkRequest} to the node where a request failed. Another node's response would say nothing about this one. */
     BulkReply probe(URI node, String index) throws InterruptedException {
-        return reply(transport.postTo(node, path, RequestBody.plain(List.of(BulkProbe.body(index)))), 1, 0);
+        return reply(transport.postTo(node, path, RequestBody.plain(List.of(NoOpBulkRequest.body(index)))), 1, 0);
     }
 
     private BulkReply reply(NodeResponse response, int operations, int bytes) {

@@ -13,7 +13,7 @@ import java.util.Map;
 
 /**
  * Decides whether a record makes the server fail. It is rejected only after several attempts with pauses in between, and only if the node
- * where it failed accepts a {@link BulkProbe}.
+ * where it failed accepts a {@link NoOpBulkRequest}.
  */
 final class PoisonPillDetector {
     /** How often the request with this record alone has to fail. */

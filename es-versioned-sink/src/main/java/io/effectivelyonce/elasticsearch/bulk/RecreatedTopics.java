@@ -9,9 +9,9 @@ import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.RecordException.Reaction;
-import io.effectivelyonce.sink.replay.ReusedOffsets;
+import io.effectivelyonce.sink.replay.ReusedOffsetDetector;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
-import io.effectivelyonce.sink.replay.TooOldRecords;
+import io.effectivelyonce.sink.replay.TooOldRecordHandler;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
@@ -21,7 +21,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 final class RecreatedTopics {
 
     private final OffsetMarks marks;
-    private final ReusedOffsets reused;
+    private final ReusedOffsetDetector reused;
     private final TooOldBehavior behavior;
     private final boolean offsetsAreVersions;
     private final LongAdder tooOld = new LongAdder();
@@ -29,9 +29,9 @@ final class RecreatedTopics {
     RecreatedTopics(OffsetMarks marks, TaskMetrics metrics, TooOldBehavior behavior, boolean offsetsAreVersions) {
         this.offsetsAreVersions = offsetsAreVersions;
         this.marks = marks;
-        this.reused = new ReusedOffsets("name a new index in " + DocumentOptions.INDEX, metrics);
+        this.reused = new ReusedOffsetDetector("name a new index in " + DocumentOptions.INDEX, metrics);
         this.behavior = behavior;
-        metrics.show(TooOldRecords.METRIC, tooOld::sum);
+        metrics.show(TooOldRecordHandler.METRIC, tooOld::sum);
     }
 
     /** The error for a record that the index has refused as a duplicate or as stale; empty if that outcome stays. */

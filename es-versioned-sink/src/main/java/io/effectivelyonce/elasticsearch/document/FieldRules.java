@@ -19,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares a schema with the fields of an index. The result is a rule that gives each value the {@link FieldForms form} that its field takes, and
+ * Compares a schema with the fields of an index. The result is a rule that gives each value the {@link LegacyFieldEncodings form} that its field takes, and
  * warns of {@link Coercion}. A rule returns a {@link SchemaAndValue} to write instead, or the value itself if that stays. Thread-safe.
  */
 final class FieldRules {
@@ -45,11 +45,11 @@ final class FieldRules {
             return ofField(schema.valueSchema(), field, path)
                     .map(rule -> list -> elements((List<?>) list, schema.valueSchema(), rule));
         }
-        if (FieldForms.takesTimeAsNumber(schema, field)) {
+        if (LegacyFieldEncodings.takesTimeAsNumber(schema, field)) {
             warnOfUnit(schema, field, path);
-            return numericDates ? Optional.empty() : FieldForms.of(schema, field);
+            return numericDates ? Optional.empty() : LegacyFieldEncodings.of(schema, field);
         }
-        return FieldForms.of(schema, field)
+        return LegacyFieldEncodings.of(schema, field)
                 .or(() -> schema.type() == Schema.Type.STRUCT && field.isObject()
                         ? ofStruct(schema, field, path + ".")
                         : Coercion.of(schema, field).map(changes -> warnIf(changes, field, path)));

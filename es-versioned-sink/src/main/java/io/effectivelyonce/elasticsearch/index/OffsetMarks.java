@@ -1,6 +1,6 @@
 package io.effectivelyonce.elasticsearch.index;
 
-import io.effectivelyonce.sink.replay.ReusedOffsets;
+import io.effectivelyonce.sink.replay.ReusedOffsetDetector;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -97,7 +97,7 @@ public final class OffsetMarks {
         }
         topics.put(index, wanted.keySet().stream().map(OffsetMarks::topic).collect(Collectors.toSet()));
         if (topics.get(index).size() > 1 && toWarnOf.remove(index)) {
-            ReusedOffsets.warnOfSeveralTopics("index " + index, topics.get(index));
+            ReusedOffsetDetector.warnOfSeveralTopics("index " + index, topics.get(index));
         }
         return wanted.equals(stored)
                 ? Optional.empty()

@@ -217,9 +217,9 @@ public final class HttpSinkConfig {
         return values.getInt(RetryOptions.ERROR_LENGTH);
     }
 
-    public AnswerRules answers() {
-        return new AnswerRules(
-                AnswerRules.parse(values.text(RetryOptions.RULES)),
+    public ResponseRules answers() {
+        return new ResponseRules(
+                ResponseRules.parse(values.text(RetryOptions.RULES)),
                 StatusCodes.parse(values.text(RetryOptions.SUCCESS)),
                 StatusCodes.parse(values.text(RetryOptions.RETRY)));
     }

@@ -42,7 +42,7 @@ public final class RetryOptions {
                         RULES,
                         ConfigDef.Type.STRING,
                         "",
-                        AnswerRules.VALIDATOR,
+                        ResponseRules.VALIDATOR,
                         Importance.MEDIUM,
                         "Rules for responses that the receiver uses in its own way, such as"
                                 + " reject:409:invalid_idempotent_request|success:404,410|retry:200:\"ok\":false. Each rule has a meaning, statuses,"

@@ -3,7 +3,7 @@ package io.effectivelyonce.http.delivery;
 import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.http.request.DeliveryRequest;
 import io.effectivelyonce.http.table.Claim;
-import io.effectivelyonce.http.table.ClaimAnswer;
+import io.effectivelyonce.http.table.ClaimResponse;
 import io.effectivelyonce.http.table.RequestLog;
 import io.effectivelyonce.http.table.RequestStatus;
 import io.effectivelyonce.sink.Outcome;
@@ -159,11 +159,11 @@ final class Deliveries {
         });
     }
 
-    private void onClaimed(Delivery delivery, ClaimAnswer answer, long asked) {
+    private void onClaimed(Delivery delivery, ClaimResponse answer, long asked) {
         Optional<RecordException> fault = claims.check(delivery, unsettled.get(delivery), answer);
         if (fault.isPresent()) {
             reject(delivery, fault.get());
-        } else if (answer instanceof ClaimAnswer.Given given) {
+        } else if (answer instanceof ClaimResponse.Given given) {
             delivery.claimed(given, asked, nanos.getAsLong());
             if (delivery.isActive()) {
                 claimed.add(new Claimed(delivery, asked + RequestLog.SEND_WITHIN.toNanos()));
@@ -171,10 +171,10 @@ final class Deliveries {
             } else {
                 release(delivery, asked); // immediately, because the partition's new task waits for it
             }
-        } else if (answer instanceof ClaimAnswer.Sent) {
+        } else if (answer instanceof ClaimResponse.Sent) {
             sender.delivered(delivery);
             finish(delivery, Outcome.DUPLICATE);
-        } else if (answer instanceof ClaimAnswer.TooOld) {
+        } else if (answer instanceof ClaimResponse.TooOld) {
             finish(delivery, Outcome.FILTERED);
         } else {
             retry(delivery, nanos.getAsLong() + CLAIM_RETRY);

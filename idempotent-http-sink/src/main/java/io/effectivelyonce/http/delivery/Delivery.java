@@ -2,7 +2,7 @@ package io.effectivelyonce.http.delivery;
 
 import io.effectivelyonce.core.Backoff;
 import io.effectivelyonce.http.request.DeliveryRequest;
-import io.effectivelyonce.http.table.ClaimAnswer;
+import io.effectivelyonce.http.table.ClaimResponse;
 import io.effectivelyonce.sink.Coordinates;
 import io.effectivelyonce.sink.PendingRecord;
 import java.time.Duration;
@@ -69,9 +69,9 @@ final class Delivery {
     }
 
     /** Takes over what the table knows. If the attempt's number hasn't risen, there is no table or it has lost commits, and a doubt stays. */
-    void claimed(ClaimAnswer.Given given, long asked, long now) {
+    void claimed(ClaimResponse.Given given, long asked, long now) {
         if (given.doubt().isPresent()) {
-            ClaimAnswer.Doubt stored = given.doubt().get();
+            ClaimResponse.Doubt stored = given.doubt().get();
             Doubt known = doubt.filter(own -> given.attempt() <= attempt + 1)
                     .orElse(new Doubt(
                             asked - stored.age().toNanos(),

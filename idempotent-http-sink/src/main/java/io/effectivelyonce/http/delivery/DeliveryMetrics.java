@@ -6,9 +6,9 @@ import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.core.metrics.WaitCause;
 import io.effectivelyonce.core.metrics.WindowedStat;
 import io.effectivelyonce.http.config.OnUnknown;
-import io.effectivelyonce.sink.replay.ReusedOffsets;
+import io.effectivelyonce.sink.replay.ReusedOffsetDetector;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
-import io.effectivelyonce.sink.replay.TooOldRecords;
+import io.effectivelyonce.sink.replay.TooOldRecordHandler;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -53,8 +53,8 @@ public final class DeliveryMetrics {
     private final TaggedCounter retries;
     private final TaggedCounter unknown;
     private final TaskMetrics ofTask;
-    private final TooOldRecords tooOld;
-    private final ReusedOffsets reusedOffsets;
+    private final TooOldRecordHandler tooOld;
+    private final ReusedOffsetDetector reusedOffsets;
     private volatile long waitingSince;
     private volatile WaitCause waitCause = WaitCause.OTHER;
 
@@ -67,8 +67,8 @@ public final class DeliveryMetrics {
         metrics.show(REQUEST_MS_MAX, requestMillis::max);
         metrics.show(IN_FLIGHT, inFlight::sum);
         metrics.show(BYTES, bytes::sum);
-        this.tooOld = new TooOldRecords(TooOldBehavior.FAIL, metrics);
-        this.reusedOffsets = new ReusedOffsets(
+        this.tooOld = new TooOldRecordHandler(TooOldBehavior.FAIL, metrics);
+        this.reusedOffsets = new ReusedOffsetDetector(
                 "delete the rows of the old topic's events from the delivery table, set another idempotency.key.prefix if keys are sent",
                 metrics);
         metrics.waiting().add(() -> waitingSince, () -> waitCause);
@@ -78,11 +78,11 @@ public final class DeliveryMetrics {
         return ofTask;
     }
 
-    TooOldRecords tooOld() {
+    TooOldRecordHandler tooOld() {
         return tooOld;
     }
 
-    ReusedOffsets reusedOffsets() {
+    ReusedOffsetDetector reusedOffsets() {
         return reusedOffsets;
     }
 

@@ -4,11 +4,11 @@ import io.effectivelyonce.http.config.DeliveryOptions;
 import io.effectivelyonce.http.config.DeliveryTableConfig;
 import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.http.table.Claim;
-import io.effectivelyonce.http.table.ClaimAnswer;
+import io.effectivelyonce.http.table.ClaimResponse;
 import io.effectivelyonce.sink.RecordException;
-import io.effectivelyonce.sink.replay.ReusedOffsets;
+import io.effectivelyonce.sink.replay.ReusedOffsetDetector;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
-import io.effectivelyonce.sink.replay.TooOldRecords;
+import io.effectivelyonce.sink.replay.TooOldRecordHandler;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.Iterator;
@@ -25,7 +25,7 @@ final class EventClaims {
     private final boolean redrive;
     private final boolean consumerIsNamed;
     private final boolean idsAreOffsets;
-    private final Map<TooOldBehavior, TooOldRecords> tooOld = new EnumMap<>(TooOldBehavior.class);
+    private final Map<TooOldBehavior, TooOldRecordHandler> tooOld = new EnumMap<>(TooOldBehavior.class);
     private final DeliveryMetrics metrics;
 
     EventClaims(HttpSinkConfig config, DeliveryMetrics metrics) {
@@ -52,31 +52,31 @@ final class EventClaims {
     }
 
     /** The error with which the record is rejected or stops the task, if the answer calls for one. */
-    Optional<RecordException> check(Delivery delivery, Claim claim, ClaimAnswer answer) {
-        if (answer instanceof ClaimAnswer.Given given) {
+    Optional<RecordException> check(Delivery delivery, Claim claim, ClaimResponse answer) {
+        if (answer instanceof ClaimResponse.Given given) {
             return given.tooOld().flatMap(found -> tooOld(delivery, found));
         }
-        if (answer instanceof ClaimAnswer.TooOld found) {
+        if (answer instanceof ClaimResponse.TooOld found) {
             return tooOld(delivery, found);
         }
-        if (answer instanceof ClaimAnswer.Sent sent && idsAreOffsets && !redrive) {
+        if (answer instanceof ClaimResponse.Sent sent && idsAreOffsets && !redrive) {
             return claim.recordTime()
                     .flatMap(time -> reusedOffset(delivery.pending().record(), time, sent));
         }
-        if (answer instanceof ClaimAnswer.Rejected) {
+        if (answer instanceof ClaimResponse.Rejected) {
             return Optional.of(
                     new RecordException(
                             "the request was rejected before, and " + DeliveryOptions.RESEND_REJECTED
                                     + " is false; to send it again, re-drive it or set its status in the delivery table to not_done"));
         }
-        return answer instanceof ClaimAnswer.Unwritable refused
+        return answer instanceof ClaimResponse.Unwritable refused
                 ? Optional.of(new RecordException(
                         "the delivery table can't store its event id or body: " + refused.message()))
                 : Optional.empty();
     }
 
-    private Optional<RecordException> tooOld(Delivery delivery, ClaimAnswer.TooOld found) {
-        TooOldRecords records = tooOld.computeIfAbsent(found.behavior(), metrics.tooOld()::with);
+    private Optional<RecordException> tooOld(Delivery delivery, ClaimResponse.TooOld found) {
+        TooOldRecordHandler records = tooOld.computeIfAbsent(found.behavior(), metrics.tooOld()::with);
         if (delivery.markHappened(Delivery.Once.TOO_OLD)) {
             records.report(delivery.pending().record(), found.finding());
         }
@@ -84,8 +84,8 @@ final class EventClaims {
     }
 
     /** Only a later timestamp is proof: the stored one may be that of a dead letter, which the broker has stamped anew. */
-    private Optional<RecordException> reusedOffset(SinkRecord record, Instant time, ClaimAnswer.Sent sent) {
-        ReusedOffsets offsets = metrics.reusedOffsets();
+    private Optional<RecordException> reusedOffset(SinkRecord record, Instant time, ClaimResponse.Sent sent) {
+        ReusedOffsetDetector offsets = metrics.reusedOffsets();
         if (sent.recordTime().isEmpty()) {
             offsets.checkMadeBefore(record, sent.at());
         } else if (!time.equals(sent.recordTime().get())) {

@@ -112,7 +112,7 @@ final class Reconciliation {
                 ? ""
                 : " and a body that breaks off or has more than " + ReceiverClient.MAX_RESPONSE_BYTES + " bytes";
         return AttemptResult.of(
-                        AnswerClassifier.whenRetried(status),
+                        ResponseClassifier.whenRetried(status),
                         Integer.toString(status),
                         DeliveryOptions.RECONCILE_URL + " responds with status " + status + body
                                 + ", which doesn't show whether the request was processed; check this address and the credentials")

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 final class RequestSender implements Sender {
 
     private final ReceiverClient client;
-    private final AnswerClassifier classifier;
+    private final ResponseClassifier classifier;
     private final ResponseExcerpts excerpts;
     private final Deletions deletions;
     private final Reconciliation reconciliation;
@@ -33,7 +33,7 @@ final class RequestSender implements Sender {
     RequestSender(HttpSinkConfig config, ReceiverClient client, DeliveryMetrics metrics, Scheduler clock) {
         this.clock = clock;
         this.client = client;
-        this.classifier = new AnswerClassifier(config.answers(), config.urlDependsOnRecord());
+        this.classifier = new ResponseClassifier(config.answers(), config.urlDependsOnRecord());
         this.excerpts = new ResponseExcerpts(config);
         this.deletions = new Deletions(client, clock);
         this.reconciliation = new Reconciliation(client, config.settlingTime(), clock);
@@ -54,7 +54,7 @@ final class RequestSender implements Sender {
                 request,
                 exchange -> {
                     int status = exchange.result() instanceof HttpResult.Response response ? response.status() : 0;
-                    probeDue = status == 0 || AnswerClassifier.GATEWAY.contains(status);
+                    probeDue = status == 0 || ResponseClassifier.GATEWAY.contains(status);
                     if (probeDue) {
                         failed.accept(AttemptResult.of(
                                 AttemptOutcome.PAUSED,
@@ -113,14 +113,14 @@ final class RequestSender implements Sender {
         int status = response.status();
         Function<String, Optional<String>> header = response.headers()::firstValue;
         Supplier<String> body = () -> new String(response.body(), StandardCharsets.UTF_8);
-        AnswerClassifier.Meaning meaning = classifier.classify(request.method(), status, header, body);
+        ResponseClassifier.Meaning meaning = classifier.classify(request.method(), status, header, body);
         boolean delivered = meaning.outcome() == AttemptOutcome.DELIVERED;
         String message = switch (meaning.outcome()) {
             case DELIVERED -> "";
             case INVALID ->
                 "the receiver refuses the request (status " + status
                         + "), and by the configured rules the record is invalid; compare it with what the receiver's API expects";
-            default -> "status " + status + explanation(request.uri(), response) + AnswerClassifier.remedy(status);
+            default -> "status " + status + explanation(request.uri(), response) + ResponseClassifier.remedy(status);
         };
         return new AttemptResult(
                 meaning.outcome(),
@@ -131,7 +131,7 @@ final class RequestSender implements Sender {
                         ? RequestedPause.afterSuccess(header, clock.instant())
                         : RequestedPause.in(header, clock.instant()),
                 delivered ? excerpts.ofSuccess(header, response.body()) : excerpts.ofFailure(response.body()),
-                AnswerClassifier.isKeyConflict(status, body),
+                ResponseClassifier.isKeyConflict(status, body),
                 false);
     }
 

@@ -112,7 +112,7 @@ final class RetryPolicy {
 
     private static int maxRefusals(AttemptResult refusal) {
         return refusal.outcome() != AttemptOutcome.REFUSED
-                        || AnswerClassifier.NOT_FOUND.contains(Integer.parseInt(refusal.cause()))
+                        || ResponseClassifier.NOT_FOUND.contains(Integer.parseInt(refusal.cause()))
                 ? REFUSALS_OF_ADDRESS
                 : REFUSALS;
     }

@@ -23,19 +23,19 @@ record AgeCheck(AgeLimits limits, Instant began, Instant cutoff, InstantSource c
     }
 
     /** The events of these claims that are too old unless they have a row. */
-    Map<String, ClaimAnswer.TooOld> tooOld(TableWork work) {
-        Map<String, ClaimAnswer.TooOld> tooOld = new HashMap<>();
+    Map<String, ClaimResponse.TooOld> tooOld(TableWork work) {
+        Map<String, ClaimResponse.TooOld> tooOld = new HashMap<>();
         for (TableWork.Request request : work.requests()) {
             check(request.claim()).ifPresent(found -> tooOld.put(request.claim().eventId(), found));
         }
         return tooOld;
     }
 
-    Optional<ClaimAnswer.TooOld> check(Claim claim) {
+    Optional<ClaimResponse.TooOld> check(Claim claim) {
         return claim.recordTime().flatMap(this::check);
     }
 
-    private Optional<ClaimAnswer.TooOld> check(Instant time) {
+    private Optional<ClaimResponse.TooOld> check(Instant time) {
         if (time.isBefore(cutoff) || isOlder(time, limits.retention())) {
             return tooOld(
                     time,
@@ -60,8 +60,8 @@ record AgeCheck(AgeLimits limits, Instant began, Instant cutoff, InstantSource c
         return limit.isPresent() && time.plus(limit.get()).isBefore(clock.instant());
     }
 
-    private Optional<ClaimAnswer.TooOld> tooOld(Instant time, TooOldBehavior byDefault, String why) {
-        return Optional.of(new ClaimAnswer.TooOld(
+    private Optional<ClaimResponse.TooOld> tooOld(Instant time, TooOldBehavior byDefault, String why) {
+        return Optional.of(new ClaimResponse.TooOld(
                 limits.behavior().orElse(byDefault), "the record has the timestamp " + time + ", " + why));
     }
 }

@@ -69,7 +69,7 @@ final class ClaimStatement {
             int before,
             TableWork work,
             Duration lease,
-            Map<String, ClaimAnswer.TooOld> tooOld)
+            Map<String, ClaimResponse.TooOld> tooOld)
             throws SQLException {
         statement.setLong(before + 1, lease.toMillis());
         statement.setString(before + 2, work.consumer());
@@ -91,9 +91,9 @@ final class ClaimStatement {
     }
 
     /** The answers by event id. */
-    Map<String, ClaimAnswer> read(PreparedStatement statement, TableWork work, Map<String, ClaimAnswer.TooOld> tooOld)
-            throws SQLException {
-        Map<String, ClaimAnswer> answers = new HashMap<>();
+    Map<String, ClaimResponse> read(
+            PreparedStatement statement, TableWork work, Map<String, ClaimResponse.TooOld> tooOld) throws SQLException {
+        Map<String, ClaimResponse> answers = new HashMap<>();
         ResultSet rows = statement.getResultSet();
         while (rows.next()) {
             String event = rows.getString(1);
@@ -101,7 +101,7 @@ final class ClaimStatement {
             boolean hadNoRow = attempt == 1;
             answers.put(
                     event,
-                    new ClaimAnswer.Given(
+                    new ClaimResponse.Given(
                             attempt,
                             doubt(rows),
                             Optional.ofNullable(tooOld.get(event))
@@ -111,28 +111,28 @@ final class ClaimStatement {
         if (answers.size() < work.requests().size()) {
             find(statement.getConnection(), work).forEach(answers::putIfAbsent);
             tooOld.forEach((event, found) ->
-                    answers.putIfAbsent(event, found.preventsSending() ? found : new ClaimAnswer.Taken()));
+                    answers.putIfAbsent(event, found.preventsSending() ? found : new ClaimResponse.Taken()));
         }
         return answers;
     }
 
-    private static Optional<ClaimAnswer.Doubt> doubt(ResultSet row) throws SQLException {
+    private static Optional<ClaimResponse.Doubt> doubt(ResultSet row) throws SQLException {
         Long millis = row.getObject(3, Long.class);
         return millis == null
                 ? Optional.empty()
-                : Optional.of(new ClaimAnswer.Doubt(
+                : Optional.of(new ClaimResponse.Doubt(
                         Duration.ofMillis(millis),
                         Optional.ofNullable(row.getBytes(4)),
                         Optional.ofNullable(row.getString(5))));
     }
 
-    private Map<String, ClaimAnswer> find(Connection connection, TableWork work) throws SQLException {
+    private Map<String, ClaimResponse> find(Connection connection, TableWork work) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(find)) {
             statement.setFetchSize(ConnectionFactory.ALL_ROWS);
             statement.setString(1, work.consumer());
             statement.setObject(2, claims(work).map(Claim::eventId).toArray(String[]::new));
             statement.execute();
-            Map<String, ClaimAnswer> answers = new HashMap<>();
+            Map<String, ClaimResponse> answers = new HashMap<>();
             ResultSet rows = statement.getResultSet();
             while (rows.next()) {
                 answers.put(rows.getString(1), whyNotGiven(rows));
@@ -141,12 +141,12 @@ final class ClaimStatement {
         }
     }
 
-    private ClaimAnswer whyNotGiven(ResultSet row) throws SQLException {
+    private ClaimResponse whyNotGiven(ResultSet row) throws SQLException {
         return switch (row.getString(2)) {
             case "sent" ->
-                new ClaimAnswer.Sent(row.getTimestamp(3).toInstant(), Claim.recordTime(row.getObject(4, UUID.class)));
-            case "rejected" -> resendsRejected ? new ClaimAnswer.Taken() : new ClaimAnswer.Rejected();
-            default -> new ClaimAnswer.Taken();
+                new ClaimResponse.Sent(row.getTimestamp(3).toInstant(), Claim.recordTime(row.getObject(4, UUID.class)));
+            case "rejected" -> resendsRejected ? new ClaimResponse.Taken() : new ClaimResponse.Rejected();
+            default -> new ClaimResponse.Taken();
         };
     }
 }

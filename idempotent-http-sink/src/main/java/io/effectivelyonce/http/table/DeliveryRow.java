@@ -30,14 +30,14 @@ record DeliveryRow(
     }
 
     /** Why a claim is not granted; empty if it is. */
-    Optional<ClaimAnswer> refusal(UUID id, boolean resendsRejected, Instant now) {
+    Optional<ClaimResponse> refusal(UUID id, boolean resendsRejected, Instant now) {
         if (status == RequestStatus.SENT) {
-            return Optional.of(new ClaimAnswer.Sent(updatedAt, Claim.recordTime(claim)));
+            return Optional.of(new ClaimResponse.Sent(updatedAt, Claim.recordTime(claim)));
         }
         if (status == RequestStatus.REJECTED && !resendsRejected) {
-            return Optional.of(new ClaimAnswer.Rejected());
+            return Optional.of(new ClaimResponse.Rejected());
         }
-        return isLeased(now) && !claim.equals(id) ? Optional.of(new ClaimAnswer.Taken()) : Optional.empty();
+        return isLeased(now) && !claim.equals(id) ? Optional.of(new ClaimResponse.Taken()) : Optional.empty();
     }
 
     DeliveryRow claimed(UUID id, Duration lease, Instant now) {

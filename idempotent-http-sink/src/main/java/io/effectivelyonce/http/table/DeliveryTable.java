@@ -42,7 +42,7 @@ public abstract class DeliveryTable extends OwnTable {
      * @param tooOld the events that are too old unless they have a row
      */
     abstract Written write(
-            Connection connection, TableWork work, Duration lease, Map<String, ClaimAnswer.TooOld> tooOld)
+            Connection connection, TableWork work, Duration lease, Map<String, ClaimResponse.TooOld> tooOld)
             throws SQLException, DatabaseException;
 
     /**
@@ -50,7 +50,7 @@ public abstract class DeliveryTable extends OwnTable {
      *
      * @param results the recorded results, each with the claim that its row had; empty if the row was lost
      */
-    record Written(Map<String, Optional<UUID>> results, Map<String, ClaimAnswer> answers) {}
+    record Written(Map<String, Optional<UUID>> results, Map<String, ClaimResponse> answers) {}
 
     /**
      * Deletes some sent and rejected requests, and moves the cutoff if there were any, which it returns. They are kept for an hour longer than

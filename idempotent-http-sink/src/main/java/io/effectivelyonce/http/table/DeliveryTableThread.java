@@ -60,7 +60,7 @@ public final class DeliveryTableThread implements RequestLog {
     }
 
     @Override
-    public void claim(Claim claim, Consumer<ClaimAnswer> then) {
+    public void claim(Claim claim, Consumer<ClaimResponse> then) {
         queue.add(new TableWork.Request(claim, then));
     }
 
@@ -102,7 +102,7 @@ public final class DeliveryTableThread implements RequestLog {
                     parts.addAll(parts.remove().oneByOne());
                 } else if (e.kind() == Kind.RECORD && part.results().isEmpty()) {
                     TableWork.Request request = parts.remove().requests().get(0);
-                    caller.execute(() -> request.then().accept(new ClaimAnswer.Unwritable(e.getMessage())));
+                    caller.execute(() -> request.then().accept(new ClaimResponse.Unwritable(e.getMessage())));
                 } else if (e.kind() != Kind.CONFLICT) {
                     waitOut(e);
                 }

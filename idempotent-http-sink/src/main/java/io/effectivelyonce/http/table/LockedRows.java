@@ -33,10 +33,10 @@ abstract class LockedRows {
 
     /** Applies the results and then the claims, as {@link DeliveryTable#write} describes. */
     final DeliveryTable.Written apply(
-            TableWork work, Duration lease, Map<String, ClaimAnswer.TooOld> tooOld, boolean resendsRejected)
+            TableWork work, Duration lease, Map<String, ClaimResponse.TooOld> tooOld, boolean resendsRejected)
             throws SQLException {
         Map<String, Optional<UUID>> results = settle(work.results());
-        Map<String, ClaimAnswer> answers = new HashMap<>();
+        Map<String, ClaimResponse> answers = new HashMap<>();
         for (TableWork.Request request : work.requests()) {
             String event = request.claim().eventId();
             answers.put(event, claim(request.claim(), lease, Optional.ofNullable(tooOld.get(event)), resendsRejected));
@@ -62,31 +62,32 @@ abstract class LockedRows {
     }
 
     /** A record that is too old gets no new row, by which it would pass as known the next time. */
-    private ClaimAnswer claim(Claim claim, Duration lease, Optional<ClaimAnswer.TooOld> tooOld, boolean resendsRejected)
+    private ClaimResponse claim(
+            Claim claim, Duration lease, Optional<ClaimResponse.TooOld> tooOld, boolean resendsRejected)
             throws SQLException {
         Optional<DeliveryRow> known = get(claim.eventId());
         if (known.isEmpty()
-                && tooOld.filter(ClaimAnswer.TooOld::preventsSending).isPresent()) {
+                && tooOld.filter(ClaimResponse.TooOld::preventsSending).isPresent()) {
             return tooOld.get();
         }
         DeliveryRow before = known.orElseGet(() -> DeliveryRow.absent(now()));
-        Optional<ClaimAnswer> refusal = before.refusal(claim.id(), resendsRejected, now());
+        Optional<ClaimResponse> refusal = before.refusal(claim.id(), resendsRejected, now());
         if (refusal.isPresent()) {
             return refusal.get();
         }
         DeliveryRow row = before.claimed(claim.id(), lease, now());
         put(new Change(claim.eventId(), row, Optional.ofNullable(claim.request().body()), Optional.empty()));
-        return new ClaimAnswer.Given(
+        return new ClaimResponse.Given(
                 row.attempt(),
                 doubt(claim, row),
                 tooOld.filter(found -> row.attempt() == 1 && !found.preventsSending()),
                 before.status() == RequestStatus.REJECTED);
     }
 
-    private Optional<ClaimAnswer.Doubt> doubt(Claim claim, DeliveryRow row) throws SQLException {
+    private Optional<ClaimResponse.Doubt> doubt(Claim claim, DeliveryRow row) throws SQLException {
         return row.inDoubtSince().isEmpty()
                 ? Optional.empty()
-                : Optional.of(new ClaimAnswer.Doubt(
+                : Optional.of(new ClaimResponse.Doubt(
                         Duration.between(row.inDoubtSince().get(), now()),
                         storedRequest(claim.eventId()),
                         sentEvent()));

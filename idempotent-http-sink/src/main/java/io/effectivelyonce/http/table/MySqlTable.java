@@ -59,7 +59,7 @@ final class MySqlTable extends DeliveryTable {
     }
 
     @Override
-    Written write(Connection connection, TableWork work, Duration lease, Map<String, ClaimAnswer.TooOld> tooOld)
+    Written write(Connection connection, TableWork work, Duration lease, Map<String, ClaimResponse.TooOld> tooOld)
             throws SQLException, DatabaseException {
         Stream<Claim> claims = Stream.concat(
                 work.results().stream().map(TableWork.Result::claim),

@@ -19,12 +19,12 @@ public final class NoRequestLog implements RequestLog {
     }
 
     @Override
-    public void claim(Claim claim, Consumer<ClaimAnswer> then) {
-        Optional<ClaimAnswer.TooOld> tooOld = ages.check(claim);
+    public void claim(Claim claim, Consumer<ClaimResponse> then) {
+        Optional<ClaimResponse.TooOld> tooOld = ages.check(claim);
         then.accept(
-                tooOld.filter(ClaimAnswer.TooOld::preventsSending).isPresent()
+                tooOld.filter(ClaimResponse.TooOld::preventsSending).isPresent()
                         ? tooOld.get()
-                        : new ClaimAnswer.Given(0, Optional.empty(), tooOld, false));
+                        : new ClaimResponse.Given(0, Optional.empty(), tooOld, false));
     }
 
     @Override
@@ -32,7 +32,7 @@ public final class NoRequestLog implements RequestLog {
         then.accept(true);
     }
 
-    public Optional<ClaimAnswer.TooOld> tooOld(Claim claim) {
+    public Optional<ClaimResponse.TooOld> tooOld(Claim claim) {
         return ages.check(claim);
     }
 }

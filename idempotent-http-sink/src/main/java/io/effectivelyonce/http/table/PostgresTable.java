@@ -87,7 +87,7 @@ final class PostgresTable extends DeliveryTable {
 
     /** One round trip, including the commit, because on a busy machine a round trip takes longer than the work. */
     @Override
-    Written write(Connection connection, TableWork work, Duration lease, Map<String, ClaimAnswer.TooOld> tooOld)
+    Written write(Connection connection, TableWork work, Duration lease, Map<String, ClaimResponse.TooOld> tooOld)
             throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(transaction)) {
             statement.setFetchSize(ConnectionFactory.ALL_ROWS);

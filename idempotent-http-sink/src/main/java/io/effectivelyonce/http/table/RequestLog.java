@@ -10,7 +10,7 @@ public interface RequestLog {
     Duration SEND_WITHIN = Duration.ofSeconds(10);
 
     /** Records that a request is about to be sent. */
-    void claim(Claim claim, Consumer<ClaimAnswer> then);
+    void claim(Claim claim, Consumer<ClaimResponse> then);
 
     /**
      * Records the result.

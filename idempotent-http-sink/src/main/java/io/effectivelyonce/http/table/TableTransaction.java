@@ -43,7 +43,7 @@ final class TableTransaction {
                             .accept(written.results().containsKey(each.claim().eventId())));
             work.requests()
                     .forEach(each -> each.then()
-                            .accept(written.answers().getOrDefault(each.claim().eventId(), new ClaimAnswer.Taken())));
+                            .accept(written.answers().getOrDefault(each.claim().eventId(), new ClaimResponse.Taken())));
         };
     }
 

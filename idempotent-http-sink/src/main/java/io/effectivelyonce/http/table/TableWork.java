@@ -10,7 +10,7 @@ record TableWork(List<Result> results, List<Request> requests) {
 
     record Result(Claim claim, RequestStatus status, Optional<String> response, Consumer<Boolean> then) {}
 
-    record Request(Claim claim, Consumer<ClaimAnswer> then) {}
+    record Request(Claim claim, Consumer<ClaimResponse> then) {}
 
     static TableWork nothing() {
         return new TableWork(new ArrayList<>(), new ArrayList<>());

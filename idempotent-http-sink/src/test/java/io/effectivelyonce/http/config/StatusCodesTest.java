@@ -30,17 +30,17 @@ class StatusCodesTest {
 
     @Test
     void aRuleMatchesStatusAndText() {
-        AnswerRules rules = new AnswerRules(
-                AnswerRules.parse("reject:409:invalid_idempotent_request|retry:409|success:200:\"ok\":true"),
+        ResponseRules rules = new ResponseRules(
+                ResponseRules.parse("reject:409:invalid_idempotent_request|retry:409|success:200:\"ok\":true"),
                 StatusCodes.parse("200-299"),
                 StatusCodes.parse("500-"));
         assertThat(rules.meaning(409, "{\"name\":\"invalid_idempotent_request\"}"))
-                .contains(AnswerMeaning.REJECT);
-        assertThat(rules.meaning(409, "")).contains(AnswerMeaning.RETRY);
-        assertThat(rules.meaning(200, "{\"ok\":true}")).contains(AnswerMeaning.SUCCESS);
+                .contains(ResponseMeaning.REJECT);
+        assertThat(rules.meaning(409, "")).contains(ResponseMeaning.RETRY);
+        assertThat(rules.meaning(200, "{\"ok\":true}")).contains(ResponseMeaning.SUCCESS);
         assertThat(rules.meaning(200, "")).isEmpty();
         assertThat(rules.readBody()).isTrue();
-        assertThatThrownBy(() -> AnswerRules.parse("ignore:409")).hasMessageContaining("must begin with");
-        assertThatThrownBy(() -> AnswerRules.parse("retry")).hasMessageContaining("missing its status");
+        assertThatThrownBy(() -> ResponseRules.parse("ignore:409")).hasMessageContaining("must begin with");
+        assertThatThrownBy(() -> ResponseRules.parse("retry")).hasMessageContaining("missing its status");
     }
 }

@@ -7,7 +7,7 @@ import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.http.request.DeliveryRequest;
 import io.effectivelyonce.http.table.Claim;
-import io.effectivelyonce.http.table.ClaimAnswer;
+import io.effectivelyonce.http.table.ClaimResponse;
 import io.effectivelyonce.http.table.RequestLog;
 import io.effectivelyonce.http.table.RequestStatus;
 import io.effectivelyonce.sink.ErrorTolerance;
@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class DeliveriesTest {
     private static final TopicPartition PARTITION = new TopicPartition("mails", 0);
     private static final long SECOND = Duration.ofSeconds(1).toNanos();
-    private static final ClaimAnswer GIVEN = new ClaimAnswer.Given(1, Optional.empty(), Optional.empty(), false);
+    private static final ClaimResponse GIVEN = new ClaimResponse.Given(1, Optional.empty(), Optional.empty(), false);
     private static final AttemptResult OK = AttemptResult.of(AttemptOutcome.DELIVERED, "200", "");
     private static final DeliveryRequest REQUEST = new DeliveryRequest(
             "POST",
@@ -50,7 +50,7 @@ class DeliveriesTest {
 
     private final FakeSinkTaskContext context = new FakeSinkTaskContext(Map.of());
     private final PendingRecords<DeliveryRequest> records = new PendingRecords<>(REQUEST);
-    private final Deque<Consumer<ClaimAnswer>> claims = new ArrayDeque<>();
+    private final Deque<Consumer<ClaimResponse>> claims = new ArrayDeque<>();
     private final List<RequestStatus> results = new ArrayList<>();
     private final Deque<Consumer<AttemptResult>> inFlight = new ArrayDeque<>();
     private final ResultQueue<DeliveryRequest> outcomes = new ResultQueue<>(Scheduler.system());
@@ -63,7 +63,7 @@ class DeliveriesTest {
 
     private final RequestLog log = new RequestLog() {
         @Override
-        public void claim(Claim claim, Consumer<ClaimAnswer> then) {
+        public void claim(Claim claim, Consumer<ClaimResponse> then) {
             claims.add(then);
         }
 
@@ -210,9 +210,9 @@ class DeliveriesTest {
         claims.remove().accept(GIVEN);
         inFlight.remove().accept(AttemptResult.of(AttemptOutcome.PAUSED, "429", "status 429"));
         claims.remove()
-                .accept(new ClaimAnswer.Given(
+                .accept(new ClaimResponse.Given(
                         2,
-                        Optional.of(new ClaimAnswer.Doubt(Duration.ZERO, Optional.empty(), Optional.empty())),
+                        Optional.of(new ClaimResponse.Doubt(Duration.ZERO, Optional.empty(), Optional.empty())),
                         Optional.empty(),
                         false));
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.effectivelyonce.http.config.HttpSinkConfig;
-import io.effectivelyonce.http.table.StoredRequests;
+import io.effectivelyonce.http.table.DeliveryTableInspector;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.inspect.RequestsInDoubt;
 import io.effectivelyonce.sink.testing.SinkRecords;
@@ -89,7 +89,7 @@ abstract class AbstractRecordingIT {
         Map<String, String> options = table.options("skip");
         try (Receiver receiver = Receiver.start().treating(mail -> Reply.done(500));
                 SinkTaskHarness task = TestConfigs.start(receiver.url(), options);
-                StoredRequests stored = storedRequests(TestConfigs.config(receiver.url(), options))) {
+                DeliveryTableInspector stored = storedRequests(TestConfigs.config(receiver.url(), options))) {
             task.write(mails.mail("a", "Grüße"));
             RequestsInDoubt.Request request = stored.list().get(0);
             String id = request.eventId();
@@ -112,9 +112,9 @@ abstract class AbstractRecordingIT {
         }
     }
 
-    private static StoredRequests storedRequests(Map<String, String> options) {
+    private static DeliveryTableInspector storedRequests(Map<String, String> options) {
         HttpSinkConfig config = new HttpSinkConfig(options);
-        return new StoredRequests(config.deliveryTable().orElseThrow(), config.ageLimits(), "test");
+        return new DeliveryTableInspector(config.deliveryTable().orElseThrow(), config.ageLimits(), "test");
     }
 
     @Test

@@ -112,8 +112,8 @@ public final class SameRules {
         return answers;
     }
 
-    private String describe(String event, ClaimAnswer answer) {
-        if (answer instanceof ClaimAnswer.Given given) {
+    private String describe(String event, ClaimResponse answer) {
+        if (answer instanceof ClaimResponse.Given given) {
             List<Claim> claims = claimsByEvent.get(event);
             byte[] own = claims.get(claims.size() - 1).request().body();
             Optional<String> doubt = given.doubt()

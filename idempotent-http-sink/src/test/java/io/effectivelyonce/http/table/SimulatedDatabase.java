@@ -168,8 +168,8 @@ public final class SimulatedDatabase {
             }
             for (TableWork.Request request : work.requests()) {
                 String event = request.claim().eventId();
-                ClaimAnswer answer = written.answers().get(event);
-                if (answer instanceof ClaimAnswer.Given given) {
+                ClaimResponse answer = written.answers().get(event);
+                if (answer instanceof ClaimResponse.Given given) {
                     String what = given.doubt().isPresent() ? "claims a request in doubt" : "claims";
                     history.note(task, what, List.of(event, given.attempt()));
                     observer.claimed(task, event, scheduler.now() + lease.toNanos());

@@ -41,7 +41,9 @@ public final class Advice {
     /** What could publish the wrong rows, lose events, disturb their order or slow the polls, each with its remedy. */
     public List<String> warnings(Connection connection) throws SQLException {
         List<String> warnings = new ArrayList<>();
-        LibraryOutbox.of(table, config).map(LibraryOutbox::warning).ifPresent(warnings::add);
+        FrameworkOutboxWarning.of(table, config)
+                .map(FrameworkOutboxWarning::warning)
+                .ifPresent(warnings::add);
         warnings.addAll(UnconfiguredColumns.warnings(table, config));
         table.rows()
                 .mark()

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.effectivelyonce.core.metrics.Metric;
 import io.effectivelyonce.sink.OutcomeMetrics;
 import io.effectivelyonce.sink.limit.InFlightLimit;
-import io.effectivelyonce.sink.replay.ReusedOffsets;
-import io.effectivelyonce.sink.replay.TooOldRecords;
-import io.effectivelyonce.sink.task.LostRecords;
+import io.effectivelyonce.sink.replay.ReusedOffsetDetector;
+import io.effectivelyonce.sink.replay.TooOldRecordHandler;
+import io.effectivelyonce.sink.task.LostRecordDetector;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
@@ -45,9 +45,9 @@ class MetricsPageTest {
                 Stream.concat(
                                 OutcomeMetrics.METRICS.stream(),
                                 Stream.of(
-                                        TooOldRecords.METRIC,
-                                        ReusedOffsets.METRIC,
-                                        LostRecords.METRIC,
+                                        TooOldRecordHandler.METRIC,
+                                        ReusedOffsetDetector.METRIC,
+                                        LostRecordDetector.METRIC,
                                         InFlightLimit.METRIC))
                         .toList());
         sections.put("dedupe-jdbc-sink", metrics("io.effectivelyonce.jdbc.writer.WriterMetrics"));

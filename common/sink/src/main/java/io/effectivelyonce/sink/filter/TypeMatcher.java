@@ -68,7 +68,7 @@ public final class TypeMatcher {
     }
 
     private void warnOfSimilarTypes(String type, SinkRecord record) {
-        if (!FilteredTypes.isTypeName(type) || !compared.add(type)) {
+        if (!FilteredTypeWarning.isTypeName(type) || !compared.add(type)) {
             return;
         }
         for (String listed :

@@ -26,7 +26,7 @@ import org.apache.kafka.connect.errors.DataException;
  *
  * <ul>
  *   <li>Decimals are numbers with all their digits.
- *   <li>{@link LogicalValue} converts Connect's dates and Debezium's types.
+ *   <li>{@link LogicalValueFormatter} converts Connect's dates and Debezium's types.
  *   <li>Bytes are base64.
  *   <li>A null field is null, even if its schema has a default.
  *   <li>A map with string keys becomes an object if the {@link ValueFormat} says so. Any other map becomes a list of entries, each with a
@@ -110,7 +110,7 @@ public final class ConnectJsonWriter {
             list(value == given ? schema : null, list);
         } else if (ConnectValues.isBytes(value)) {
             json.writeBinary(ConnectValues.bytes(value));
-        } else if (value instanceof LogicalValue.Json text) {
+        } else if (value instanceof LogicalValueFormatter.Json text) {
             json(text.text());
         } else {
             throw invalid("is of type " + value.getClass().getSimpleName() + ", which has no form in JSON");

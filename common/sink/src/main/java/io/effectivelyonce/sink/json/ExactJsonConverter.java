@@ -52,7 +52,7 @@ public final class ExactJsonConverter implements Converter, Versioned {
                             + " refuse. double: a double; the record is invalid if that would change the number. string: its digits as text.");
 
     private final JsonFactory json = new JsonFactory();
-    private final KnownSchemas known = new KnownSchemas();
+    private final SchemaCache known = new SchemaCache();
     private Decimals chosen = Decimals.PRECISE;
     private boolean schemas;
 
@@ -88,7 +88,7 @@ public final class ExactJsonConverter implements Converter, Versioned {
     }
 
     private SchemaAndValue withSchema(String topic, byte[] record) {
-        Optional<KnownSchemas.Known> recognised = known.find(topic, record);
+        Optional<SchemaCache.Known> recognised = known.find(topic, record);
         if (recognised.isPresent()
                 && rest(recognised.get(), record) instanceof Map<?, ?> rest
                 && rest.size() == 1
@@ -110,7 +110,7 @@ public final class ExactJsonConverter implements Converter, Versioned {
     }
 
     /** What follows the schema; null if it isn't JSON, because the message is to name the position in the whole record. */
-    private Object rest(KnownSchemas.Known recognised, byte[] record) {
+    private Object rest(SchemaCache.Known recognised, byte[] record) {
         try {
             return read(recognised.withoutSchema(record), Decimals.PRECISE);
         } catch (DataException e) {
@@ -119,7 +119,7 @@ public final class ExactJsonConverter implements Converter, Versioned {
     }
 
     private static SchemaAndValue typed(Schema schema, Object payload) {
-        return new SchemaAndValue(schema, TypedValues.of(schema, payload, PAYLOAD));
+        return new SchemaAndValue(schema, SchemaValueConverter.of(schema, payload, PAYLOAD));
     }
 
     private Object read(byte[] value, Decimals decimals) {

@@ -106,7 +106,7 @@ public final class JsonObjects {
 
     private static Object form(Object value) {
         if (value instanceof BigDecimal) {
-            return new LogicalValue.Json(value.toString());
+            return new LogicalValueFormatter.Json(value.toString());
         }
         return value instanceof Map || value instanceof List || value instanceof Boolean || value instanceof BigInteger
                 ? value

@@ -33,7 +33,7 @@ final class JsonSchemas {
         }
         // a struct can't be the default of its own schema, which doesn't exist before its default does
         if (written.get("default") != null && schema.type() != Schema.Type.STRUCT) {
-            schema.defaultValue(TypedValues.of(schema, written.get("default"), "a default of the schema"));
+            schema.defaultValue(SchemaValueConverter.of(schema, written.get("default"), "a default of the schema"));
         }
         return schema.build();
     }

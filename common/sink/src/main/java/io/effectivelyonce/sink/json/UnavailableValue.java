@@ -33,7 +33,7 @@ public final class UnavailableValue {
 
     private final byte[] bytes;
     private final List<String> strings;
-    private final BytePatterns inJson;
+    private final MultiStringSearch inJson;
 
     /** @param placeholder text, or {@code hex:} and hexadecimal bytes, as in Debezium's option; empty if there is no placeholder */
     public UnavailableValue(String placeholder) {
@@ -42,7 +42,7 @@ public final class UnavailableValue {
         Stream<String> numbers = bytes.length == 0
                 ? Stream.empty()
                 : Stream.of(Arrays.toString(bytes).replace(" ", ""));
-        inJson = new BytePatterns(Stream.concat(strings.stream().map(UnavailableValue::quoted), numbers)
+        inJson = new MultiStringSearch(Stream.concat(strings.stream().map(UnavailableValue::quoted), numbers)
                 .toList());
     }
 

@@ -28,6 +28,6 @@ public record ValueFormat(
     /** What is written for a value, which may have a logical type. */
     public Object form(Schema schema, Object value) {
         boolean plain = (schema == null || schema.name() == null) && !(value instanceof Date);
-        return plain ? value : LogicalValue.of(schema, value, this);
+        return plain ? value : LogicalValueFormatter.of(schema, value, this);
     }
 }

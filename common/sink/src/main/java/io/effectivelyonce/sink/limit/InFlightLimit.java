@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Limits the records that a task has at its server at once. A server goes on with work that its client has given up, so repeating as much
- * after a time-out keeps it from ever responding in time. {@link LimitRules} says when the limit falls and rises. Each task has one. Thread-safe.
+ * after a time-out keeps it from ever responding in time. {@link InFlightLimitRules} says when the limit falls and rises. Each task has one. Thread-safe.
  */
 public final class InFlightLimit {
     public static final Metric METRIC = Metric.of(
@@ -27,7 +27,7 @@ public final class InFlightLimit {
     /** No proxy gives up sooner. */
     private static final long SHORTEST_TIMEOUT = Duration.ofSeconds(1).toNanos();
 
-    private final LimitRules rules;
+    private final InFlightLimitRules rules;
     private final LongSupplier nanos;
     private final RepeatedWarning warning = new RepeatedWarning(InstantSource.system());
 
@@ -49,7 +49,7 @@ public final class InFlightLimit {
      * @param nanos the clock, normally {@link System#nanoTime()}
      */
     public InFlightLimit(int requests, int requestSize, TaskMetrics metrics, LongSupplier nanos) {
-        this.rules = new LimitRules(requests, requestSize);
+        this.rules = new InFlightLimitRules(requests, requestSize);
         this.nanos = nanos;
         metrics.show(METRIC, this::current);
     }
@@ -120,7 +120,7 @@ public final class InFlightLimit {
             return;
         }
         int before = current();
-        LimitRules.Ended request = new LimitRules.Ended(
+        InFlightLimitRules.Ended request = new InFlightLimitRules.Ended(
                 work.records, now - work.began, confirmed - work.confirmedBefore, requestsInFlight, recordsInFlight);
         switch (end) {
             case TIMEOUT -> rules.timedOut(request);

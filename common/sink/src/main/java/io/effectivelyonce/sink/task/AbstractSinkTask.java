@@ -64,7 +64,7 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
             Map<String, String> props, TaskMetrics metrics, OutcomeMetrics outcomes, boolean readsDeadLetters) {
         ErrorTolerance tolerance = ErrorTolerance.of(props, context);
         outcomes.showIn(metrics);
-        LostRecords lost = new LostRecords(context, new ConsumerLead(props), metrics);
+        LostRecordDetector lost = new LostRecordDetector(context, new ConsumerLead(props), metrics);
         Parts<E> parts = startParts(props, tolerance, metrics);
         RecordConverter<E> converter = EventFilter.around(props, parts.converter());
         if (readsDeadLetters) {
@@ -73,7 +73,8 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
         started = new StartedSinkTask<>(context, converter, parts.writer(), tolerance, parts.limits(), outcomes);
         boolean withNotes = Boolean.parseBoolean(props.getOrDefault(TaskNote.OPTION, "true"));
         monitor = new ReadMonitor(
-                lost, withNotes ? Optional.of(new TaskNotes(outcomes, metrics.waiting(), lost)) : Optional.empty());
+                lost,
+                withNotes ? Optional.of(new TaskNoteWriter(outcomes, metrics.waiting(), lost)) : Optional.empty());
         monitor.started();
         return started;
     }

@@ -19,11 +19,11 @@ import org.slf4j.LoggerFactory;
 final class ReadMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(ReadMonitor.class);
 
-    private final LostRecords lost;
-    private final Optional<TaskNotes> notes;
+    private final LostRecordDetector lost;
+    private final Optional<TaskNoteWriter> notes;
     private boolean failed;
 
-    ReadMonitor(LostRecords lost, Optional<TaskNotes> notes) {
+    ReadMonitor(LostRecordDetector lost, Optional<TaskNoteWriter> notes) {
         this.lost = lost;
         this.notes = notes;
     }

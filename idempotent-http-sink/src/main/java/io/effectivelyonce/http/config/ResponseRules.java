@@ -16,19 +16,19 @@ import org.apache.kafka.common.config.ConfigDef;
  * @param success statuses that mean that the request was accepted
  * @param retry statuses after which the same request is sent again
  */
-public record AnswerRules(List<Rule> rules, StatusCodes success, StatusCodes retry) {
+public record ResponseRules(List<Rule> rules, StatusCodes success, StatusCodes retry) {
     static final ConfigDef.Validator VALIDATOR =
-            ParsingValidator.of("rules such as retry:409:in progress, separated by |", AnswerRules::parse);
+            ParsingValidator.of("rules such as retry:409:in progress, separated by |", ResponseRules::parse);
 
     /**
      * One rule.
      *
      * @param text the text that the body must contain; empty for any body
      */
-    public record Rule(AnswerMeaning meaning, StatusCodes statuses, String text) {}
+    public record Rule(ResponseMeaning meaning, StatusCodes statuses, String text) {}
 
     /** The meaning of a response by the first matching rule; empty if none matches, so that the lists and the status decide. */
-    public Optional<AnswerMeaning> meaning(int status, String body) {
+    public Optional<ResponseMeaning> meaning(int status, String body) {
         return rules.stream()
                 .filter(rule -> rule.statuses().contains(status) && body.contains(rule.text()))
                 .map(Rule::meaning)
@@ -53,7 +53,7 @@ public record AnswerRules(List<Rule> rules, StatusCodes success, StatusCodes ret
                 throw new IllegalArgumentException(
                         "a rule is missing its status; write them as in retry:409:in progress");
             }
-            if (Arrays.stream(AnswerMeaning.values())
+            if (Arrays.stream(ResponseMeaning.values())
                     .noneMatch(meaning -> meaning.name().equalsIgnoreCase(parts[0].trim()))) {
                 throw new IllegalArgumentException(
                         "a rule must begin with success, retry, reject, wait, delay or unknown, not with '" + parts[0]
@@ -61,7 +61,7 @@ public record AnswerRules(List<Rule> rules, StatusCodes success, StatusCodes ret
             }
             StatusCodes statuses = StatusCodes.parse(parts[1]);
             rules.add(new Rule(
-                    AnswerMeaning.valueOf(parts[0].trim().toUpperCase(Locale.ROOT)),
+                    ResponseMeaning.valueOf(parts[0].trim().toUpperCase(Locale.ROOT)),
                     statuses,
                     parts.length == 3 ? parts[2] : ""));
         }

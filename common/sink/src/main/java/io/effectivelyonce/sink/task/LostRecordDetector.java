@@ -24,13 +24,13 @@ import org.slf4j.LoggerFactory;
  * <p>Compaction, transactions and transforms leave gaps too. So a gap is a loss only if the partition now begins after its start. Where the
  * task doesn't know how far the sink had read, it says so and counts nothing. Used only by the task thread.
  */
-public final class LostRecords {
+public final class LostRecordDetector {
     public static final Metric METRIC = Metric.of(
             "lost-records-total",
             "Offsets since the task started that Kafka had removed before the task read them. A gap of one offset isn't"
                     + " counted, because the marker that ends a transaction leaves one.");
 
-    private static final Logger LOG = LoggerFactory.getLogger(LostRecords.class);
+    private static final Logger LOG = LoggerFactory.getLogger(LostRecordDetector.class);
     private static final long UNKNOWN = -1;
 
     /** Shorter than the three requests after which a consumer whose offset was removed gets its first records. */
@@ -57,7 +57,7 @@ public final class LostRecords {
     private final LongAdder count = new LongAdder();
     private int shortPolls;
 
-    LostRecords(SinkTaskContext context, Function<TopicPartition, OptionalLong> lead, TaskMetrics metrics) {
+    LostRecordDetector(SinkTaskContext context, Function<TopicPartition, OptionalLong> lead, TaskMetrics metrics) {
         this.context = context;
         this.lead = lead;
         metrics.show(METRIC, count::sum);

@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.apache.kafka.connect.data.Schema;
 
 /** Recognises the schema at the beginning of a record by its bytes. It is usually several times as long as the payload. Thread-safe. */
-final class KnownSchemas {
+final class SchemaCache {
     private static final JsonFactory JSON = new JsonFactory();
     private static final int MAX_PER_TOPIC = 32;
     private static final long MAX_BYTES = 16L << 20;

@@ -24,13 +24,13 @@ import org.slf4j.LoggerFactory;
  * <p>A record never changes. So another timestamp at a known offset is proof, and the task stops. A record that was made after its offset
  * had been processed is only suspected, because two clocks are compared. One for each task; thread-safe.
  */
-public final class ReusedOffsets {
+public final class ReusedOffsetDetector {
     public static final Metric METRIC = Metric.of(
             "reused-offsets-total",
             "Records since the task started that counted as duplicate or stale by their offset, but seem to be new events of a"
                     + " recreated or renamed topic.");
 
-    private static final Logger LOG = LoggerFactory.getLogger(ReusedOffsets.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ReusedOffsetDetector.class);
 
     /** How far a producer's clock may be ahead without causing a warning. */
     private static final Duration CLOCK_SKEW = Duration.ofSeconds(5);
@@ -41,7 +41,7 @@ public final class ReusedOffsets {
     private final RepeatedWarning warning = new RepeatedWarning(InstantSource.system());
 
     /** @param remedy what gives the events new ids or versions in this sink, such as "set another dedupe.consumer" */
-    public ReusedOffsets(String remedy, TaskMetrics metrics) {
+    public ReusedOffsetDetector(String remedy, TaskMetrics metrics) {
         this.remedy = "Stop the connector, " + remedy
                 + ", delete the connector's offsets, and resume it. It then reads the topic from the beginning";
         metrics.show(METRIC, count::sum);
@@ -123,7 +123,7 @@ public final class ReusedOffsets {
                         Coordinates.of(record),
                         textKey.get()
                                 .filter(key -> !newPartition)
-                                .map(ReusedOffsets::otherSpelling)
+                                .map(ReusedOffsetDetector::otherSpelling)
                                 .orElse(
                                         "That offset is probably of another topic or partition, as after a change of topic.prefix,"
                                                 + " and can't be compared"),

@@ -16,10 +16,10 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class LostRecordsTest {
+class LostRecordDetectorTest {
     private final FakeSinkTaskContext context = new FakeSinkTaskContext(Map.of());
     private OptionalLong lead = OptionalLong.empty();
-    private final LostRecords lost = new LostRecords(context, partition -> lead, TaskMetrics.of(context));
+    private final LostRecordDetector lost = new LostRecordDetector(context, partition -> lead, TaskMetrics.of(context));
 
     @BeforeEach
     void open() {
@@ -108,7 +108,7 @@ class LostRecordsTest {
     @Test
     void aFailureOfTheDetectionNeitherStopsTheTaskNorChangesItsOffsets() {
         ReadMonitor monitor = new ReadMonitor(
-                new LostRecords(
+                new LostRecordDetector(
                         context,
                         partition -> {
                             throw new IllegalStateException("the metric is broken");

@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Warns once about each type of record that is filtered, so that a new or misspelt type is noticed. Used only by the task thread. */
-public final class FilteredTypes {
-    private static final Logger LOG = LoggerFactory.getLogger(FilteredTypes.class);
+public final class FilteredTypeWarning {
+    private static final Logger LOG = LoggerFactory.getLogger(FilteredTypeWarning.class);
     private static final int MAX_TYPES = 50;
 
     /** Other text is not logged, because it may be a person's data or break the line. */
@@ -20,7 +20,7 @@ public final class FilteredTypes {
     private final Set<String> logged = new HashSet<>();
 
     /** @param option the option that lists the wanted types */
-    public FilteredTypes(String option) {
+    public FilteredTypeWarning(String option) {
         this.option = option;
     }
 

@@ -14,12 +14,12 @@ import org.apache.kafka.connect.data.Struct;
 /**
  * Formats values of logical types for documents and requests, where they look as they do in the table.
  */
-final class LogicalValue {
+final class LogicalValueFormatter {
 
     /** JSON that is written unchanged. */
     record Json(String text) {}
 
-    private LogicalValue() {}
+    private LogicalValueFormatter() {}
 
     /**
      * The value as a string, number, list, map or {@link Json}; the value itself if the schema's name doesn't change its meaning.

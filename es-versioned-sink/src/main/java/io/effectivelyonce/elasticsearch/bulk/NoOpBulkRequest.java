@@ -12,14 +12,14 @@ import java.nio.charset.StandardCharsets;
  *   <li>Its document is empty but valid JSON, because Elasticsearch 8 refuses the whole request if its pipeline can't parse a document.
  * </ul>
  */
-final class BulkProbe {
+final class NoOpBulkRequest {
     private static final String BODY = """
             {"index":{"_index":%s,"_id":"effectively-once-control","require_alias":true,\
             "if_seq_no":9223372036854775807,"if_primary_term":1}}
             {}
             """;
 
-    private BulkProbe() {}
+    private NoOpBulkRequest() {}
 
     static byte[] body(String index) {
         return BODY.formatted(JsonObjects.text(index)).getBytes(StandardCharsets.UTF_8);

@@ -1,11 +1,11 @@
 package io.effectivelyonce.sink;
 
 /** Distinguishes a record that needs more stack or memory than the worker has from a worker whose memory is used up. */
-public final class ExcessiveRecord {
+public final class MemoryErrorClassifier {
     /** The garbage collector has just run, so what is free now was free for the record too. */
     private static final int FREE_SHARE = 8;
 
-    private ExcessiveRecord() {}
+    private MemoryErrorClassifier() {}
 
     /**
      * The reason why the record is invalid.

@@ -21,7 +21,7 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /** The rows of a consumer in the delivery table, as an operator reads and changes them. */
-public final class StoredRequests implements DedupeTable, RequestsInDoubt, AutoCloseable {
+public final class DeliveryTableInspector implements DedupeTable, RequestsInDoubt, AutoCloseable {
     private static final String IN_DOUBT =
             "(status = 'unknown' OR (status = 'sending' AND lease_until < current_timestamp(6)))";
     private static final String FIND = "SELECT event_id, status, updated_at FROM %s WHERE ";
@@ -40,7 +40,7 @@ public final class StoredRequests implements DedupeTable, RequestsInDoubt, AutoC
     private final AgeLimits limits;
     private boolean exists;
 
-    public StoredRequests(DeliveryTableConfig config, AgeLimits limits, String application) {
+    public DeliveryTableInspector(DeliveryTableConfig config, AgeLimits limits, String application) {
         this.config = config;
         this.database = new OnDemandConnection(config.connection(application));
         this.retention = new TableRetention(config, limits);
@@ -58,7 +58,7 @@ public final class StoredRequests implements DedupeTable, RequestsInDoubt, AutoC
         }
 
         /** Whether the record of a claim without a row is too old. */
-        public Optional<ClaimAnswer.TooOld> tooOld(Claim claim) {
+        public Optional<ClaimResponse.TooOld> tooOld(Claim claim) {
             return ages.check(claim);
         }
 

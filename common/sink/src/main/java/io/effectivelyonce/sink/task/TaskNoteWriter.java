@@ -14,14 +14,14 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
 /** Adds the task's notes to the offsets that it commits. It changes no offset, and adds none. */
-final class TaskNotes {
+final class TaskNoteWriter {
     private final OutcomeMetrics outcomes;
     private final WaitingMetrics waiting;
-    private final LostRecords lost;
+    private final LostRecordDetector lost;
     private final CommitRates rates = new CommitRates();
     private final Instant started = Instant.now();
 
-    TaskNotes(OutcomeMetrics outcomes, WaitingMetrics waiting, LostRecords lost) {
+    TaskNoteWriter(OutcomeMetrics outcomes, WaitingMetrics waiting, LostRecordDetector lost) {
         this.outcomes = outcomes;
         this.waiting = waiting;
         this.lost = lost;

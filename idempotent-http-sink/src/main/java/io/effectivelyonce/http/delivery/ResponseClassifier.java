@@ -1,8 +1,8 @@
 package io.effectivelyonce.http.delivery;
 
-import io.effectivelyonce.http.config.AnswerMeaning;
-import io.effectivelyonce.http.config.AnswerRules;
 import io.effectivelyonce.http.config.RequestOptions;
+import io.effectivelyonce.http.config.ResponseMeaning;
+import io.effectivelyonce.http.config.ResponseRules;
 import io.effectivelyonce.http.config.RetryOptions;
 import io.effectivelyonce.httpcommon.StatusCodes;
 import java.util.Locale;
@@ -12,7 +12,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Classifies responses by the configured rules and lists, and otherwise by the meaning of the status in HTTP (RFC 9110). */
-final class AnswerClassifier {
+final class ResponseClassifier {
     /** The statuses with which gateways respond for a server that they can't reach; Cloudflare has its own. */
     static final StatusCodes GATEWAY = StatusCodes.parse("408,502-504,520-530");
 
@@ -39,13 +39,13 @@ final class AnswerClassifier {
      */
     record Meaning(AttemptOutcome outcome, boolean mayBeDone) {}
 
-    private final AnswerRules rules;
+    private final ResponseRules rules;
     private final boolean addressOfRecord;
 
     /**
      * @param addressOfRecord whether the address depends on the record, which may then be the cause of status 404
      */
-    AnswerClassifier(AnswerRules rules, boolean addressOfRecord) {
+    ResponseClassifier(ResponseRules rules, boolean addressOfRecord) {
         this.rules = rules;
         this.addressOfRecord = addressOfRecord;
     }
@@ -58,9 +58,9 @@ final class AnswerClassifier {
      * @param body called only if a rule needs it
      */
     Meaning classify(String method, int status, Function<String, Optional<String>> header, Supplier<String> body) {
-        Optional<AnswerMeaning> rule = rules.meaning(status, rules.readBody() ? body.get() : "");
+        Optional<ResponseMeaning> rule = rules.meaning(status, rules.readBody() ? body.get() : "");
         if (rule.isPresent()) {
-            return new Meaning(byRule(rule.get(), status), rule.get() == AnswerMeaning.UNKNOWN);
+            return new Meaning(byRule(rule.get(), status), rule.get() == ResponseMeaning.UNKNOWN);
         }
         if (rules.success().contains(status)) {
             return new Meaning(AttemptOutcome.DELIVERED, false);
@@ -71,7 +71,7 @@ final class AnswerClassifier {
                 mayBeDone && isPermanentFailure(header) ? AttemptOutcome.REFUSED : byStatus(method, status), mayBeDone);
     }
 
-    private static AttemptOutcome byRule(AnswerMeaning meaning, int status) {
+    private static AttemptOutcome byRule(ResponseMeaning meaning, int status) {
         return switch (meaning) {
             case SUCCESS -> AttemptOutcome.DELIVERED;
             case RETRY, UNKNOWN -> whenRetried(status);

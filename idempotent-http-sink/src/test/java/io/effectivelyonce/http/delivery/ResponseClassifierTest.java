@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class AnswerClassifierTest {
+class ResponseClassifierTest {
 
     private static AttemptOutcome classify(
             int status, Map<String, String> headers, String body, Map<String, String> options) {
@@ -22,12 +22,12 @@ class AnswerClassifierTest {
         return meaning(method, status, headers, body, options).outcome();
     }
 
-    private static AnswerClassifier.Meaning meaning(
+    private static ResponseClassifier.Meaning meaning(
             String method, int status, Map<String, String> headers, String body, Map<String, String> options) {
         Map<String, String> config = new HashMap<>(Map.of("http.api.url", "http://127.0.0.1/mails"));
         config.putAll(options);
         HttpSinkConfig typed = new HttpSinkConfig(config);
-        return new AnswerClassifier(typed.answers(), typed.urlDependsOnRecord())
+        return new ResponseClassifier(typed.answers(), typed.urlDependsOnRecord())
                 .classify(method, status, name -> Optional.ofNullable(headers.get(name)), () -> body);
     }
 
@@ -49,7 +49,7 @@ class AnswerClassifierTest {
         for (String status : statuses.split(" ", -1)) {
             assertThat(meaning("POST", Integer.parseInt(status), Map.of(), "", Map.of()))
                     .as(status)
-                    .isEqualTo(new AnswerClassifier.Meaning(outcome, mayBeDone));
+                    .isEqualTo(new ResponseClassifier.Meaning(outcome, mayBeDone));
         }
     }
 

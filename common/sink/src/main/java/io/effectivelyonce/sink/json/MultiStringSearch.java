@@ -11,7 +11,7 @@ import java.util.List;
  * Searches for several strings at once while reading only a few of the bytes. It checks positions at a fixed distance, which is so short
  * that every occurrence of a string covers one of them. A table tells whether the bytes at a position occur in any of the strings.
  */
-final class BytePatterns {
+final class MultiStringSearch {
     private static final VarHandle FOUR_BYTES =
             MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.nativeOrder());
     private static final int TABLE_BITS = 12;
@@ -25,7 +25,7 @@ final class BytePatterns {
     private final int step;
 
     /** @param strings each with at least one character */
-    BytePatterns(List<String> strings) {
+    MultiStringSearch(List<String> strings) {
         patterns = strings.stream()
                 .map(text -> text.getBytes(StandardCharsets.UTF_8))
                 .toList();

@@ -18,11 +18,11 @@ import org.apache.kafka.connect.data.Timestamp;
 import org.apache.kafka.connect.errors.DataException;
 
 /** Gives JSON values the types of their schema. One that doesn't fit is refused, where Connect's JsonConverter makes it 0, false or another number. */
-final class TypedValues {
+final class SchemaValueConverter {
     /** JSON has no such numbers, so they are written as text. */
     private static final Set<String> NOT_FINITE = Set.of("NaN", "Infinity", "-Infinity");
 
-    private TypedValues() {}
+    private SchemaValueConverter() {}
 
     /**
      * The value for Connect.

@@ -12,17 +12,17 @@ import java.util.stream.Stream;
  * @param warning what goes wrong, and the way that works
  * @param losesEvents whether the configuration loses events for certain while the library runs
  */
-public record LibraryOutbox(String warning, boolean losesEvents) {
+public record FrameworkOutboxWarning(String warning, boolean losesEvents) {
     /** Empty for any other table. */
-    public static Optional<LibraryOutbox> of(OutboxTable<?> table, SourceConfig config) {
+    public static Optional<FrameworkOutboxWarning> of(OutboxTable<?> table, SourceConfig config) {
         return springModulith(table).or(() -> cap(table)).or(() -> eventuateWithDatabaseIds(table, config));
     }
 
-    private static Optional<LibraryOutbox> springModulith(OutboxTable<?> table) {
+    private static Optional<FrameworkOutboxWarning> springModulith(OutboxTable<?> table) {
         if (!has(table, "listener_id", "serialized_event", "publication_date", "completion_date")) {
             return Optional.empty();
         }
-        return Optional.of(new LibraryOutbox(
+        return Optional.of(new FrameworkOutboxWarning(
                 table.name() + " is the event publication registry of Spring Modulith, which can't be polled safely."
                         + " Modulith itself completes, deletes or archives a row when its listener returns, and the source"
                         + " may never see that row. Let an @EventListener insert each event into an outbox of your own,"
@@ -30,11 +30,11 @@ public record LibraryOutbox(String warning, boolean losesEvents) {
                 columns(table, "completion_date", "status").anyMatch(table.rows()::tests)));
     }
 
-    private static Optional<LibraryOutbox> cap(OutboxTable<?> table) {
+    private static Optional<FrameworkOutboxWarning> cap(OutboxTable<?> table) {
         if (!has(table, "Version", "Content", "Retries", "Added", "ExpiresAt", "StatusName")) {
             return Optional.empty();
         }
-        return Optional.of(new LibraryOutbox(
+        return Optional.of(new FrameworkOutboxWarning(
                 table.name() + " is the table of CAP, which can't be polled safely. CAP itself sends each row and sets"
                         + " its status, and the ExpiresAt of a failed row is the time when CAP deletes it. Let CAP's own"
                         + " Kafka transport publish, and give the sinks event.id.from=header.cap-msg-id and event.id.type=text",
@@ -43,11 +43,12 @@ public record LibraryOutbox(String warning, boolean losesEvents) {
                                 table.rows().due().filter(column::equals).isPresent())));
     }
 
-    private static Optional<LibraryOutbox> eventuateWithDatabaseIds(OutboxTable<?> table, SourceConfig config) {
+    private static Optional<FrameworkOutboxWarning> eventuateWithDatabaseIds(
+            OutboxTable<?> table, SourceConfig config) {
         return config.router()
                 .filter(router -> has(table, "dbid", "id", "destination", "headers", "published", "creation_time"))
                 .filter(router -> router.column(RouterOptions.ID).equals("id"))
-                .map(router -> new LibraryOutbox(
+                .map(router -> new FrameworkOutboxWarning(
                         table.name()
                                 + " is Eventuate's table with database ids. With eventuate.outbox.id, Eventuate leaves"
                                 + " column id empty, so that every row is invalid. Set " + router.prefix()

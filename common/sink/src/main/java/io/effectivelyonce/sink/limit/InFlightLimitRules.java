@@ -15,7 +15,7 @@ import java.util.Optional;
  *
  * <p>All times are nanoseconds. Not thread-safe.
  */
-final class LimitRules {
+final class InFlightLimitRules {
     /** So many failures in a row are never taken for chance. */
     private static final int MOST_TOLERATED = 16;
 
@@ -55,7 +55,7 @@ final class LimitRules {
     private int acceptedSize;
     private long acceptedAt;
 
-    LimitRules(int requests, int requestSize) {
+    InFlightLimitRules(int requests, int requestSize) {
         this.requests = requests;
         this.ceiling = requests * requestSize;
         this.limit = ceiling;

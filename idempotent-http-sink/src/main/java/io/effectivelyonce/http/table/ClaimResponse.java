@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /** Whether a request may be sent. */
-public sealed interface ClaimAnswer {
+public sealed interface ClaimResponse {
 
     /**
      * The claim is granted.
@@ -15,7 +15,7 @@ public sealed interface ClaimAnswer {
      * @param tooOld present if the record is sent although it is too old
      */
     record Given(int attempt, Optional<Doubt> doubt, Optional<TooOld> tooOld, boolean wasRejected)
-            implements ClaimAnswer {}
+            implements ClaimResponse {}
 
     /**
      * An earlier attempt may have been processed.
@@ -31,21 +31,21 @@ public sealed interface ClaimAnswer {
      *
      * @param recordTime the timestamp of the record for which it was sent, if that is stored
      */
-    record Sent(Instant at, Optional<Instant> recordTime) implements ClaimAnswer {}
+    record Sent(Instant at, Optional<Instant> recordTime) implements ClaimResponse {}
 
     /** The request was rejected, and only a re-drive may send it again. */
-    record Rejected() implements ClaimAnswer {}
+    record Rejected() implements ClaimResponse {}
 
     /** Another task has claimed the request. */
-    record Taken() implements ClaimAnswer {}
+    record Taken() implements ClaimResponse {}
 
     /** Nothing is known about the request, and it may have been forgotten. */
-    record TooOld(TooOldBehavior behavior, String finding) implements ClaimAnswer {
+    record TooOld(TooOldBehavior behavior, String finding) implements ClaimResponse {
         boolean preventsSending() {
             return behavior != TooOldBehavior.APPLY;
         }
     }
 
     /** The database can't store the event id or the body. The message contains no value. */
-    record Unwritable(String message) implements ClaimAnswer {}
+    record Unwritable(String message) implements ClaimResponse {}
 }

@@ -22,14 +22,14 @@ import java.util.stream.IntStream;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /** Compares the versions of operations with those of the documents, and their contents if the versions are equal. */
-final class StoredVersions {
+final class DocumentVersionComparator {
     /** How many documents one request fetches with their contents. */
     private static final int WHOLE_DOCUMENTS = 200;
 
     private final SearchCluster cluster;
     private final IndexRequirements rules;
 
-    StoredVersions(SearchCluster cluster, IndexRequirements rules) {
+    DocumentVersionComparator(SearchCluster cluster, IndexRequirements rules) {
         this.cluster = cluster;
         this.rules = rules;
     }

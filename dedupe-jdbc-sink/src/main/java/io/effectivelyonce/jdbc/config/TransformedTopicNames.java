@@ -10,11 +10,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Finds the topic names with which records reach the sink, if the configuration determines them. */
-final class KnownTopics {
+final class TransformedTopicNames {
     private static final String KAFKA = "org.apache.kafka.connect.transforms.";
     private static final String UNWRAP = "io.debezium.transforms.ExtractNewRecordState";
 
-    private KnownTopics() {}
+    private TransformedTopicNames() {}
 
     /**
      * The name of each topic after all transforms. Empty if that isn't certain, if topics are given as a pattern, or if records are read from

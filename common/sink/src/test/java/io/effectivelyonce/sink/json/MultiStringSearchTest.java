@@ -10,13 +10,13 @@ import net.jqwik.api.constraints.CharRange;
 import net.jqwik.api.constraints.Size;
 import net.jqwik.api.constraints.StringLength;
 
-class BytePatternsTest {
+class MultiStringSearchTest {
     @Property(seed = "22")
     void findsExactlyTheContainedStrings(
             @ForAll @Size(min = 1, max = 3)
                     List<@StringLength(min = 1, max = 24) @CharRange(from = 'a', to = 'b') String> strings,
             @ForAll @StringLength(max = 80) @CharRange(from = 'a', to = 'b') String text) {
-        BytePatterns patterns = new BytePatterns(strings);
+        MultiStringSearch patterns = new MultiStringSearch(strings);
         assertThat(patterns.anyIn(text.getBytes(StandardCharsets.UTF_8)))
                 .isEqualTo(strings.stream().anyMatch(text::contains));
         assertThat(patterns.anyIn((text + strings.get(0) + text).getBytes(StandardCharsets.UTF_8)))

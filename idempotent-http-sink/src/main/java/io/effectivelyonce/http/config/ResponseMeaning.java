@@ -1,7 +1,7 @@
 package io.effectivelyonce.http.config;
 
 /** What a response of the receiver means for the request. */
-public enum AnswerMeaning {
+public enum ResponseMeaning {
     /** The request was accepted, now or earlier. */
     SUCCESS,
     /** The request wasn't processed; the same request may be accepted later. */

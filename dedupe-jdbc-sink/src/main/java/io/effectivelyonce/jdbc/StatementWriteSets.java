@@ -20,11 +20,11 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * Reads from statements which rows an event writes, and whether it would undo a later event there. It would, unless each statement only
  * inserts, adds to numbers or compares versions. Where the row can't be read from the statement, the record's key stands for it.
  */
-final class StatementReach {
+final class StatementWriteSets {
 
     private final List<Optional<TableStatement>> parsed;
 
-    StatementReach(List<StatementConfig> statements) {
+    StatementWriteSets(List<StatementConfig> statements) {
         this.parsed = statements.stream()
                 .map(statement -> TableStatement.find(statement.sql()))
                 .toList();

@@ -21,11 +21,11 @@ import org.apache.kafka.connect.data.Time;
  * Other forms of logical types, for existing fields that refuse the usual one. The first release made such fields: it wrote Debezium's types as
  * the numbers, strings, bytes and structs that they consist of. Other sinks do so too.
  */
-final class FieldForms {
+final class LegacyFieldEncodings {
     private static final Set<String> TEXT = Set.of("text", "keyword", "match_only_text", "wildcard");
     private static final JsonFactory JSON = new JsonFactory();
 
-    private FieldForms() {}
+    private LegacyFieldEncodings() {}
 
     /** The rule for values of this schema, if the field needs one. It returns the value itself to keep the usual form. */
     static Optional<UnaryOperator<Object>> of(Schema schema, MappedField field) {
@@ -34,13 +34,16 @@ final class FieldForms {
             case JSON ->
                 when(TEXT.contains(field.type()), value -> hasObject((String) value) ? plain.apply(value) : value);
             case DECIMAL ->
-                when(schema.type() == Schema.Type.STRUCT && field.field("scale").isPresent(), FieldForms::members);
+                when(
+                        schema.type() == Schema.Type.STRUCT
+                                && field.field("scale").isPresent(),
+                        LegacyFieldEncodings::members);
             case BITS -> when(field.type().equals("binary"), plain);
             case GEOMETRY ->
                 when(
                         field.field("wkb").isPresent()
                                 && field.field("coordinates").isEmpty(),
-                        FieldForms::members);
+                        LegacyFieldEncodings::members);
             default -> when(takesTimeAsNumber(schema, field), value -> plain.apply(TimeValues.count(schema, value)));
         };
     }

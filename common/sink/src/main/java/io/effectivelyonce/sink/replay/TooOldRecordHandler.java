@@ -17,13 +17,13 @@ import org.slf4j.LoggerFactory;
  * Handles the records that a sink has found to be too old, so that none passes in silence. The sink gives the reason as a clause, such as
  * "the record is 3 days old, and the service keeps keys for 1 day". One for each task; thread-safe.
  */
-public final class TooOldRecords {
+public final class TooOldRecordHandler {
     public static final Metric METRIC = Metric.of(
             "too-old-total",
             "Records since the task started that lay before what the sink remembers, and were skipped, rejected or applied by"
                     + " behavior.on.too.old.");
 
-    private static final Logger LOG = LoggerFactory.getLogger(TooOldRecords.class);
+    private static final Logger LOG = LoggerFactory.getLogger(TooOldRecordHandler.class);
     private static final String UNKNOWN = ", so it is unknown whether the event was applied. ";
     private static final String CHOICES =
             "Set behavior.on.too.old=apply if such events have had no effect yet, skip if they have had it"
@@ -33,19 +33,19 @@ public final class TooOldRecords {
     private final LongAdder count;
     private final RepeatedWarning warning = new RepeatedWarning(InstantSource.system());
 
-    public TooOldRecords(TooOldBehavior behavior, TaskMetrics metrics) {
+    public TooOldRecordHandler(TooOldBehavior behavior, TaskMetrics metrics) {
         this(behavior, new LongAdder());
         metrics.show(METRIC, count::sum);
     }
 
-    private TooOldRecords(TooOldBehavior behavior, LongAdder count) {
+    private TooOldRecordHandler(TooOldBehavior behavior, LongAdder count) {
         this.behavior = behavior;
         this.count = count;
     }
 
     /** Handles another kind of old records in another way, and counts them in the same metric. To be called once for each kind. */
-    public TooOldRecords with(TooOldBehavior other) {
-        return new TooOldRecords(other, count);
+    public TooOldRecordHandler with(TooOldBehavior other) {
+        return new TooOldRecordHandler(other, count);
     }
 
     public TooOldBehavior behavior() {
