@@ -34,7 +34,7 @@ final class DatabaseValidator {
         this.database = new DatabaseCheck(config.connection());
     }
 
-    /** The problems, by key, within 10 seconds. */
+    /** Returns the problems by option. The check takes at most ten seconds. */
     static Map<String, String> problems(JdbcSinkConfig config) {
         DatabaseValidator validator = new DatabaseValidator(config);
         return validator.database.problems(validator::check);

@@ -22,7 +22,8 @@ public final class DedupeJdbcSinkConnector extends AbstractSinkConnector {
     }
 
     /**
-     * Also writes the offsets that an operator sets to the offsets table. Otherwise the tasks would return to the old ones.
+     * Also writes the offsets that an operator sets to the offsets table. Otherwise the tasks would return to the offsets
+     * that the table had before.
      *
      * @throws ConnectException if the database can't be reached; nothing is changed then
      */

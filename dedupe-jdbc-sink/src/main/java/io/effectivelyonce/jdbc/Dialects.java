@@ -5,11 +5,11 @@ import io.effectivelyonce.jdbc.dialect.Dialect;
 import io.effectivelyonce.jdbc.mysql.MySqlDialect;
 import io.effectivelyonce.jdbc.postgres.PostgresDialect;
 
-/** The one place that knows the dialects. */
+/** Chooses the dialect for a configuration. No other class of the sink creates a dialect. */
 final class Dialects {
     private Dialects() {}
 
-    /** The dialect for the configured URL. */
+    /** Returns the dialect for the configured URL. */
     static Dialect of(JdbcSinkConfig config) {
         return switch (config.connection().kind()) {
             case POSTGRES -> new PostgresDialect(config);

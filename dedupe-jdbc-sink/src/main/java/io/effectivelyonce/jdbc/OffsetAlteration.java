@@ -14,16 +14,19 @@ import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.ConnectException;
 
-/** Writes offsets that an operator sets or resets to the offsets table. Otherwise the tasks would return to the old ones. */
+/**
+ * Writes offsets that an operator sets or resets to the offsets table. Otherwise the tasks would return to the offsets that
+ * the table had before.
+ */
 final class OffsetAlteration {
     private static final int CONNECT_SECONDS = 5;
 
     private OffsetAlteration() {}
 
     /**
-     * Changes the rows of these partitions, all of them or none.
+     * Changes the rows of these partitions in one transaction.
      *
-     * @param offsets the offset to continue from; null to remove the one that Kafka has
+     * @param offsets the offset to continue from; null if the operator resets the offset of the partition
      * @throws ConnectException if that is not possible; Connect then leaves Kafka's offsets as they are
      */
     static void alter(JdbcSinkConfig config, OffsetsConfig table, Map<TopicPartition, Long> offsets) {

@@ -17,8 +17,9 @@ import java.util.Set;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Reads from statements which rows an event writes, and whether it would undo a later event there. It would, unless each statement only
- * inserts, adds to numbers or compares versions. Where the row can't be read from the statement, the record's key stands for it.
+ * Derives from the SQL statements which rows an event writes, and whether applying the event late would overwrite the effect
+ * of a later event. It would, unless each statement only inserts, adds to numbers or compares versions. If a statement
+ * doesn't show which row it writes, the record's key represents the row.
  */
 final class StatementWriteSets {
 
@@ -65,7 +66,7 @@ final class StatementWriteSets {
         return sql.verb().equals("INSERT") && !sql.expression().names().contains("update");
     }
 
-    /** Each column is set to itself, plus or minus something. */
+    /** Returns whether the statement only adds to, or subtracts from, the current value of each column that it sets. */
     private static boolean onlyAdds(TableStatement statement) {
         return statement.assignments().entrySet().stream()
                 .allMatch(set -> set.getValue()
@@ -74,7 +75,10 @@ final class StatementWriteSets {
                         .equals(Optional.of(set.getKey())));
     }
 
-    /** The condition has {@code column < value} or {@code value > column}, for a column that the statement sets. */
+    /**
+     * Returns whether the condition has {@code column < value} or {@code value > column}, for a column that the statement
+     * sets.
+     */
     private static boolean comparesVersions(TableStatement statement) {
         Expression condition = statement.condition();
         return !condition.contains("OR")
@@ -83,7 +87,10 @@ final class StatementWriteSets {
                         .anyMatch(statement.assignments()::containsKey);
     }
 
-    /** The side of a comparison that has to be lower; empty for any other condition. Each sign is a token of its own. */
+    /**
+     * Returns the side of a comparison that has to be lower; empty for any other condition. Each character of an operator is
+     * a separate token.
+     */
     private static Expression lowerSide(Expression comparison) {
         int sign = comparison.find("<", ">");
         if (comparison.has(sign, ">") && !comparison.has(sign - 1, "-")) {
@@ -92,7 +99,9 @@ final class StatementWriteSets {
         return comparison.part(0, comparison.has(sign, "<") && !comparison.has(sign + 1, ">", "@", "<") ? sign : 0);
     }
 
-    /** The table with the values that ON CONFLICT or WHERE identify the row by. */
+    /**
+     * Returns an identity for the row: the name of the table, with the values by which ON CONFLICT or WHERE finds the row.
+     */
     private static Optional<Object> row(TableStatement statement, StatementRun run) {
         Map<String, Integer> parameters = new HashMap<>(statement.equalities());
         statement.insert().ifPresent(insert -> {

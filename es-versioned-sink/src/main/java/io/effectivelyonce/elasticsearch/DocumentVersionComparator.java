@@ -21,7 +21,10 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.apache.kafka.connect.errors.ConnectException;
 
-/** Compares the versions of operations with those of the documents, and their contents if the versions are equal. */
+/**
+ * Finds out for the CLI whether records were applied. It compares the version of each record with that of the document in
+ * the index, and also their contents if the versions are equal.
+ */
 final class DocumentVersionComparator {
     /** How many documents one request fetches with their contents. */
     private static final int WHOLE_DOCUMENTS = 200;

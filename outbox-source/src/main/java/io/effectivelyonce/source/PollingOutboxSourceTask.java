@@ -110,7 +110,11 @@ public final class PollingOutboxSourceTask extends SourceTask {
         return batch.awaitConfirmed(LONGEST_WAIT);
     }
 
-    /** When a batch that is late was handed to Connect; 0 if none is. A paused task doesn't take note of the end of its transaction. */
+    /**
+     * Returns the time at which the current batch was passed to Connect, if Kafka has left the batch unconfirmed for longer
+     * than {@link #LATE}; otherwise returns 0. A batch whose transaction has ended is never late, because a paused task is
+     * not polled and so cannot mark the batch as confirmed.
+     */
     private long lateSince() {
         boolean waiting = !transactionEnded && !batch.isConfirmed();
         return waiting && System.currentTimeMillis() - sentAt > LATE.toMillis() ? sentAt : 0;

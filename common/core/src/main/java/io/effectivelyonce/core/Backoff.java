@@ -4,8 +4,9 @@ import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 /**
- * Computes the pauses between attempts. The ceiling doubles with each attempt up to a limit, and each pause is random between half of it
- * and all of it, so that tasks that failed together don't retry together. Not thread-safe.
+ * Computes the pauses between attempts. The ceiling doubles with each attempt up to a limit, and each pause is random
+ * between half of the ceiling and the whole ceiling, so that tasks that failed together don't retry together. This class is
+ * not thread-safe.
  */
 public final class Backoff {
     private final Duration first;
@@ -28,7 +29,7 @@ public final class Backoff {
         this.ceiling = this.first;
     }
 
-    /** How long to pause before the next attempt. */
+    /** Returns how long to pause before the next attempt. */
     public Duration next() {
         long nanos = ceiling.toNanos();
         Duration doubled = ceiling.multipliedBy(2);
@@ -36,7 +37,7 @@ public final class Backoff {
         return Duration.ofNanos(nanos / 2 + random.nextLong(nanos / 2 + 1));
     }
 
-    /** To be called when an attempt has succeeded: the next pause is short again. */
+    /** This method must be called when an attempt has succeeded: the next pause is short again. */
     public void reset() {
         ceiling = first;
     }

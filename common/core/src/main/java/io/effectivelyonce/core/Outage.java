@@ -8,8 +8,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The time from a failed attempt to the next progress: how long to pause, when to warn, and when to give up. The caller decides what
- * progress is. One thread at a time uses it, and any may read {@link #since}.
+ * Tracks the period from a failed attempt to the next success, and decides how long to pause, when to warn and when to give
+ * up. The caller decides what counts as a success. Only one thread at a time may use an instance, but any thread may call
+ * {@link #since}.
  */
 public final class Outage {
     private static final Logger LOG = LoggerFactory.getLogger(Outage.class);
@@ -41,7 +42,10 @@ public final class Outage {
         this.warnsAlone = true;
     }
 
-    /** For threads that use the same server and share a warning, so that only one of them logs it. */
+    /**
+     * Creates an outage for one of several threads that use the same server. The threads share the warning, so that only one
+     * of them logs the failure.
+     */
     public Outage(String activity, RetryConfig retry, RepeatedWarning warning, InstantSource clock) {
         this(activity, retry, retry.newBackoff(), warning, clock);
     }
@@ -57,7 +61,7 @@ public final class Outage {
     /**
      * Counts a failed attempt, and returns the pause before the next one.
      *
-     * @param cause a code of the failure; a new one is logged sooner
+     * @param cause a code for the kind of failure; a failure with a new code is logged sooner
      * @param reason what was found and what to do
      * @throws ConnectException if the time for retries is over
      */
@@ -79,7 +83,7 @@ public final class Outage {
         return backoff.next();
     }
 
-    /** To be called after progress. */
+    /** Ends the outage after a success, and logs the recovery if the failure was logged. */
     public void end() {
         if (logged) {
             LOG.info(
@@ -91,28 +95,34 @@ public final class Outage {
         reset();
     }
 
-    /** To be called when nothing waits any longer, so that the next failure begins a new outage. */
+    /**
+     * Ends the outage without a log line, for example because no record waits any longer. The next failure begins a new
+     * outage.
+     */
     public void reset() {
         since = 0;
         attempts = 0;
         logged = false;
         backoff.reset();
-        if (warnsAlone) { // otherwise another thread may still wait
+        if (warnsAlone) { // A shared warning stays active, because another thread may still be failing.
             warning.over();
         }
     }
 
-    /** To be called when the server has shown this long ago that it works, although the caller still waits. */
+    /**
+     * Restarts the retry timeout at the time, this long ago, at which the server last showed that it works. The outage of
+     * the caller continues.
+     */
     public void restartTimeout(Duration ago) {
         timeoutStart = Math.max(timeoutStart, clock.millis() - ago.toMillis());
     }
 
-    /** When the outage began, in milliseconds since 1970; 0 if there is none. */
+    /** Returns when the outage began, in milliseconds since 1970; 0 if there is none. */
     public long since() {
         return since;
     }
 
-    /** How long the outage has lasted; zero if there is none. */
+    /** Returns how long the outage has lasted; zero if there is none. */
     public Duration duration() {
         return Duration.ofMillis(attempts == 0 ? 0 : clock.millis() - since);
     }

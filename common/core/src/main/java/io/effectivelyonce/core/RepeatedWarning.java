@@ -5,8 +5,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 
 /**
- * Decides when a lasting problem is logged: at once, then once a minute, and earlier if the reason changes, but at most every ten seconds.
- * Thread-safe.
+ * Decides when a lasting problem is logged: at once, then once a minute, and earlier if the reason changes, but at most
+ * every ten seconds. This class is thread-safe.
  */
 public final class RepeatedWarning {
     private static final Duration AGAIN = Duration.ofMinutes(1);
@@ -17,12 +17,11 @@ public final class RepeatedWarning {
     private Instant nextOther = Instant.MIN;
     private String reason = "";
 
-    /** For a problem that has not been logged yet. */
     public RepeatedWarning(InstantSource clock) {
         this.clock = clock;
     }
 
-    /** Whether the caller should log the problem now. */
+    /** Returns whether the caller should log the problem now. If so, the interval until the next warning begins. */
     public synchronized boolean isDue(String newReason) {
         Instant time = clock.instant();
         if (time.isBefore(newReason.equals(reason) ? next : nextOther)) {
@@ -34,7 +33,7 @@ public final class RepeatedWarning {
         return true;
     }
 
-    /** To be called when the problem is over: the next one is logged at once. */
+    /** Resets the interval when the problem has ended, so that the next problem is logged at once. */
     public synchronized void over() {
         next = Instant.MIN;
         nextOther = Instant.MIN;

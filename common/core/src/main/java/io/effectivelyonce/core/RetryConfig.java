@@ -9,7 +9,7 @@ import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /**
- * How long a task retries, and at which intervals. Every connector has these options.
+ * The settings that say how long a task retries, and at which intervals. Every connector has these options.
  *
  * @param first the pause before the first retry
  * @param longest the longest pause between two attempts

@@ -9,23 +9,29 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.apache.kafka.connect.errors.ConnectException;
 
-/** The time, the threads, the waits and the jitter of a task. A simulation replaces them, so that a seed decides what happens when. */
+/**
+ * Gives a task its clock, threads, waits and random jitter. A simulation replaces this interface, so that a seed decides the
+ * order of all events.
+ */
 public interface Scheduler extends InstantSource {
-    /** The real ones. */
+    /** Returns the scheduler that uses the real clock and real threads. */
     static Scheduler system() {
         return SystemScheduler.INSTANCE;
     }
 
-    /** For durations, like {@link System#nanoTime()}. */
+    /** Returns a time for measuring durations, like {@link System#nanoTime()}. */
     long nanoTime();
 
     /**
-     * Waits for a condition, and returns whether it holds. The monitor guards the condition, and whoever fulfils that notifies it. The caller
-     * must not own any monitor.
+     * Waits for a condition, and returns whether it holds. The monitor guards the condition, and a thread that makes the
+     * condition true notifies the monitor. The caller must not own any monitor.
      */
     boolean await(Object monitor, BooleanSupplier condition, Duration atMost) throws InterruptedException;
 
-    /** Waits for the next element of a queue from which no other thread takes, and removes it. Empty if none comes in time. */
+    /**
+     * Waits for the next element of a queue from which no other thread takes, and removes it. Returns empty if none comes in
+     * time.
+     */
     default <T> Optional<T> poll(BlockingQueue<T> queue, Duration atMost) throws InterruptedException {
         await(queue, () -> !queue.isEmpty(), atMost);
         return Optional.ofNullable(queue.poll());
@@ -34,13 +40,13 @@ public interface Scheduler extends InstantSource {
     /** Starts a {@link TaskThread}. */
     Started start(String name, TaskThread.Work work, Consumer<ConnectException> onFailure);
 
-    /** Chooses the length of pauses. Thread-safe. */
+    /** Returns the thread-safe generator that chooses the length of pauses. */
     RandomGenerator random();
 
     /** A thread that has been started. */
     @FunctionalInterface
     interface Started {
-        /** Waits for its end. Returns whether it has ended. */
+        /** Waits for the thread to end, and returns whether it has ended. */
         boolean join(Duration atMost);
     }
 }

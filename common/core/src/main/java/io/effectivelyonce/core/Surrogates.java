@@ -7,7 +7,7 @@ package io.effectivelyonce.core;
 public final class Surrogates {
     private Surrogates() {}
 
-    /** Whether all surrogates in the text are in pairs. */
+    /** Returns whether all surrogates in the text are in pairs. */
     public static boolean arePaired(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (Character.isSurrogate(text.charAt(i))) {

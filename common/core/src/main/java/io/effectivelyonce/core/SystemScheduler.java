@@ -34,7 +34,10 @@ final class SystemScheduler implements Scheduler {
         }
     }
 
-    /** A queue doesn't notify its monitor, and its own wait is exact to less than a millisecond. */
+    /**
+     * Uses the queue's own wait, because a queue doesn't notify its monitor, and because that wait is exact to less than a
+     * millisecond.
+     */
     @Override
     public <T> Optional<T> poll(BlockingQueue<T> queue, Duration atMost) throws InterruptedException {
         return Optional.ofNullable(queue.poll(atMost.toNanos(), TimeUnit.NANOSECONDS));

@@ -10,18 +10,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 
-/** A thread that works for a task. Its log lines name the connector and task, and the task learns why it has ended early. */
+/**
+ * A background thread of a task. Its log lines name the connector and the task, and a callback tells the task if the thread
+ * ends with a failure.
+ */
 public final class TaskThread {
     private static final Logger LOG = LoggerFactory.getLogger(TaskThread.class);
 
-    /** What the thread does. It throws {@link ConnectException} to stop the task with that message. */
+    /** The work of the thread. The work throws a {@link ConnectException} to stop the task with that message. */
     public interface Work {
         void run() throws InterruptedException;
     }
 
     private final Thread thread;
 
-    /** A thread that isn't started yet. */
+    /** Creates the thread without starting it. */
     public TaskThread(String name, Work work, Consumer<ConnectException> onFailure) {
         this.thread = factory(name).newThread(() -> run(name, work, onFailure));
     }

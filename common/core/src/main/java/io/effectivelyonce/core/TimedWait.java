@@ -8,7 +8,10 @@ import java.util.function.BooleanSupplier;
 public final class TimedWait {
     private TimedWait() {}
 
-    /** Returns whether the condition holds. The caller owns the monitor, and whoever fulfils the condition notifies it. */
+    /**
+     * Returns whether the condition holds. The caller owns the monitor, and a thread that makes the condition true notifies
+     * the monitor.
+     */
     public static boolean until(Object monitor, BooleanSupplier condition, Duration atMost)
             throws InterruptedException {
         long end = System.nanoTime() + atMost.toNanos();

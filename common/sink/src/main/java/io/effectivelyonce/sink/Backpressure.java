@@ -14,8 +14,9 @@ import org.apache.kafka.connect.sink.SinkTaskContext;
 /**
  * Pauses and resumes partitions, with a call to the consumer only if something changes.
  *
- * <p>A new partition always gets a call, because its state is unknown: Connect assigns it unpaused, unless this task had paused it before
- * and got it back in the same rebalance. Then it is still paused, and would stay so.
+ * <p>A new partition always gets a call, because its state is unknown: Connect assigns it unpaused, unless this task had
+ * paused it before and got it back in the same rebalance. In that case the partition is still paused, and would stay paused
+ * without a call.
  */
 final class Backpressure {
     private final SinkTaskContext context;
@@ -28,7 +29,10 @@ final class Backpressure {
         this.context = context;
     }
 
-    /** Pauses all partitions while the task is full, and only those with held-up records while these records fill half of its limits. */
+    /**
+     * Pauses all partitions while the task is full. If held-up records, which the writer cannot write at the moment, fill
+     * half of the limits, pauses only the partitions of those records.
+     */
     <E> void apply(OffsetTracker<E> tracker, Limits limits, SinkWriter<E> writer) {
         Limits half = limits.dividedBy(2);
         Set<TopicPartition> heldUp = tracker.isFull(half) ? tracker.filledBy(writer.heldUp(), half) : Set.of();
@@ -36,12 +40,15 @@ final class Backpressure {
         pause(isFull(tracker, limits, writer) ? tracker.partitions() : heldUp, tracker::partitions);
     }
 
-    /** Held-up records never take all the room, because what they wait for may be among the records that follow. */
+    /**
+     * Returns whether the task is full. Held-up records alone never make it full, because the change that they wait for may
+     * be among the records that follow.
+     */
     static <E> boolean isFull(OffsetTracker<E> tracker, Limits limits, SinkWriter<E> writer) {
         return tracker.isFull(limits) && tracker.isFullWithout(writer.heldUp(), limits.dividedBy(10));
     }
 
-    /** Pauses these partitions and resumes the others of {@code assigned}. */
+    /** Pauses the given partitions, and resumes all other assigned partitions. */
     private void pause(Set<TopicPartition> toPause, Supplier<Set<TopicPartition>> assigned) {
         if (lastPaused.isPresent() && lastPaused.get().equals(toPause)) {
             return;
@@ -60,12 +67,15 @@ final class Backpressure {
         changed.forEach((pauses, partitions) -> partitions.forEach(partition -> paused.put(partition, pauses)));
     }
 
-    /** To be called when the task gets partitions. */
+    /** This method must be called when the task gets partitions. */
     void partitionsAdded() {
         lastPaused = Optional.empty();
     }
 
-    /** To be called when the task loses partitions: if they come back, their state is unknown. */
+    /**
+     * This method must be called when the task loses partitions: if the partitions are assigned again, their state is
+     * unknown.
+     */
     void partitionsRemoved(Collection<TopicPartition> removed) {
         paused.keySet().removeAll(removed);
     }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 
-/** The metrics of a sink that writes in batches: transactions or bulk requests. Thread-safe. */
+/** The metrics of a sink that writes in batches: transactions or bulk requests. This class is thread-safe. */
 public final class BatchMetrics {
     /** The end of the description of a {@link WindowedStat}. */
     public static final String RECENTLY = " of the last half minute to minute.";
@@ -33,7 +33,7 @@ public final class BatchMetrics {
         metrics.show(RECORDS_AVG, sizes::average);
     }
 
-    /** These metrics, followed by a sink's own. */
+    /** Returns the batch metrics, followed by the given metrics of one sink. */
     public static List<Metric> and(Metric... own) {
         return Stream.concat(Stream.of(TOTAL, MS_AVG, MS_MAX, RECORDS_AVG), Stream.of(own))
                 .toList();

@@ -14,8 +14,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkTaskContext;
 
 /**
- * Decides which offsets may be committed. If the server stores offsets and has lost commits, it also rewinds the partitions. Used only by
- * the task thread.
+ * Decides which offsets may be committed. If the server stores offsets and has lost commits, this class also rewinds the
+ * partitions. Only the task thread uses this class.
  */
 final class CommittableOffsets<E> {
     private final SinkTaskContext context;
@@ -34,8 +34,8 @@ final class CommittableOffsets<E> {
     }
 
     /**
-     * To be called when the task gets partitions. Requests a commit, because only then does Connect pass its positions, and the server may
-     * have lost commits of partitions without new records too.
+     * This method must be called when the task gets partitions. Requests a commit, because only then does Connect pass its
+     * positions, and the server may have lost commits of partitions without new records too.
      */
     void begin(Collection<TopicPartition> partitions) {
         forget(partitions);
@@ -49,7 +49,7 @@ final class CommittableOffsets<E> {
         partitions.forEach(rewinds::remove);
     }
 
-    /** To be called at each {@code put}: by then Connect has carried out the rewinds. */
+    /** This method must be called at each {@code put}: by then Connect has carried out the rewinds. */
     void clearRewinds() {
         rewinds.clear();
     }
@@ -59,7 +59,10 @@ final class CommittableOffsets<E> {
         toReadAgain.add(assignment);
     }
 
-    /** Rewinds the partitions whose commits the server has lost or that the writer wants again, and drops their unfinished work. */
+    /**
+     * Rewinds the partitions whose commits the server has lost, and those that the writer has asked to read again. Their
+     * unfinished work is dropped.
+     */
     void requestRewinds() {
         offsetStore.map(OffsetStore::lostCommits).orElseGet(Map::of).forEach(this::rewind);
         for (PartitionAssignment assignment : toReadAgain) {
@@ -84,7 +87,9 @@ final class CommittableOffsets<E> {
         }
     }
 
-    /** Whether the partition is about to be rewound. Records that are delivered before that will be delivered again. */
+    /**
+     * Returns whether the partition is about to be rewound. Records that are delivered before that will be delivered again.
+     */
     boolean isRewinding(TopicPartition partition) {
         return rewinds.containsKey(partition);
     }
@@ -98,7 +103,7 @@ final class CommittableOffsets<E> {
         });
     }
 
-    /** Reports changed progress to the offset store, with the records that the writer is about to get. */
+    /** Reports changed progress to the offset store, together with the records that the writer is about to get. */
     void publishProgress(List<PendingRecord<E>> coming) {
         if (offsetStore.isEmpty()) {
             return;
@@ -112,7 +117,7 @@ final class CommittableOffsets<E> {
         published = now;
     }
 
-    /** Whether the server has not stored all progress yet. */
+    /** Returns whether the server has not stored all progress yet. */
     boolean isBehind() {
         return offsetStore.isPresent()
                 && published.entrySet().stream()
@@ -121,7 +126,10 @@ final class CommittableOffsets<E> {
                                         < entry.getValue().safe());
     }
 
-    /** The highest offset that may be committed, regardless of what was delivered; empty if none may be committed yet. */
+    /**
+     * Returns the highest offset that may be committed, regardless of what was delivered; empty if none may be committed
+     * yet.
+     */
     OptionalLong upperBound(PartitionAssignment assignment) {
         Long rewind = rewinds.get(assignment.partition());
         if (rewind != null) {

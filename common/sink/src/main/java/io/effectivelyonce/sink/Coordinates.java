@@ -5,7 +5,10 @@ import org.apache.kafka.connect.sink.SinkRecord;
 
 /** Names a record by its original topic, partition and offset, so that an operator can find it in Kafka. */
 public final class Coordinates {
-    /** Finds them at the beginning of a message, with a group for each. Dead letters keep such messages, so the form must stay. */
+    /**
+     * Matches the topic, partition and offset at the beginning of a message, with a group for each. Stored dead letters
+     * contain such messages, so this format must not change.
+     */
     public static final Pattern IN_MESSAGE =
             Pattern.compile("topic ([\\w.-]+), partition (\\d{1,9}), offset (\\d{1,18}): ");
 

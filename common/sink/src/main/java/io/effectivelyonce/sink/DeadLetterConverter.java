@@ -5,8 +5,8 @@ import org.apache.kafka.connect.header.Header;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Converts records of a dead letter queue under their original topic, partition and offset. Ids, versions and names that are made of these are
- * then the same as in the first delivery, so a second one has no second effect.
+ * Converts records of a dead letter queue under their original topic, partition and offset. Ids, versions and names that are
+ * derived from these coordinates are then the same as in the first delivery, so a second delivery has no second effect.
  */
 public final class DeadLetterConverter<E> implements RecordConverter<E> {
     private static final String PREFIX = "__connect.errors.";
@@ -22,7 +22,7 @@ public final class DeadLetterConverter<E> implements RecordConverter<E> {
         return converter.convert(original(record));
     }
 
-    /** The record of a dead letter queue at the place of its first failure. */
+    /** Returns a copy of a dead letter with the topic, partition and offset at which the record first failed. */
     public static SinkRecord original(SinkRecord record) {
         String source = text(record, "topic");
         int partition = (int) number(record, "partition", Integer.MAX_VALUE);
@@ -47,7 +47,7 @@ public final class DeadLetterConverter<E> implements RecordConverter<E> {
 
     /** Accepts any type, because a header converter may have turned a topic name that consists of digits into a number. */
     private static String text(SinkRecord record, String name) {
-        // Connect adds its headers at each failure, and only the first ones name the original topic
+        // Connect adds its headers at each failure, and only the first headers name the original topic
         Iterator<Header> headers = record.headers().allWithName(PREFIX + name);
         Header header = headers.hasNext() ? headers.next() : null;
         if (header == null || header.value() == null) {

@@ -20,10 +20,16 @@ import org.slf4j.LoggerFactory;
 final class DeadLetterReporter<E> {
     private static final Logger LOG = LoggerFactory.getLogger(DeadLetterReporter.class);
 
-    /** How often a report is sent if its future has completed before it is returned. */
+    /**
+     * A report whose future is already complete when Connect returns it may not have been sent. Such a report is sent at
+     * most this many times.
+     */
     private static final int ATTEMPTS = 10;
 
-    /** The pause between those attempts, so that one moment in which the task's thread is slow can't affect several of them. */
+    /**
+     * This pause separates the attempts to send a report, so that one short stall of the task's thread can't affect several
+     * attempts.
+     */
     private static final Duration PAUSE = Duration.ofMillis(200);
 
     /**
@@ -69,9 +75,10 @@ final class DeadLetterReporter<E> {
     }
 
     /**
-     * Sends a report. If the producer refuses a record at once, for instance because it is too large, Connect drops the failed future and
-     * returns a completed one, as if the record were in the queue. A report that was really sent is usually still in progress when Connect
-     * returns. So a report that is already complete is sent again later to find out.
+     * Sends a report. If the producer refuses a record at once, for instance because it is too large, Connect drops the
+     * failed future and returns a completed one, as if the record were in the queue. A report that was really sent is
+     * usually still in progress when Connect returns. So a report that is already complete is sent again later to find out
+     * whether the producer refuses it.
      */
     private Report<E> send(PendingRecord<E> entry, RecordException error, int attempt) {
         Future<Void> future = submit(entry, error);
@@ -88,9 +95,10 @@ final class DeadLetterReporter<E> {
     }
 
     /**
-     * Passes on each record whose report has completed.
+     * Calls the consumer with each record whose report has completed.
      *
-     * @throws ConnectException if a report failed: the record has no outcome, so the task must not commit an offset beyond it
+     * @throws ConnectException if a report failed: the record has no outcome, so the task must not commit an offset beyond
+     *     it
      */
     void processCompleted(BiConsumer<PendingRecord<E>, RecordException> rejected) {
         ListIterator<Report<E>> reports = inProgress.listIterator();

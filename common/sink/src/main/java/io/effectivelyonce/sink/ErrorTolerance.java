@@ -7,10 +7,12 @@ import org.apache.kafka.connect.sink.ErrantRecordReporter;
 import org.apache.kafka.connect.sink.SinkTaskContext;
 
 /**
- * Decides whether an invalid record is rejected or stops the task. It can be rejected only if Connect tolerates errors <em>and</em> it can
- * be reported: with {@code errors.tolerance=all} alone it can't, and the record would be lost.
+ * Decides whether an invalid record is rejected or stops the task. It can be rejected only if Connect tolerates errors
+ * <em>and</em> it can be reported: with {@code errors.tolerance=all} alone, Connect has nowhere to report the record, and
+ * the record would be lost.
  *
- * <p>Writers use it too: records after one that stops the task must not be written, or they would overtake it when the task is restarted.
+ * <p>Writers use this class too: the records after a record that stops the task must not be written, or they would overtake
+ * that record when the task is restarted.
  */
 public final class ErrorTolerance {
     private static final String TOLERANCE = "errors.tolerance";
@@ -43,7 +45,7 @@ public final class ErrorTolerance {
         return new ErrorTolerance(reporter, "", namesQueue(config), enablesLog(config));
     }
 
-    /** Refuses to tolerate records that would have nowhere to go. */
+    /** Refuses {@code errors.tolerance=all} if rejected records would go neither to a dead letter queue nor to the log. */
     public static void check(Map<String, String> config, OptionRules rules) {
         if (tolerates(config) && !namesQueue(config) && !enablesLog(config)) {
             rules.report(
@@ -53,7 +55,7 @@ public final class ErrorTolerance {
         }
     }
 
-    /** The warning about a queue that the sink would never use. */
+    /** Returns a warning if a dead letter queue is configured that the sink would never use. */
     public static Optional<String> warning(Map<String, String> config) {
         return namesQueue(config) && !tolerates(config)
                 ? Optional.of(
@@ -65,7 +67,7 @@ public final class ErrorTolerance {
         return config.getOrDefault(TOLERANCE, "").trim().equalsIgnoreCase("all");
     }
 
-    /** Whether a configuration names a dead letter queue. */
+    /** Returns whether a configuration names a dead letter queue. */
     public static boolean namesQueue(Map<String, String> config) {
         return !config.getOrDefault(QUEUE, "").isBlank();
     }
@@ -79,7 +81,7 @@ public final class ErrorTolerance {
         return new ErrorTolerance(null, why, false, false);
     }
 
-    /** Whether the task stops at a record with this error. */
+    /** Returns whether the task stops at a record with this error. */
     public boolean stopsAt(RecordException error) {
         return reporter == null || error.reaction() == RecordException.Reaction.FAIL;
     }
@@ -88,12 +90,12 @@ public final class ErrorTolerance {
         return error.reaction() == RecordException.Reaction.FAIL ? "the connector is configured to fail here" : whyNot;
     }
 
-    /** Whether rejected records go to a dead letter queue, and not only to the log. */
+    /** Returns whether rejected records go to a dead letter queue, and not only to the log. */
     boolean hasQueue() {
         return hasQueue;
     }
 
-    /** Whether Connect also writes each report to the worker's log. */
+    /** Returns whether Connect also writes each report to the worker's log. */
     boolean logsReports() {
         return logsReports;
     }

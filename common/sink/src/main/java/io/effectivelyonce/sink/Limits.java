@@ -3,11 +3,12 @@ package io.effectivelyonce.sink;
 import java.time.Duration;
 
 /**
- * How much a task holds before it pauses its partitions, and how long it may hold up the worker.
+ * The limits of a task: how many records it holds before it pauses its partitions, and how long it may block the worker.
  *
  * @param records the number of pending records at which the task is full
  * @param bytes the size of pending records, by the converters' estimate, at which the task is full
- * @param put how long one {@code put} waits at most while the task is full; {@code put} can't see that the worker is stopping
+ * @param put how long one {@code put} waits at most while the task is full; {@code put} can't see that the worker is
+ *     stopping
  * @param close how long a revocation or a stop waits at most for work that was sent already; all tasks of a worker share its
  *     {@code task.shutdown.graceful.timeout.ms}, 5 seconds by default
  */
@@ -22,12 +23,12 @@ public record Limits(int records, long bytes, Duration put, Duration close) {
         }
     }
 
-    /** A share of the records and bytes, rounded up, with the same times. */
+    /** Returns limits whose records and bytes are divided by this number and rounded up. The time limits stay the same. */
     Limits dividedBy(int shares) {
         return new Limits((records - 1) / shares + 1, (bytes - 1) / shares + 1, put, close);
     }
 
-    /** Limits with times that fit a worker with default settings. */
+    /** Returns limits whose times suit a worker with default settings. */
     public static Limits of(int records, long bytes) {
         return new Limits(records, bytes, PUT, CLOSE);
     }

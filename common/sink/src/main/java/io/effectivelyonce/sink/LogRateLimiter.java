@@ -26,7 +26,7 @@ final class LogRateLimiter {
         this.since = nanoTime.getAsLong();
     }
 
-    /** Whether another record may be logged now. */
+    /** Counts a rejected record, and returns whether that record may be logged. */
     boolean tryAcquire() {
         long now = nanoTime.getAsLong();
         if (now - since >= MINUTE) {

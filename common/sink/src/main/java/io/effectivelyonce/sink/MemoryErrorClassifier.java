@@ -2,13 +2,16 @@ package io.effectivelyonce.sink;
 
 /** Distinguishes a record that needs more stack or memory than the worker has from a worker whose memory is used up. */
 public final class MemoryErrorClassifier {
-    /** The garbage collector has just run, so what is free now was free for the record too. */
+    /**
+     * Memory counts as used up if less than the heap size divided by this number is free. The garbage collector has just run
+     * after the error, so the memory that is free now was also available to the record.
+     */
     private static final int FREE_SHARE = 8;
 
     private MemoryErrorClassifier() {}
 
     /**
-     * The reason why the record is invalid.
+     * Returns the exception that rejects the record whose conversion has caused the error.
      *
      * @throws OutOfMemoryError if the worker's memory is used up, which has nothing to do with this record
      */

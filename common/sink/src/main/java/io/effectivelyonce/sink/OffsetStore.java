@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * Offsets that the server stores together with the data. The offset that is committed to Kafka is never higher than the server's. So if the
- * server's is lower later, the server has lost commits, and their records are read again.
+ * Offsets that the server stores together with the data. The offset that is committed to Kafka is never higher than the
+ * server's offset. So if the server's offset is lower later, the server has lost commits, and their records are read again.
  *
  * <p>All methods are called by the task thread and don't wait.
  *
@@ -21,13 +21,16 @@ public interface OffsetStore<E> {
      */
     void progress(Map<PartitionAssignment, PartitionProgress> changed, List<PendingRecord<E>> coming);
 
-    /** The offset that the server is known to have stored for this assignment; empty if there is none yet. Never decreases. */
+    /**
+     * Returns the offset that the server is known to have stored for this assignment; empty if there is none yet. This
+     * offset never decreases.
+     */
     OptionalLong storedOffset(PartitionAssignment assignment);
 
     /**
-     * Assignments whose commits the server has lost, with the offset to rewind to. The task goes further back if an earlier
-     * record has no outcome. Each assignment is returned once, but the next task finds it again, because this
-     * one may die before the offset is committed.
+     * Returns the assignments whose commits the server has lost, each with the offset to rewind to. The task goes further
+     * back if an earlier record has no outcome. Each assignment is returned only once. The next task detects the same loss
+     * again, because this task may die before the rewound offset is committed.
      */
     Map<PartitionAssignment, Long> lostCommits();
 }

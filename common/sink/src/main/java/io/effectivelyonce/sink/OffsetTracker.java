@@ -14,10 +14,12 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Tracks the records without an outcome, per partition and in offset order, and with them the watermark.
+ * Tracks the records without an outcome, per partition and in offset order, and so knows the watermark: the lowest offset
+ * without an outcome.
  *
- * <p>Filtered records are not kept, since they neither hold back nor move the watermark. A completed record is removed at once, even if an
- * earlier one stays pending for long, so memory holds exactly the records that are counted. Used only by the task thread.
+ * <p>Filtered records are not kept, since they neither hold back nor move the watermark. A completed record is removed at
+ * once, even if an earlier one stays pending for long, so the records in memory are exactly those that count against the
+ * limits. Only the task thread uses this class.
  */
 final class OffsetTracker<E> {
     private static final long UNKNOWN = -1;
@@ -55,12 +57,12 @@ final class OffsetTracker<E> {
         }
     }
 
-    /** Begins an assignment of the partition. Ends and returns the earlier one if there is any. */
+    /** Begins an assignment of the partition. Ends and returns the previous assignment, if there is one. */
     Optional<PartitionAssignment> open(TopicPartition partition) {
         return begin(new PartitionAssignment(partition));
     }
 
-    /** Begins an assignment at {@code offset}, after a rewind. Ends and returns the earlier one. */
+    /** Begins an assignment at {@code offset}, after a rewind. Ends and returns the previous assignment. */
     Optional<PartitionAssignment> rewind(TopicPartition partition, long offset) {
         return begin(new PartitionAssignment(partition, OptionalLong.of(offset)));
     }
@@ -82,7 +84,7 @@ final class OffsetTracker<E> {
         return Optional.of(state.assignment);
     }
 
-    /** The active assignment of the partition. */
+    /** Returns the active assignment of the partition. */
     Optional<PartitionAssignment> assignment(TopicPartition partition) {
         return Optional.ofNullable(states.get(partition)).map(state -> state.assignment);
     }
@@ -91,7 +93,9 @@ final class OffsetTracker<E> {
         return Set.copyOf(states.keySet());
     }
 
-    /** Whether this offset or a higher one was delivered before, which means that Connect has rewound the partition. */
+    /**
+     * Returns whether this offset or a higher one was delivered before, which means that Connect has rewound the partition.
+     */
     boolean hasSeen(PartitionAssignment assignment, long offset) {
         return offset <= states.get(assignment.partition()).lastDelivered;
     }
@@ -102,8 +106,8 @@ final class OffsetTracker<E> {
     }
 
     /**
-     * Advances to Connect's position, which also moves past records that a transform dropped. It is ignored right after a rewind, until the
-     * next record shows where the log continues.
+     * Advances to Connect's position, which also moves past records that a transform dropped. The position is ignored right
+     * after a rewind, until the next record shows where the log continues.
      */
     void advanceTo(PartitionAssignment assignment, long next) {
         PartitionState<E> state = states.get(assignment.partition());
@@ -139,12 +143,12 @@ final class OffsetTracker<E> {
         return pending;
     }
 
-    /** Whether the record waits for its outcome: its assignment is active, and it has none yet. */
+    /** Returns whether the record waits for its outcome: its assignment is active, and it has none yet. */
     boolean isPending(PendingRecord<E> entry) {
         return entry.assignment().isActive() && entry.open;
     }
 
-    /** Removes a record that has its outcome. False if it did not wait for one. */
+    /** Removes a record that has got its outcome. Returns false if the record was not pending. */
     boolean complete(PendingRecord<E> entry) {
         if (!isPending(entry)) {
             return false;
@@ -163,7 +167,7 @@ final class OffsetTracker<E> {
         bytes -= pending.bytes();
     }
 
-    /** The lowest offset without an outcome. */
+    /** Returns the lowest offset without an outcome. */
     OptionalLong lowestPending(TopicPartition partition) {
         PartitionState<E> state = states.get(partition);
         return state == null || state.pendingRecords.isEmpty()
@@ -171,7 +175,7 @@ final class OffsetTracker<E> {
                 : OptionalLong.of(state.pendingRecords.first().offset());
     }
 
-    /** When the oldest pending record was delivered, on the clock of {@link System#nanoTime()}. */
+    /** Returns when the oldest pending record was delivered, on the clock of {@link System#nanoTime()}. */
     OptionalLong oldestPending() {
         return states.values().stream()
                 .filter(state -> !state.pendingRecords.isEmpty())
@@ -179,7 +183,7 @@ final class OffsetTracker<E> {
                 .reduce((one, other) -> one - other < 0 ? one : other);
     }
 
-    /** The earliest timestamp among the first pending records of the partitions. */
+    /** Returns the earliest timestamp among the first pending records of the partitions. */
     OptionalLong oldestTimestamp() {
         return states.values().stream()
                 .filter(state -> !state.pendingRecords.isEmpty())
@@ -189,7 +193,10 @@ final class OffsetTracker<E> {
                 .min();
     }
 
-    /** The largest distance of all partitions from the lowest offset without an outcome to the one after the last delivered. */
+    /**
+     * Returns the largest number of offsets, over all partitions, from the lowest offset without an outcome to the end of
+     * the delivered records.
+     */
     long lag() {
         return states.values().stream()
                 .filter(state -> !state.pendingRecords.isEmpty())
@@ -215,7 +222,7 @@ final class OffsetTracker<E> {
         return records >= limits.records() || bytes >= limits.bytes();
     }
 
-    /** Whether the pending records other than these reach the limits. */
+    /** Returns whether the pending records reach the limits even if the given records are not counted. */
     boolean isFullWithout(List<PendingRecord<E>> entries, Limits limits) {
         List<PendingRecord<E>> open = entries.stream().filter(this::isPending).toList();
         return isFull(limits, records - open.size(), bytes - size(open));
@@ -225,7 +232,10 @@ final class OffsetTracker<E> {
         return entries.stream().mapToLong(PendingRecord::bytes).sum();
     }
 
-    /** If these records alone reach the limits, those of their partitions that take an equal share of the limits or more; else none. */
+    /**
+     * Returns no partitions unless the given records alone reach the limits. Otherwise returns the partitions whose records
+     * among them take at least an equal share of the limits.
+     */
     Set<TopicPartition> filledBy(List<PendingRecord<E>> entries, Limits limits) {
         List<PendingRecord<E>> open = entries.stream().filter(this::isPending).toList();
         if (!isFull(limits, open.size(), size(open))) {

@@ -15,7 +15,7 @@ public enum Outcome {
     /** The record is invalid, and its dead letter report has completed without an error. */
     REJECTED;
 
-    /** The name in metrics. */
+    /** Returns the name of the outcome in the tags of metrics. */
     public String label() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -11,7 +11,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Metrics of a task: the number of records by outcome, and the age and distance of those without one. */
+/**
+ * The metrics that count the records of a task by outcome, and that show the age and the offset lag of records without an
+ * outcome.
+ */
 public final class OutcomeMetrics {
     private static final Metric RECORDS =
             Metric.by("outcome", "records-total", "Records that ended in this outcome since the task started.");
@@ -87,7 +90,7 @@ public final class OutcomeMetrics {
      * Updates the metrics of pending records.
      *
      * @param since when the oldest record without an outcome was delivered, on the clock of {@link System#nanoTime()}
-     * @param timestamp that of the oldest record that a partition waits at
+     * @param timestamp the Kafka timestamp of the oldest record that holds back the offset of a partition
      */
     void pending(OptionalLong since, OptionalLong timestamp, long offsets) {
         oldestTimestamp = timestamp;

@@ -4,10 +4,10 @@ import java.util.OptionalLong;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * One assignment of a partition to this task. It ends when the partition is revoked, rewound or delivered again from an earlier offset;
- * results that come after that are ignored.
+ * One assignment of a partition to this task. It ends when the partition is revoked, rewound or delivered again from an
+ * earlier offset; results that come after that are ignored.
  *
- * <p>Compared by identity. Any thread may read it; only the task thread ends it.
+ * <p>Assignments are compared by identity. Any thread may read an assignment, but only the task thread ends it.
  */
 public final class PartitionAssignment {
     private final TopicPartition partition;
@@ -24,22 +24,27 @@ public final class PartitionAssignment {
         this.rewoundTo = rewoundTo;
     }
 
-    /** The original topic and partition, even if a transform has changed the record's topic. */
+    /** Returns the original topic and partition, even if a transform has changed the record's topic. */
     public TopicPartition partition() {
         return partition;
     }
 
-    /** The offset to which the task rewound the partition when this assignment began; empty if it didn't. */
+    /** Returns the offset to which the task rewound the partition when this assignment began; empty if it didn't. */
     public OptionalLong rewoundTo() {
         return rewoundTo;
     }
 
-    /** Whether results are still processed. A writer need not start work for an assignment that has ended. */
+    /**
+     * Returns whether results for this assignment are still processed. A writer need not start work for an assignment that
+     * has ended.
+     */
     public boolean isActive() {
         return active;
     }
 
-    /** Whether the partition is paused because too many of its records are {@linkplain SinkWriter#heldUp() held up}. */
+    /**
+     * Returns whether the partition is paused because too many of its records are {@linkplain SinkWriter#heldUp() held up}.
+     */
     public boolean isHeldUp() {
         return heldUp;
     }
@@ -52,7 +57,9 @@ public final class PartitionAssignment {
         active = false;
     }
 
-    /** Maps of assignments then have the same order in every run. */
+    /**
+     * The hash depends only on the partition, so that maps of assignments have the same order in every run of a simulation.
+     */
     @Override
     public int hashCode() {
         return partition.hashCode();

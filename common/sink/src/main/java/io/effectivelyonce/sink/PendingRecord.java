@@ -3,7 +3,8 @@ package io.effectivelyonce.sink;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * A delivered record that waits for its outcome. Compared by identity, since the same record may be delivered again.
+ * A delivered record that waits for its outcome. Instances are compared by identity, since the same record may be delivered
+ * again.
  *
  * @param <E> what the sink converts a record to
  */
@@ -15,7 +16,10 @@ public final class PendingRecord<E> {
     private final int bytes;
     private final long since = System.nanoTime();
 
-    /** Whether it is in a {@link PendingRecordList}, and the adjacent records there. Used only by the task thread. */
+    /**
+     * These fields say whether the record is in a {@link PendingRecordList}, and link it to its neighbours there. Only the
+     * task thread uses them.
+     */
     boolean open;
 
     PendingRecord<E> before;
@@ -29,32 +33,32 @@ public final class PendingRecord<E> {
         this.bytes = bytes;
     }
 
-    /** The assignment under which the record was delivered. */
+    /** Returns the assignment under which the record was delivered. */
     public PartitionAssignment assignment() {
         return assignment;
     }
 
-    /** The record's offset in its original topic and partition. */
+    /** Returns the record's offset in its original topic and partition. */
     public long offset() {
         return offset;
     }
 
-    /** The record as the task got it, for the dead letter queue and for messages. */
+    /** Returns the record as the task got it, for the dead letter queue and for messages. */
     public SinkRecord record() {
         return record;
     }
 
-    /** The converted record. Null only if the conversion failed; the writer never gets such a record. */
+    /** Returns the converted record. It is null only if the conversion failed; the writer never gets such a record. */
     public E event() {
         return event;
     }
 
-    /** About how much memory the record takes, for {@link Limits}. */
+    /** Returns approximately how much memory the record takes, for {@link Limits}. */
     public int bytes() {
         return bytes;
     }
 
-    /** When the record was delivered, on the clock of {@link System#nanoTime()}. */
+    /** Returns when the record was delivered, on the clock of {@link System#nanoTime()}. */
     long since() {
         return since;
     }

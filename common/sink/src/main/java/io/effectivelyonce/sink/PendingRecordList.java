@@ -42,7 +42,7 @@ final class PendingRecordList<E> {
         return first == null;
     }
 
-    /** The oldest; null if there is none. */
+    /** Returns the oldest record, or null if the list is empty. */
     PendingRecord<E> first() {
         return first;
     }

@@ -3,10 +3,10 @@ package io.effectivelyonce.sink;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /**
- * An error that concerns a single record. The record is rejected to the dead letter queue, or the task stops at it if the user has chosen
- * that. The message says what was found and what to do, and never contains a value of the record.
+ * An error that concerns a single record. The record is rejected to the dead letter queue, or the task stops at it if the
+ * user has chosen that. The message says what was found and what to do, and never contains a value of the record.
  *
- * <p>It has no cause, because messages of drivers and servers may quote the row.
+ * <p>The exception has no cause, because messages of drivers and servers may quote the row.
  */
 public final class RecordException extends ConnectException {
     private static final long serialVersionUID = 1L;
@@ -22,10 +22,16 @@ public final class RecordException extends ConnectException {
     /** In the message of a dead letter, only what follows these words may contain values. */
     public static final String BEFORE_DETAIL = ". The response: ";
 
-    /** In the message of a dead letter: the record may have had its effect, so sending it again may have a second one. */
+    /**
+     * These words in the message of a dead letter mean that the record has probably had its effect, so sending it again may
+     * repeat the effect.
+     */
     public static final String PROBABLY_DELIVERED = "probably delivered: ";
 
-    /** The same with less reason to think so: an attempt has ended without a clear answer. */
+    /**
+     * These words in the message of a dead letter mean that an attempt ended without a clear response, so the record may
+     * have had its effect.
+     */
     public static final String MAY_BE_PROCESSED = "the receiver may have processed it anyway";
 
     /** The reason code of errors that no server has reported. */
@@ -35,7 +41,7 @@ public final class RecordException extends ConnectException {
     private final String reason;
     private final String detail;
 
-    /** An error for which the record is rejected if Connect's error handling allows it. */
+    /** Creates an error for which the record is rejected if the error handling of Connect allows that. */
     public RecordException(String problemAndRemedy) {
         this(Reaction.REJECT, problemAndRemedy);
     }
@@ -51,34 +57,37 @@ public final class RecordException extends ConnectException {
         this.detail = detail;
     }
 
-    /** The same error with a short code by which it is counted, such as a SQLSTATE. */
+    /** Returns the same error with a short code by which it is counted, such as a SQLSTATE. */
     public RecordException withReason(String code) {
         return new RecordException(reaction, getMessage(), code, detail);
     }
 
-    /** The same error with the record's coordinates before its message. */
+    /** Returns the same error with the record's coordinates before its message. */
     public RecordException withContext(String where) {
         return new RecordException(reaction, where + ": " + getMessage(), reason, detail);
     }
 
-    /** The same error with text that the user wants in the dead letter. It may contain values, so it is no part of the message. */
+    /**
+     * Returns the same error with text that the user wants in the dead letter. That text may contain values, so it is not
+     * part of the message.
+     */
     public RecordException withDetail(String text) {
         return new RecordException(reaction, getMessage(), reason, text);
     }
 
-    /** The same error with at most this many characters of a server's response as its detail. */
+    /** Returns the same error with at most this many characters of a server's response as its detail. */
     public RecordException withResponseUpTo(int length) {
         String response = detail.substring(Math.min(detail.length(), BEFORE_DETAIL.length()));
         int end = response.offsetByCodePoints(0, Math.min(length, response.codePointCount(0, response.length())));
         return withDetail(end == 0 ? "" : BEFORE_DETAIL + response.substring(0, end));
     }
 
-    /** The same error with the detail at the end of its message, which must not be logged. */
+    /** Returns the same error with the detail at the end of its message, which must not be logged. */
     RecordException showingDetail() {
         return new RecordException(reaction, getMessage() + detail, reason, "");
     }
 
-    /** The code by which the error is counted. */
+    /** Returns the code by which the error is counted. */
     public String reason() {
         return reason;
     }
@@ -87,7 +96,10 @@ public final class RecordException extends ConnectException {
         return reaction;
     }
 
-    /** Whether the message of a dead letter says that its record may have had its effect. What a server has responded doesn't count. */
+    /**
+     * Returns whether the message of a dead letter says that its record may have had its effect. A server's response that is
+     * quoted in the message is not searched.
+     */
     public static boolean saysProbablyDelivered(String message) {
         int detail = message.indexOf(BEFORE_DETAIL);
         String own = detail < 0 ? message : message.substring(0, detail);

@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /**
- * Passes results from the threads of a writer to the task thread. Thread-safe.
+ * Passes results from the threads of a writer to the task thread. This class is thread-safe.
  *
  * @param <E> what a record is converted to
  */
@@ -28,7 +28,9 @@ public final class ResultQueue<E> {
         notifyAll();
     }
 
-    /** Reports that no further work is possible. Only the first reason is kept, since later ones follow from it. */
+    /**
+     * Reports that no further work is possible. Only the first reason is kept, because later failures follow from the first.
+     */
     public synchronized void fail(ConnectException why) {
         if (failure == null) {
             failure = why;

@@ -10,46 +10,49 @@ import org.apache.kafka.connect.errors.ConnectException;
 /**
  * Writes records to the server on its own threads, and batches, orders and retries them as that server requires.
  *
- * <p>All methods are called by the task thread. None waits for the server longer than its description says.
+ * <p>All methods are called by the task thread. No method waits for the server longer than its description says.
  *
  * @param <E> what a record is converted to
  */
 public interface SinkWriter<E> {
 
-    /** Takes over records, in offset order per partition. Never blocks, never throws, never needs the server. */
+    /**
+     * Takes over records, in offset order per partition. This method never blocks, never throws, and never needs the server.
+     */
     void write(List<PendingRecord<E>> entries);
 
-    /** The results since the last call, in any order. */
+    /** Returns the results since the last call, in any order. */
     List<WriteResult<E>> takeResults();
 
-    /** Waits for results or a {@link #failure()}. False if there is neither within {@code atMost}. */
+    /** Waits for results or a {@link #failure()}. Returns false if there is neither within {@code atMost}. */
     boolean awaitResults(Duration atMost) throws InterruptedException;
 
-    /** The clock on which this writer waits, and so the task too. */
+    /** Returns the scheduler that this writer uses for its waits. The task uses the same scheduler. */
     default Scheduler scheduler() {
         return Scheduler.system();
     }
 
-    /** Why no further work is possible: a configuration error, or the retry timeout. Doesn't wait. */
+    /** Returns why no further work is possible: a configuration error, or the retry timeout. This method doesn't wait. */
     Optional<ConnectException> failure();
 
     /**
-     * Pending records that can't be written while others can, for instance because their index accepts no writes. Their partitions are
-     * paused before they fill the task, and the others continue.
+     * Returns the pending records that can't be written while other records can, for instance because their index accepts no
+     * writes. The task pauses their partitions before these records fill its memory, and continues with the other
+     * partitions.
      */
     default List<PendingRecord<E>> heldUp() {
         return List.of();
     }
 
-    /** The offset store of the server, if it has one; the same at each call. */
+    /** Returns the offset store of the server, if it has one; every call returns the same store. */
     default Optional<OffsetStore<E>> offsetStore() {
         return Optional.empty();
     }
 
     /**
-     * To be called when assignments have ended. Drops their records that were not sent, and waits up to {@code atMost} for those that were.
-     * Their results are ignored from now on. If the server itself doesn't refuse late writes, nothing unfinished may be committed after
-     * this returns.
+     * This method must be called when assignments have ended. Drops their records that were not sent, and waits up to {@code
+     * atMost} for the records that were sent. The results of these assignments are ignored from now on. If the server itself
+     * doesn't refuse late writes, nothing unfinished may be committed after this returns.
      */
     void revoke(Set<PartitionAssignment> ended, Duration atMost);
 

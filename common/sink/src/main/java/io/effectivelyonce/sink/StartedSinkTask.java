@@ -18,15 +18,16 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.sink.SinkTaskContext;
 
 /**
- * A running sink task: converts records, passes them to the writer, processes the results and lets Connect commit offsets up to the
- * watermark.
+ * A running sink task: converts records, passes them to the writer, processes the results and lets Connect commit offsets up
+ * to the watermark.
  *
- * <p>{@link #put} returns before the server has answered. That is safe because offsets follow results and not deliveries, and because only
- * the task thread uses the task's context, the dead letter reporter and the offset tracker. The writer has its own threads, and returns
- * results through a queue.
+ * <p>{@link #put} returns before the server has responded. That is safe because offsets follow results and not deliveries,
+ * and because only the task thread uses the task's context, the dead letter reporter and the offset tracker. The writer has
+ * its own threads, and returns results through a queue.
  *
- * <p>{@link #put} never throws {@code RetriableException}, because Connect would deliver records again that are already pending: the writer
- * retries while the task keeps polling. {@link #preCommit} never throws, because Connect would rewind while work is in progress.
+ * <p>{@link #put} never throws {@code RetriableException}, because Connect would deliver records again that are already
+ * pending: the writer retries while the task keeps polling. {@link #preCommit} never throws, because Connect would rewind
+ * while work is in progress.
  *
  * @param <E> what a record is converted to
  */
@@ -66,7 +67,7 @@ public final class StartedSinkTask<E> {
         this.committable = new CommittableOffsets<>(context, writer, tracker);
     }
 
-    /** To be called when the task gets partitions. */
+    /** This method must be called when the task gets partitions. */
     public void open(Collection<TopicPartition> partitions) {
         for (TopicPartition partition : partitions) {
             tracker.open(partition).ifPresent(this::revokeNow);
@@ -76,7 +77,7 @@ public final class StartedSinkTask<E> {
     }
 
     /**
-     * Takes delivered records, or none, and processes the results of earlier ones.
+     * Takes the records of a poll, which may be empty, and processes the results of earlier records.
      *
      * @throws ConnectException if the task has to stop: at a record, or because the writer can't continue
      */
@@ -100,14 +101,15 @@ public final class StartedSinkTask<E> {
         outcomes.pending(tracker.oldestPending(), tracker.oldestTimestamp(), tracker.lag());
     }
 
-    /** Whether a delivered record has no outcome yet. */
+    /** Returns whether a delivered record has no outcome yet. */
     public boolean hasPending() {
         return tracker.hasPending();
     }
 
     /**
-     * The offsets that may be committed: for each partition the lowest one without an outcome, or the one that Connect passes if there is
-     * none. If the server stores offsets, never more than it has stored.
+     * Returns the offsets that may be committed. For each partition this is the lowest offset without an outcome, or
+     * Connect's position if all records have an outcome. If the server stores offsets, the result is never higher than the
+     * stored offset.
      */
     public Map<TopicPartition, OffsetAndMetadata> preCommit(Map<TopicPartition, OffsetAndMetadata> delivered) {
         processResults();
@@ -128,8 +130,8 @@ public final class StartedSinkTask<E> {
     }
 
     /**
-     * To be called when the task loses partitions. Records that were not sent are dropped; those that are confirmed from now on are
-     * delivered again, as duplicates.
+     * This method must be called when the task loses partitions. Records that were not sent are dropped; records that the
+     * server confirms from now on are delivered again, as duplicates.
      */
     public void close(Collection<TopicPartition> partitions) {
         committable.forget(partitions);
@@ -185,16 +187,16 @@ public final class StartedSinkTask<E> {
         }
     }
 
-    /** The innermost stack frames, which are enough to find the bug. */
+    /** Returns the innermost stack frames, which are enough to find the bug. */
     private static StackTraceElement[] innermostFrames(RuntimeException e) {
         StackTraceElement[] all = e.getStackTrace();
         return Arrays.copyOf(all, Math.min(all.length, 5));
     }
 
     /**
-     * The assignment that a record belongs to. A record at or below an offset that was seen means that Connect has rewound the partition on
-     * its own: a new assignment begins. While a partition waits for its rewind, its records are ignored, since they will be delivered
-     * again.
+     * Returns the assignment that a record belongs to. A record at or below an offset that was seen means that Connect has
+     * rewound the partition on its own: a new assignment begins. While a partition waits for its rewind, its records are
+     * ignored, since they will be delivered again.
      */
     private Optional<PartitionAssignment> assignmentFor(SinkRecord record) {
         TopicPartition partition = new TopicPartition(record.originalTopic(), record.originalKafkaPartition());
@@ -261,7 +263,7 @@ public final class StartedSinkTask<E> {
         fail(e);
     }
 
-    /** Keeps the first failure, because later ones follow from it. */
+    /** Keeps the first failure, because later failures follow from the first. */
     private void fail(ConnectException e) {
         failure = failure.or(() -> Optional.of(e));
     }
@@ -275,8 +277,8 @@ public final class StartedSinkTask<E> {
     }
 
     /**
-     * Waits for the records before the one at which the task stops, for at most as long as a stop may take. If they were dropped, every
-     * restart would reach the same record and drop them again.
+     * Waits for the records before the record at which the task stops, for at most as long as a stop may take. If they were
+     * dropped, every restart would reach the same record and drop them again.
      */
     private void drainEarlierWork() {
         processResultsWhile(() -> tracker.hasMorePendingThan(stoppedAt), limits.close());
@@ -305,7 +307,7 @@ public final class StartedSinkTask<E> {
         backpressure.apply(tracker, limits, writer);
     }
 
-    /** Waits until the next {@link #put} has results to process. False if there are none in time. */
+    /** Waits until the next {@link #put} has results to process. Returns false if there are none in time. */
     public boolean awaitResults(Duration atMost) {
         try {
             return writer.awaitResults(atMost);

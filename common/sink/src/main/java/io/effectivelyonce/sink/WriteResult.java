@@ -9,7 +9,7 @@ public sealed interface WriteResult<E> {
 
     PendingRecord<E> entry();
 
-    /** {@link Outcome#APPLIED}, {@link Outcome#DUPLICATE}, {@link Outcome#STALE} or {@link Outcome#FILTERED}. */
+    /** The record has one of the outcomes applied, duplicate, stale or filtered. */
     record Done<E>(PendingRecord<E> entry, Outcome outcome) implements WriteResult<E> {
         public Done {
             if (outcome == Outcome.REJECTED) {
@@ -18,12 +18,15 @@ public sealed interface WriteResult<E> {
         }
     }
 
-    /** The record is invalid. Reported only after the transaction with the other records of its batch has been committed. */
+    /**
+     * The record is invalid. The writer reports this only after the transaction with the other records of its batch has been
+     * committed.
+     */
     record Rejected<E>(PendingRecord<E> entry, RecordException error) implements WriteResult<E> {}
 
     /**
-     * The record was not written, and is removed from memory. The writer must keep an earlier record of the partition pending, and end
-     * that with {@link ReadAgain}.
+     * The record was not written, and is removed from memory. The writer must keep an earlier record of the partition
+     * pending, and later report {@link ReadAgain} for that earlier record.
      */
     record Dropped<E>(PendingRecord<E> entry) implements WriteResult<E> {}
 

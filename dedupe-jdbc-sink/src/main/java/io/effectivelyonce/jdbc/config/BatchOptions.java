@@ -7,7 +7,7 @@ import io.effectivelyonce.jdbc.sharing.TransactionPerEvent;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 
-/** How much is written at once, and what happens while the database isn't available. */
+/** The options for the size and order of transactions, and for the number of connections that write. */
 public final class BatchOptions {
     public static final String BATCH_SIZE = "batch.size";
     static final String BATCH_ORDER = "batch.order";
@@ -16,7 +16,7 @@ public final class BatchOptions {
     public static final String REFERENCE_WAIT = "foreign.key.wait.ms";
     public static final String MAX_RETRIES = "max.retries";
 
-    /** For each writer, one batch that is being written and one that is being collected. */
+    /** Each writer holds this many batches: one that is being written, and one that is being collected. */
     public static final int BATCHES_HELD = 2;
 
     private static final long HOUR = 3_600_000;

@@ -5,18 +5,18 @@ import io.effectivelyonce.sink.event.EventIdType;
 import java.util.Optional;
 
 /**
- * How events are claimed.
+ * The settings for claims. A claim is a row with the consumer name and an event id, which shows that the event was applied.
  *
- * @param consumer the name under which they are claimed
+ * @param consumer the name under which events are claimed
  * @param type how event ids are stored
  * @param table the claims table
  * @param create whether a missing table is created
- * @param retention how long claims are kept; empty if they have no day and are kept forever
+ * @param retention how long claims are kept; empty if claims don't store the day of their event and are kept forever
  */
 public record ClaimsConfig(
         String consumer, EventIdType type, TableName table, boolean create, Optional<RetentionConfig> retention) {
 
-    /** Whether the claims are in a partition for each day. */
+    /** Returns whether the claims table has a partition for each day. */
     public boolean daily() {
         return retention.filter(RetentionConfig::daily).isPresent();
     }

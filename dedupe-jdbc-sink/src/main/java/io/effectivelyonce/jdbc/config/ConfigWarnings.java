@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 
 /** Finds likely mistakes in a valid configuration. */
 final class ConfigWarnings {
-    /** A literal that is nothing but a parameter, or a LIKE pattern around one. */
+    /** Matches an SQL string literal that contains only a parameter name, or a LIKE pattern around a parameter name. */
     private static final Pattern QUOTED_PARAMETER = Pattern.compile("'%?(:[\\p{L}_][\\p{L}\\p{N}_.]*)%?'");
 
     private ConfigWarnings() {}

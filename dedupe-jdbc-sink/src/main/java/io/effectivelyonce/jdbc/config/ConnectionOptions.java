@@ -11,13 +11,13 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigException;
 
-/** How to reach the database. */
+/** The options for the connection to the database. */
 public final class ConnectionOptions {
     public static final String TIME_ZONE = "db.timezone";
 
     private ConnectionOptions() {}
 
-    /** The options that are in every configuration. */
+    /** Adds the options whose names do not depend on the configuration. */
     static void define(OptionGroup group) {
         DatabaseOptions.define(
                 group,
@@ -34,7 +34,10 @@ public final class ConnectionOptions {
                         + " types. With MySQL and MariaDB it must be UTC.");
     }
 
-    /** An offset such as GMT+2 has the opposite meaning in PostgreSQL. Names of regions have the same meaning. */
+    /**
+     * Accepts only the name of a region. An offset such as GMT+2 has opposite signs in Java and in PostgreSQL, whereas a
+     * region means the same in both.
+     */
     private static void demandZone(String key, Object value) {
         if (!(value instanceof String zone)
                 || !zone.matches("[A-Za-z0-9_/+-]+")
@@ -44,7 +47,7 @@ public final class ConnectionOptions {
         }
     }
 
-    /** An option for a property of the driver that a configuration sets. */
+    /** Adds an option for a property of the JDBC driver that the configuration sets. */
     static void defineDriverProperty(ConfigDef options, String key) {
         new OptionGroup(options, "Driver")
                 .add(

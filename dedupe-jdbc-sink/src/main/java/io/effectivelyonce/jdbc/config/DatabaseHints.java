@@ -4,7 +4,7 @@ import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.database.SqlStateHints;
 import java.util.Map;
 
-/** What an operator of this sink can do about a failure of the database. */
+/** The remedies that error messages of this sink suggest, by the SQLSTATE or error code of the database. */
 public final class DatabaseHints {
     private static final String ORDER = "give the statements that change shared rows an order.by, and see batch.order";
     private static final String SLOW = "find out what makes the statement so slow (locks, a missing index), lower "

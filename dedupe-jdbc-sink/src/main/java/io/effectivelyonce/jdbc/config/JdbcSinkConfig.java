@@ -27,13 +27,13 @@ import java.util.Set;
 import org.apache.kafka.common.config.ConfigException;
 
 /**
- * A parsed configuration.
+ * The parsed and validated configuration of a JDBC sink.
  *
  * @param connection how to reach the database
  * @param timeZone the time zone of the session
  * @param claims how events are claimed; empty with {@code dedupe.mode=none}
  * @param offsets how offsets are stored in the database; empty with {@code offsets.mode=none}
- * @param tooOld what happens to an event from before the claims
+ * @param tooOld what happens to an event that is older than the oldest claims that are kept
  * @param redrives whether the topics are dead letter queues
  * @param eventId where records carry their event id
  * @param eventTime where records carry the time of their event; empty if it isn't configured
@@ -48,7 +48,7 @@ import org.apache.kafka.common.config.ConfigException;
  * @param linger how long an incomplete batch waits for more records
  * @param retry how long to retry, and at which intervals
  * @param referenceWait how long a record with a foreign key violation waits
- * @param errorLength how much of the server's message a dead letter gets
+ * @param errorLength how many characters of the server's error message are added to a dead letter
  */
 public record JdbcSinkConfig(
         ConnectionConfig connection,
@@ -111,7 +111,10 @@ public record JdbcSinkConfig(
                 options.getInt(ValueOptions.ERROR_LENGTH));
     }
 
-    /** The name in {@code pg_stat_activity}: the consumer, and the connector if it has another name. */
+    /**
+     * Returns the name that {@code pg_stat_activity} shows for the connections: the consumer name, followed by the name of
+     * the connector if that differs.
+     */
     public static String applicationName(String consumer, String connector) {
         return "dedupe-jdbc-sink " + consumer + (connector.equals(consumer) ? "" : " by " + connector);
     }

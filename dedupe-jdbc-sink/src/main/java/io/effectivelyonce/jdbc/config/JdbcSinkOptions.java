@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.config.ConfigDef;
 
-/** All options, each with its default, validator and documentation. */
+/** All options of the JDBC sink, each with its default, validator and documentation. */
 public final class JdbcSinkOptions extends SinkOptions {
     public static final JdbcSinkOptions INSTANCE = new JdbcSinkOptions();
 
@@ -19,7 +19,7 @@ public final class JdbcSinkOptions extends SinkOptions {
         super(JdbcSinkOptions::define);
     }
 
-    /** The options of a configuration, including the repeated {@code statements.NAME.*} and {@code connection.*}. */
+    /** Returns the options of a configuration, including the repeated {@code statements.NAME.*} and {@code connection.*}. */
     @Override
     public ConfigDef definitions(Map<String, String> config) {
         ConfigDef options = super.definitions(config);
@@ -68,7 +68,10 @@ public final class JdbcSinkOptions extends SinkOptions {
         return key.startsWith(StatementOptions.STATEMENTS + ".");
     }
 
-    /** Other JDBC sinks have more options that begin like those of table mode. */
+    /**
+     * The first words of the options of table mode are not reserved, because other JDBC sinks have further options that
+     * begin with those words.
+     */
     @Override
     protected Set<String> reservedWords() {
         return Set.of("dedupe", "event", "behavior", "offsets", "guard", "batch", "retry", "linger");

@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The options of Confluent's, Aiven's and Debezium's JDBC sinks that this sink doesn't have. Those that change what is written are refused
- * with an alternative. Those for other databases or the internals of those sinks have no effect here, and are accepted. Source: the
- * definitions of those sinks.
+ * The options of Confluent's, Aiven's and Debezium's JDBC sinks that this sink doesn't have. Options that would change the
+ * written data are refused with an alternative. Options for other databases or for the internals of those sinks have no
+ * effect here, and are accepted. The list comes from the option definitions of those sinks.
  */
 final class OtherSinkKeys {
     private static final String RENAME =
@@ -89,7 +89,7 @@ final class OtherSinkKeys {
 
     private OtherSinkKeys() {}
 
-    /** Accepts a key only with the value that the equivalent option has. */
+    /** Accepts another sink's key only if it has the same value as the equivalent option of this sink. */
     private static ForeignOptions.Check sameAs(String option, String byDefault) {
         return (key, props) -> props.get(key)
                         .trim()

@@ -29,7 +29,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * @param mayBeMissing the parameters for which a record may have no value
  * @param rows how many rows each execution must affect
  * @param orderBy identifies the rows that an execution changes, for sorting; empty to keep executions in event order
- * @param unavailable the placeholder that the statement must not bind
+ * @param unavailable Debezium's placeholder for an unchanged value, which the statement must not write
  */
 public record StatementConfig(
         int position,
@@ -45,11 +45,11 @@ public record StatementConfig(
 
     /** How many rows an execution of a statement must affect; with another number the record is invalid. */
     public enum ExpectedRows {
-        /** Any number; for some statements the server reports none. */
+        /** Any number of rows is accepted. For some statements the server reports no number at all. */
         ANY("any", Long.MIN_VALUE, Long.MAX_VALUE),
-        /** Exactly one. */
+        /** Each execution must affect exactly one row. */
         ONE("one", 1, 1),
-        /** One or more. */
+        /** Each execution must affect at least one row. */
         AT_LEAST_ONE("at-least-one", 1, Long.MAX_VALUE);
 
         private final String word;
@@ -77,7 +77,7 @@ public record StatementConfig(
             return affected >= min && affected <= max;
         }
 
-        /** The word of the configuration. */
+        /** Returns the value of the option that stands for this constant. */
         @Override
         public String toString() {
             return word;
@@ -89,7 +89,10 @@ public record StatementConfig(
         return new TypeMatcher(StatementOptions.whenInOf(name), when);
     }
 
-    /** The elements for which the statement runs; a single missing one if it runs once. */
+    /**
+     * Returns the array elements for which the statement runs. A statement without {@code for.each} gets a single missing
+     * element, so that it runs once.
+     */
     public List<SelectedValue> items(SinkRecord record) {
         if (forEach.isEmpty()) {
             return List.of(SelectedValue.missing());
@@ -117,7 +120,7 @@ public record StatementConfig(
         return !orderBy.isEmpty();
     }
 
-    /** The key by which executions are sorted. */
+    /** Returns the key by which executions are sorted. */
     public SortKey sortKey(SinkRecord record, SelectedValue item) {
         return sorts()
                 ? SortKey.of(orderBy.stream()
@@ -126,7 +129,7 @@ public record StatementConfig(
                 : SortKey.NONE;
     }
 
-    /** The name is enough for messages. */
+    /** Returns only the name, which is how messages refer to a statement. */
     @Override
     public String toString() {
         return name;

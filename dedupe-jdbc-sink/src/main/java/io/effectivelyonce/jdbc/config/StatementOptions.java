@@ -19,7 +19,7 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigException;
 
-/** The statements that an event runs. */
+/** The options that define the SQL statements that run for an event. */
 public final class StatementOptions {
     static final String STATEMENTS = "statements";
     static final String ON_UNMATCHED = "behavior.on.unmatched";
@@ -33,12 +33,12 @@ public final class StatementOptions {
             SelectorRoot.OFFSET,
             SelectorRoot.TIMESTAMP);
 
-    /** The endings of the keys of a statement, for messages. */
+    /** This text lists the suffixes of the options of a statement, for error messages. */
     static final String SUFFIXES = ".sql, .when.from, .when.in, .for.each, .may.be.missing, .rows and .order.by";
 
     private StatementOptions() {}
 
-    /** The options that are in every configuration. */
+    /** Adds the options whose names do not depend on the configuration. */
     static void define(OptionGroup group) {
         group.add(
                 STATEMENTS,
@@ -58,7 +58,7 @@ public final class StatementOptions {
                         + " ignore: it is counted as filtered, and not claimed.");
     }
 
-    /** The options of one statement. */
+    /** Adds the options of the statement with this name. */
     static void define(ConfigDef options, String name, IdentifierSyntax syntax) {
         OptionGroup group = new OptionGroup(options, "Statement " + name);
         group.add(
@@ -126,7 +126,7 @@ public final class StatementOptions {
                         + " is statement.");
     }
 
-    /** The names under {@code statements} that can be part of a key. */
+    /** Returns the names that {@code statements} lists, without those that cannot be part of the name of an option. */
     static List<String> names(Map<String, String> config) {
         return OptionText.list(config, STATEMENTS).stream()
                 .filter(name -> name.matches("[\\w-]+"))
@@ -187,7 +187,7 @@ public final class StatementOptions {
         }
     }
 
-    /** How the configured database reads SQL. */
+    /** Returns the SQL syntax of the database that the configured URL names. */
     static IdentifierSyntax syntax(Map<String, String> config) {
         return Database.of(Objects.toString(config.get(DatabaseOptions.URL), "").strip())
                 .identifiers();

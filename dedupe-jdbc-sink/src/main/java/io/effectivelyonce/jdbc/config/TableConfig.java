@@ -19,7 +19,7 @@ import java.util.Set;
  * @param tables maps topics to tables
  * @param fields the fields of the value that are written; empty for all
  * @param deletes how rows are deleted; empty if they aren't
- * @param guard ensures that only newer versions are written; empty if all events are
+ * @param guard the settings that let only newer versions be written; empty if events are written regardless of versions
  * @param create whether a missing table is created
  * @param evolve whether a missing column is added
  * @param onMissingRow what happens to an update that finds no row; empty to ignore it
@@ -45,7 +45,7 @@ public record TableConfig(
         boolean replica,
         TransactionPerEvent transactionPerEvent) {
 
-    /** What a record does to its row if it isn't a deletion. */
+    /** The way in which a record that isn't a deletion changes its row. */
     public enum InsertMode {
         /** The row must be new. */
         INSERT,
@@ -59,18 +59,18 @@ public record TableConfig(
     public enum KeyMode {
         /** Rows have no key. */
         NONE,
-        /** Topic, partition and offset. */
+        /** The key consists of the topic, partition and offset of the record. */
         KAFKA,
-        /** The record key, or fields of it. */
+        /** The key is the record key, or fields of the record key. */
         RECORD_KEY,
-        /** Fields of the record value. */
+        /** The key consists of fields of the record value. */
         RECORD_VALUE,
-        /** Headers. */
+        /** The key consists of headers of the record. */
         RECORD_HEADER
     }
 
     /**
-     * How rows are deleted.
+     * The settings for deleting rows.
      *
      * @param flag the column that marks a row as deleted; empty if the row itself is deleted
      * @param whenFrom where a record other than a tombstone shows that it is a deletion
@@ -79,16 +79,19 @@ public record TableConfig(
     public record Deletes(Optional<String> flag, Selector whenFrom, Set<String> whenIn) {}
 
     /**
-     * Ensures that only newer versions are written.
+     * The settings that let a record change its row only if the record has a higher version than the row.
      *
      * @param from where a record carries its version
-     * @param column the column that stores it
+     * @param column the column that stores the version
      * @param table the table that stores the versions of deleted rows
      * @param create whether that table is created if it is missing
      */
     public record Guard(Selector from, String column, TableName table, boolean create) {}
 
-    /** Whether rows are actually deleted, so that their versions have to be stored. */
+    /**
+     * Returns whether the versions of deleted rows are stored in the guard table, which is necessary with versions and hard
+     * deletes.
+     */
     public boolean remembersDeleted() {
         return guard.isPresent()
                 && deletes.filter(deletion -> deletion.flag().isEmpty()).isPresent();

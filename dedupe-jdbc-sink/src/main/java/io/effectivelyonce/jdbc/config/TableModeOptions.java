@@ -14,7 +14,9 @@ import java.util.Set;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 
-/** The options that determine which row an event changes. They have the same names as in other JDBC sinks. */
+/**
+ * The options of table mode, which determine the row that an event changes. They have the same names as in other JDBC sinks.
+ */
 public final class TableModeOptions {
     public static final String INSERT_MODE = "insert.mode";
     public static final String PK_MODE = "pk.mode";
@@ -59,7 +61,7 @@ public final class TableModeOptions {
 
     private TableModeOptions() {}
 
-    /** Whether a configuration uses table mode instead of statements. */
+    /** Returns whether a configuration uses table mode instead of statements. */
     static boolean isChosen(OptionValues options) {
         return !options.isSet(StatementOptions.STATEMENTS) && ALL.stream().anyMatch(options::isConfigured);
     }
@@ -204,7 +206,7 @@ public final class TableModeOptions {
                 options.getChoice(TransactionPerEvent.OPTION, TransactionPerEvent.class));
     }
 
-    /** Maps topics to tables. */
+    /** Returns the mapping from topics to tables. */
     static TableNameFormat tables(OptionValues options) {
         return new TableNameFormat(
                 options.text(TABLE_NAME_FORMAT),

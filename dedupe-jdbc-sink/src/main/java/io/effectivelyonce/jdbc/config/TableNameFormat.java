@@ -25,7 +25,7 @@ public final class TableNameFormat {
     private final IdentifierSyntax syntax;
     private final Map<String, TableName> known = new HashMap<>();
 
-    /** The topic of each table whose name contains only a part of the topic. */
+    /** For each table whose name contains only a part of its topic, this map has the whole topic. */
     private final Map<TableName, String> shortened = new HashMap<>();
 
     /**
@@ -39,16 +39,16 @@ public final class TableNameFormat {
         this.database = syntax.qualifiesByDatabase() ? Optional.empty() : database;
     }
 
-    /** Whether all topics are written to one table. */
+    /** Returns whether all topics are written to one table. */
     public boolean constant() {
         return !format.contains("${");
     }
 
     /**
-     * The table for a topic.
+     * Returns the table for a topic.
      *
-     * @throws IllegalArgumentException if that isn't a valid name of a table, or if another topic has the same table because only a part of
-     *     each topic is used
+     * @throws IllegalArgumentException if that isn't a valid name of a table, or if another topic has the same table because
+     *     only a part of each topic is used
      */
     public synchronized TableName of(String topic) {
         TableName table = known.get(topic);
@@ -59,7 +59,10 @@ public final class TableNameFormat {
         return table;
     }
 
-    /** The first part of a remedy for a table that can't be created, if a dot in its topic has made a schema; else empty. */
+    /**
+     * Returns the beginning of a remedy for a table that can't be created because a dot in its topic was read as a schema
+     * name. Returns an empty string for any other table.
+     */
     public String remedyForDots(TableName table) {
         return table.parts().size() == SCHEMA_AND_TABLE && !constant() && !format.contains(".")
                 ? "a dot in the topic has made " + table.parts().get(0) + " a schema. Set "
@@ -70,13 +73,14 @@ public final class TableNameFormat {
                 : "";
     }
 
-    /** The name of a field's column in the database. */
+    /** Returns the name of a field's column in the database. */
     public String column(String name) {
         return quoted ? name : name.toLowerCase(Locale.ROOT);
     }
 
     private TableName parse(String topic) {
-        // only the format may name a database: that in Debezium's topics is the source, which may be on the same server
+        // Only the format may name a MySQL database. The database in a topic of Debezium is the source, which
+        // may be on the same server.
         int most = syntax.qualifiesByDatabase()
                 ? Math.min(SCHEMA_AND_TABLE, parts(topic, "table").size())
                 : SCHEMA_AND_TABLE;
@@ -97,7 +101,10 @@ public final class TableNameFormat {
         return table;
     }
 
-    /** Two sources may have tables with the same name, whose rows must not overwrite each other. */
+    /**
+     * Refuses two topics that map to the same table because a name was shortened. Two source databases may have tables with
+     * the same name, whose rows must not overwrite each other.
+     */
     private void demandOneTopic(String topic, TableName table, boolean isShortened) {
         String other = isShortened
                 ? known.entrySet().stream()

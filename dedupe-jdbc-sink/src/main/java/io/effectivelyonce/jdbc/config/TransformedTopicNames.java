@@ -17,8 +17,8 @@ final class TransformedTopicNames {
     private TransformedTopicNames() {}
 
     /**
-     * The name of each topic after all transforms. Empty if that isn't certain, if topics are given as a pattern, or if records are read from
-     * dead letter queues.
+     * Returns the name of each topic after all transforms. Returns empty if that isn't certain, if topics are given as a
+     * pattern, or if records are read from dead letter queues.
      */
     static List<String> in(Map<String, String> config) {
         if (RedriveOptions.isEnabled(config)) {
@@ -35,12 +35,12 @@ final class TransformedTopicNames {
             }
             return topics;
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
-            // an invalid expression of a router, which Connect reports
+            // A RegexRouter has an invalid expression or replacement, which Connect itself reports.
             return List.of();
         }
     }
 
-    /** How a transform changes topic names; empty if that depends on the record. */
+    /** Returns how a transform changes topic names; empty if that depends on the record. */
     private static Optional<UnaryOperator<String>> renaming(Map<String, String> config, String prefix) {
         String type = config.getOrDefault(prefix + "type", "");
         if (type.equals(KAFKA + "RegexRouter") && !config.containsKey(prefix + "predicate")) {

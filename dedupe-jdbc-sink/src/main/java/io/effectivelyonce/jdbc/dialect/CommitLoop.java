@@ -14,8 +14,9 @@ import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Lets the server commit events one by one, and wait for its disk and its standbys only once for all of them. Each use begins with a
- * transaction that looks at the database, and ends with {@link #commitEach}. Both reach the same server, also behind a pooler.
+ * A loop on the server that commits events one by one, and waits for the disk and the standbys only once for all of them.
+ * Each use begins with a transaction that only reads, and ends with {@link #commitEach}. Both steps reach the same server,
+ * even behind a connection pooler.
  */
 public interface CommitLoop {
     /**
@@ -23,7 +24,7 @@ public interface CommitLoop {
      *
      * @param id the id to claim, if events are claimed
      * @param day the day of the event, if claims have one
-     * @param progress takes the place of the claim if events are not claimed
+     * @param progress the change to the offsets table that shows that the event was committed, if events are not claimed
      */
     record Event(
             Optional<EventId> id,
@@ -35,18 +36,28 @@ public interface CommitLoop {
     /** Changes a row of the offsets table. The event is not committed unless the row has the value {@code before}. */
     record Progress(TopicPartition row, long before, long after) {}
 
-    /** Begins the transaction that looks. It reads offsets and claims, and returns the ids without a claim as new, but writes neither. */
+    /**
+     * Begins the transaction that precedes the loop. It reads offsets and claims, and returns the ids without a claim as
+     * new, but it writes neither claims nor offsets.
+     */
     TransactionStart start();
 
-    /** Gives rows of the offsets table this even value. A loop that is still running on them ends before its next event. */
+    /**
+     * Sets the progress counters in these rows of the offsets table to this even value. An earlier loop that is still
+     * running on these rows then ends before its next event.
+     */
     void startProgress(Set<TopicPartition> rows, long value) throws DatabaseException;
 
-    /** Makes the values of these rows odd, which ends a loop that is still running on them, and returns the values. */
+    /**
+     * Makes the progress counters in these rows odd, which ends a loop that is still running on these rows, and returns the
+     * counters.
+     */
     Map<TopicPartition, Long> stopProgress(Set<TopicPartition> rows) throws DatabaseException;
 
     /**
-     * Commits the current transaction, then the events in their order, and then the offsets. When it returns, all that is durable, and so
-     * is everything that the current transaction has seen. If it fails, some of the first events may be committed without being durable.
+     * Commits the current transaction, then the events in their order, and then the offsets. When it returns, all these
+     * commits are durable, and so is everything that the current transaction has seen. If it fails, some of the first events
+     * may be committed without being durable.
      *
      * <p>The loop ends early when it has run for a tenth of a second, and before an event that it can't write as planned.
      *

@@ -15,15 +15,15 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
 
-/** What the sink asks of a kind of database. An instance serves one configuration. */
+/** The operations of the sink that differ between PostgreSQL and MySQL. An instance serves one configuration. */
 public interface Dialect {
-    /** Empty if no events are claimed. */
+    /** Returns the claims table, or empty if events are not claimed. */
     Optional<ClaimsTable> claimsTable();
 
-    /** Empty if no offsets are stored. */
+    /** Returns the offsets table, or empty if offsets are not stored in the database. */
     Optional<OffsetsTable> offsetsTable();
 
-    /** Checks these two tables, and creates them if that is allowed. */
+    /** Checks the claims table and the offsets table, and creates them if that is allowed. */
     default void prepareOwnTables(Connection connection, boolean connectedBefore) throws DatabaseException {
         if (claimsTable().isPresent()) {
             claimsTable().get().prepare(connection, connectedBefore, OffsetsTable.traces(connection, offsetsTable()));
@@ -34,29 +34,35 @@ public interface Dialect {
     }
 
     /**
-     * Checks everything that the configuration names, and makes a new connection ready to write.
+     * Checks all tables and statements that the configuration names, and makes a new connection ready to write.
      *
      * @param others opens further connections
-     * @param connectedBefore whether this task has opened a session before; if so, missing tables aren't replaced by empty ones
+     * @param connectedBefore whether this task has opened a session before; if so, missing tables aren't replaced by empty
+     *     ones
      */
     WriteSession open(Connection connection, RefreshableConnectionConfig others, boolean connectedBefore)
             throws SQLException, DatabaseException;
 
-    /** How a connection for {@link #open} is made. */
+    /** Returns the settings for the connection that is passed to {@link #open}. */
     default ConnectionConfig forWriting(ConnectionConfig connection) {
         return connection;
     }
 
-    /** Lets the server check the statements, and executes none. Must be called outside of transactions. */
+    /** Lets the server check the statements, and executes none. This method must be called outside of transactions. */
     Statements describe(Connection connection) throws DatabaseException;
 
-    /** The operations of table mode, which must be configured. Tables are created and altered on other connections. */
+    /**
+     * Returns the operations of table mode, which must be configured. Tables are created and altered on other connections.
+     */
     TableModeContext tables(Connection connection, ConnectionFactory others);
 
-    /** Begins transactions that only claim events, and which the connection commits. */
+    /**
+     * Returns the start of transactions that only claim events, without running statements. The caller commits them on the
+     * connection.
+     */
     TransactionStart claimsOnly(Connection connection) throws SQLException;
 
-    /** Adds the problems of the statements, and those that only this database has, to a validation. */
+    /** Adds the problems of the statements, and the problems that are specific to this database, to a validation. */
     void validate(DatabaseCheck check, Connection connection) throws SQLException;
 
     /** Gives the current transaction short time limits, because an operator waits for its result. */

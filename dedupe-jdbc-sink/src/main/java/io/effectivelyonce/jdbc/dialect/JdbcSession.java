@@ -15,7 +15,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 
-/** A session on one connection. */
+/** The part of a write session that is the same for all databases. A session uses one JDBC connection. */
 public abstract class JdbcSession implements WriteSession {
     protected final Connection connection;
     private final DatabaseKind kind;
@@ -56,7 +56,10 @@ public abstract class JdbcSession implements WriteSession {
         T run() throws SQLException, DatabaseException;
     }
 
-    /** Empty if it fails; the next write then meets the cause and reports it. */
+    /**
+     * Runs a query in a transaction of its own. Returns empty if the query fails; the next write then fails for the same
+     * cause and reports it.
+     */
     protected <T> Optional<T> lookUp(Lookup<T> lookup) {
         try {
             beginLookUp();

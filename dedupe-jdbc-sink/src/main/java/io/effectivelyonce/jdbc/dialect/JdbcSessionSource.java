@@ -42,7 +42,7 @@ public final class JdbcSessionSource implements SessionSource {
         WriteSession ready = null;
         try {
             opened = ConnectionFactory.connect(dialect.forWriting(connectionConfig.current()));
-            // at once, so that another thread can close it if a later step hangs
+            // The connection is published at once, so that another thread can close it if a later step hangs.
             connection = opened;
             if (stopped) {
                 inBackground(Sql::abortQuietly);
@@ -70,7 +70,7 @@ public final class JdbcSessionSource implements SessionSource {
         inBackground(finishStatement ? Sql::abortQuietly : this::cancelAndAbort);
     }
 
-    /** While it connects to a server that doesn't answer, the driver reacts only to an interrupt. */
+    /** While it connects to a server that doesn't respond, the driver reacts only to an interrupt. */
     private synchronized void interruptConnecting() {
         if (connecting != null) {
             connecting.interrupt();

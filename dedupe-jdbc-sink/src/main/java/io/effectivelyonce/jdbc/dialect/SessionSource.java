@@ -2,7 +2,10 @@ package io.effectivelyonce.jdbc.dialect;
 
 import io.effectivelyonce.database.DatabaseException;
 
-/** Opens the sessions of one writer, one after the other. Other threads may end them, and don't wait for the server when they do. */
+/**
+ * Opens the sessions of one writer, one after the other. Other threads may end a session, and don't have to wait for the
+ * server to do so.
+ */
 public interface SessionSource {
     /**
      * Opens a session.

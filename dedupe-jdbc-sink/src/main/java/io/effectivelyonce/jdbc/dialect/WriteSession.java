@@ -14,19 +14,23 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * All that a writer asks of a database. The sink's own tables exist and have the right columns, and the server has accepted every statement.
- * {@link JdbcSession} does it on a connection, and the simulation in memory.
+ * The operations that a writer needs from a database. When a session exists, the sink's own tables exist and have the right
+ * columns, and the server has accepted every statement. {@link JdbcSession} implements the operations on a connection, and
+ * the simulation implements them in memory.
  */
 public interface WriteSession extends AutoCloseable {
-    /** Begins each transaction. */
+    /** Returns the step that begins each transaction and claims its events. */
     TransactionStart start();
 
     Statements statements();
 
-    /** Writes rows in table mode; empty otherwise. */
+    /** Returns the writer for table mode, or empty if the sink runs statements. */
     Optional<TableWriter> tables();
 
-    /** The rows that say where the consumer began, in the current transaction. There must be an offsets table. */
+    /**
+     * Returns the rows of the offsets table that say at which offset the consumer began in each partition. They are accessed
+     * in the current transaction. The sink must have an offsets table.
+     */
     PartitionStarts.Rows starts();
 
     void commit() throws DatabaseException;
@@ -44,51 +48,74 @@ public interface WriteSession extends AutoCloseable {
 
     boolean closed();
 
-    /** Asks the server to cancel the statement of a connection that has broken, and doesn't wait. Never called for a COMMIT. */
+    /**
+     * Asks the server to cancel the statement of a connection that has broken, and doesn't wait. This method is never called
+     * for a COMMIT.
+     */
     default void cancelAbandoned() {}
 
     @Override
     void close();
 
-    /** A value that changes whenever a task of the consumer writes. Must be called between transactions. */
+    /**
+     * Returns a value that changes whenever a task of the consumer writes. This method must be called between transactions.
+     */
     Optional<String> progress();
 
-    /** Whether an event would have another result if it shared its transaction. Asked for each event before each transaction. */
+    /**
+     * Returns whether an event would have another result if it shared its transaction. The writer calls this method for each
+     * event before each transaction.
+     */
     default boolean needsOwnTransaction(Optional<RowChange> row, List<StatementRun> runs) {
         return false;
     }
 
-    /** Whether an event may not share its transaction, and {@link #loop} is to commit it. */
+    /** Returns whether an event may not share its transaction, and {@link #loop} is to commit it. */
     default boolean needsOwnCommit(Optional<RowChange> row) {
         return false;
     }
 
-    /** Empty if the server has no such loop, or the sink has no offsets table. */
+    /**
+     * Returns the loop that commits events one by one on the server. Returns empty if the server doesn't support such a
+     * loop, or if the sink has no offsets table.
+     */
     default Optional<CommitLoop> loop() {
         return Optional.empty();
     }
 
-    /** What the operator should know about this database. */
+    /** Returns a warning about this database that the task logs for the operator, if there is one. */
     default Optional<String> warning() {
         return Optional.empty();
     }
 
-    /** The changes that are known to need the change of another row, each with the reason. Must be called between transactions. */
+    /**
+     * The changes that are known to need the change of another row, each with the reason. This method must be called between
+     * transactions.
+     */
     default Map<RowChange, WaitReason> blocked(List<RowChange> changes) {
         return Map.of();
     }
 
-    /** Removes outdated rows of changes that wait for unique values, commits, and returns those changes. Must be called between transactions. */
+    /**
+     * Deletes the outdated rows of changes that are waiting for a unique value to become free, commits, and returns those
+     * changes. This method must be called between transactions.
+     */
     default List<RowChange> removeOutdated(List<RowChange> changes) {
         return List.of();
     }
 
-    /** Whether it is known that an event gives no value to the column or key which refused it. Must be called between transactions. */
+    /**
+     * Returns whether it is known that an event provides no value for the column or key whose constraint has failed. This
+     * method must be called between transactions.
+     */
     default boolean givesNoValue(Optional<RowChange> row, List<StatementRun> runs, DatabaseException failure)
             throws SQLException {
         return false;
     }
 
-    /** Warns of other connectors with the same consumer, if the server shows them. Must be called between transactions. */
+    /**
+     * Warns of other connectors with the same consumer, if the server shows them. This method must be called between
+     * transactions.
+     */
     default void warnOfSharedConsumer() {}
 }

@@ -23,12 +23,12 @@ import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
  * Reads the time of an event from its content. A claim is found again only if this time is the same on every redelivery. The
- * record's timestamp isn't: a record that is produced again gets another one.
+ * record's timestamp doesn't qualify: a record that is produced again gets another one.
  */
 public final class EventTimeExtractor {
     private static final String IN_ID = "uuidv7";
 
-    /** Accepts what {@link #parse(String)} does, and also null and an empty string. */
+    /** Accepts the texts that {@link #parse(String)} accepts, and also null and an empty string. */
     public static final ConfigDef.Validator VALIDATOR = (key, value) -> {
         if (isInId(String.valueOf(value))) {
             return;
@@ -48,7 +48,7 @@ public final class EventTimeExtractor {
     private static final Instant FIRST = Instant.parse("0001-01-01T00:00:00Z");
     private static final Instant LAST = Instant.parse("9999-12-31T00:00:00Z");
 
-    /** No clock or time zone is wrong by more than this. */
+    /** An event time may lie this far in the future, which covers any wrong clock or time zone. */
     private static final Duration AHEAD = Duration.ofDays(7);
 
     private static final String REMEDY = "; repair the record, or set event.time.from to where its time is";
@@ -70,16 +70,16 @@ public final class EventTimeExtractor {
         return new EventTimeExtractor(isInId(text) ? Optional.empty() : Optional.of(Selector.parse(text)), clock);
     }
 
-    /** Whether the option names the time inside the event id. */
+    /** Returns whether the option names the time inside the event id. */
     public static boolean isInId(String text) {
         return text.equalsIgnoreCase(IN_ID);
     }
 
     /**
-     * The time of an event.
+     * Returns the time of an event.
      *
      * @param id the event id if it is a UUID
-     * @throws RecordException if there is none, or none that can be right
+     * @throws RecordException if the event has no time, or a time that cannot be right
      */
     public Instant of(SinkRecord record, Optional<UUID> id) {
         Instant time = selector.isPresent() ? at(selector.get(), record) : inside(id);

@@ -7,13 +7,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The key by which the executions of a statement are sorted. The order is the same in every task: first null and missing values,
- * then numbers by value, then everything else as text.
+ * The key by which the executions of a statement are sorted. The order is the same in every task: first null and missing
+ * values, then numbers by value, then everything else as text.
  *
- * @param parts a {@link BigDecimal} or a string for each selector of {@code order.by}; null for null
+ * @param parts a {@link BigDecimal} or a string for each selector of {@code order.by}; null if the selected value is null or
+ *     missing
  */
 public record SortKey(List<Comparable<?>> parts) implements Comparable<SortKey> {
-    /** The key for statements without {@code order.by}: all are equal. */
+    /** All executions of a statement without {@code order.by} have this key, so sorting keeps their order. */
     public static final SortKey NONE = new SortKey(List.of());
 
     public static SortKey of(List<SelectedValue> values) {

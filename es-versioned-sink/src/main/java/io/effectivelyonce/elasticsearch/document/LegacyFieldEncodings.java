@@ -18,8 +18,9 @@ import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.data.Time;
 
 /**
- * Other forms of logical types, for existing fields that refuse the usual one. The first release made such fields: it wrote Debezium's types as
- * the numbers, strings, bytes and structs that they consist of. Other sinks do so too.
+ * Encodes values of logical types for existing index fields whose mapping refuses the normal encoding. Such fields were
+ * created by the first release or by other sinks, which write the types of Debezium as the raw numbers, strings, bytes and
+ * structs that they consist of.
  */
 final class LegacyFieldEncodings {
     private static final Set<String> TEXT = Set.of("text", "keyword", "match_only_text", "wildcard");
@@ -27,7 +28,10 @@ final class LegacyFieldEncodings {
 
     private LegacyFieldEncodings() {}
 
-    /** The rule for values of this schema, if the field needs one. It returns the value itself to keep the usual form. */
+    /**
+     * Returns the conversion that this field needs for values of the schema, if it needs one. A conversion returns its
+     * argument to keep the normal encoding.
+     */
     static Optional<UnaryOperator<Object>> of(Schema schema, MappedField field) {
         UnaryOperator<Object> plain = value -> new SchemaAndValue(null, value);
         return switch (LogicalType.of(schema)) {

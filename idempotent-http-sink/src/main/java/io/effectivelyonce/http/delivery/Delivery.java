@@ -16,11 +16,14 @@ import java.util.Set;
  * {@link System#nanoTime()}.
  */
 final class Delivery {
-    /** What counts only the first time that it happens to a record. */
+    /** Things that can happen to a record repeatedly, but that the sink counts or reacts to only the first time. */
     enum Once {
         FAILURE,
         TOO_OLD,
-        /** The receiver may have to be asked several times about one unknown outcome. */
+        /**
+         * The outcome of the request was unknown. This is counted once, although the sink may have to query {@code
+         * reconcile.url} several times.
+         */
         UNKNOWN,
         /** If the request also fails with new credentials, expired ones weren't the cause. */
         NEW_CREDENTIALS,

@@ -45,7 +45,11 @@ final class EventClaims {
                 record);
     }
 
-    /** A dead letter is recorded for the connector that first rejected it, or a replay of that connector would send it again. */
+    /**
+     * Returns the name of the connector that first sent the record to the dead letter queue. A re-drive records its request
+     * in the delivery table under that name. Otherwise that connector would find no row for the event during a replay, and
+     * would send the request again.
+     */
     private String firstConnector(SinkRecord record) {
         Iterator<Header> names = record.headers().allWithName(FAILED_CONNECTOR);
         return names.hasNext() ? String.valueOf(names.next().value()) : consumer;

@@ -20,7 +20,7 @@ import java.util.Optional;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 
-/** The rows of a consumer in the delivery table, as an operator reads and changes them. */
+/** Reads and changes the rows of one consumer in the delivery table on behalf of the CLI. */
 public final class DeliveryTableInspector implements DedupeTable, RequestsInDoubt, AutoCloseable {
     private static final String IN_DOUBT =
             "(status = 'unknown' OR (status = 'sending' AND lease_until < current_timestamp(6)))";

@@ -7,13 +7,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The table of a library that the source can't poll as it is configured, recognised by its columns.
+ * A warning that the table is the outbox of a framework (Spring Modulith, CAP or Eventuate) and cannot be polled as
+ * configured. The framework is recognised by the names of the columns.
  *
  * @param warning what goes wrong, and the way that works
  * @param losesEvents whether the configuration loses events for certain while the library runs
  */
 public record FrameworkOutboxWarning(String warning, boolean losesEvents) {
-    /** Empty for any other table. */
+    /** Returns the warning for the table, or empty if the table belongs to none of these frameworks. */
     public static Optional<FrameworkOutboxWarning> of(OutboxTable<?> table, SourceConfig config) {
         return springModulith(table).or(() -> cap(table)).or(() -> eventuateWithDatabaseIds(table, config));
     }

@@ -25,12 +25,12 @@ public final class ChoiceValidator implements NormalizingValidator, ConfigDef.Re
         return of(Stream.of(type.getEnumConstants()).map(ChoiceValidator::word).toArray(String[]::new));
     }
 
-    /** How a configuration writes a constant. */
+    /** Returns the word that stands for an enum constant in a configuration. */
     public static String word(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT);
     }
 
-    /** The constant that the value of an option names. */
+    /** Returns the constant that the value of an option names. */
     public static <E extends Enum<E>> E parse(Class<E> type, String key, Object value) {
         String word = String.valueOf(value);
         of(type).ensureValid(key, word);

@@ -15,14 +15,15 @@ public final class ConfigRefresher {
     private volatile boolean refused;
     private boolean readable = true;
 
-    /** To be called when a server has refused credentials or a certificate. Thread-safe. */
+    /** This method must be called when a server has refused credentials or a certificate. This method is thread-safe. */
     public void refused() {
         refused = true;
     }
 
     /**
-     * Reads the configuration if there was a refusal since the last call. Empty if there was none, or if the configuration can't be read.
-     * To be called by the task thread, because only that may request the configuration from Connect.
+     * Reads the configuration if there was a refusal since the last call. Returns empty if there was none, or if the
+     * configuration can't be read. Only the task thread may call this method, because no other thread may request the
+     * configuration from Connect.
      */
     public <T> Optional<T> readIfRefused(Supplier<T> configuration) {
         if (!refused) {
@@ -34,7 +35,7 @@ public final class ConfigRefresher {
             readable = true;
             return read;
         } catch (RuntimeException e) {
-            if (readable) { // the exception's message might contain resolved secrets
+            if (readable) { // The exception's message is left out, because it might contain resolved secrets.
                 LOG.warn(
                         "The configuration could not be read again ({}); the task continues with the previous one."
                                 + " Check what the config providers return.",

@@ -8,8 +8,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * What a connector does with the options of other vendors' connectors, which Connect would silently ignore. A key may end in
- * {@code *} for any text; such a pattern covers neither the connector's own options nor keys that have a rule of their own.
+ * The rules for the options of other vendors' connectors, which Connect would silently ignore. A key may end in {@code *}
+ * for any text; such a pattern covers neither the connector's own options nor keys that have a rule of their own.
  */
 public final class ForeignOptions {
     /** Finds the problem with a key that a configuration sets. */
@@ -34,7 +34,7 @@ public final class ForeignOptions {
         return alias(key, option, value -> value);
     }
 
-    /** Adds another name of an option, with other values. */
+    /** Adds an alias whose values have to be converted to those of the option. */
     public ForeignOptions alias(String key, String option, UnaryOperator<String> conversion) {
         aliases.put(key, new Alias(option, conversion));
         return checked(
@@ -46,7 +46,7 @@ public final class ForeignOptions {
                         : Optional.of("differs from " + option + "; remove one of the two"));
     }
 
-    /** Adds options that don't affect what is written. They are accepted with a warning. */
+    /** Adds options that don't affect the data that the connector writes. They are accepted with a warning. */
     public ForeignOptions ignored(String why, String... keys) {
         for (String key : keys) {
             rules.put(key, new Rule((name, props) -> Optional.empty(), Optional.of(why)));
@@ -65,7 +65,7 @@ public final class ForeignOptions {
         return this;
     }
 
-    /** The message of {@link #refused}; empty if the value is accepted. */
+    /** Returns the message for a {@linkplain #refused refused} option, or empty if the value is accepted. */
     public static Optional<String> refusal(String value, String remedy, String... accepted) {
         if (value.isBlank() || Stream.of(accepted).anyMatch(value.trim()::equalsIgnoreCase)) {
             return Optional.empty();
@@ -74,7 +74,7 @@ public final class ForeignOptions {
         return Optional.of("not supported here" + unless + "; " + remedy + ". Remove this option");
     }
 
-    /** All keys and patterns. */
+    /** Returns all keys and patterns that have a rule. */
     public Set<String> keys() {
         return Set.copyOf(rules.keySet());
     }
@@ -94,7 +94,7 @@ public final class ForeignOptions {
         return used;
     }
 
-    /** Sets those options. */
+    /** Copies the value of each alias to its option, unless the option itself is set. */
     public void resolveAliases(Map<String, String> props) {
         aliasesIn(props)
                 .forEach((option, key) -> props.put(
@@ -102,7 +102,7 @@ public final class ForeignOptions {
                         aliases.get(key).conversion().apply(props.get(key).trim())));
     }
 
-    /** The problem with a key of a configuration whose aliases are resolved. */
+    /** Returns the problem with a key of a configuration whose aliases are resolved. */
     public Optional<String> problem(String key, Map<String, String> props) {
         return rule(key).flatMap(rule -> rule.check().problem(key, props));
     }

@@ -29,8 +29,8 @@ public final class Misspellings {
     }
 
     /**
-     * @param families first words, up to a dot, that only the plugin's keys have: an unknown key that starts with one is refused, however
-     *     different it is from all known keys
+     * @param families the first words, up to a dot, that only the plugin uses; an unknown key that starts with such a word
+     *     is refused even if it resembles no known key
      */
     public Misspellings(Set<String> ours, Predicate<String> othersKey, Set<String> families) {
         this.ours = Set.copyOf(ours);
@@ -51,7 +51,7 @@ public final class Misspellings {
         return problems;
     }
 
-    /** A warning for each unknown key. */
+    /** Returns a warning for each unknown key. */
     public List<String> warnings(Set<String> keys) {
         return keys.stream()
                 .filter(this::isUnknown)
@@ -70,18 +70,19 @@ public final class Misspellings {
                 .filter(known ->
                         Math.abs(key.length() - known.length()) <= maxDistance && distance(key, known) <= maxDistance)
                 .min(Comparator.comparingInt((String known) -> firstWord(known).equals(firstWord(key)) ? 0 : 1)
-                        .thenComparingInt(known -> known.startsWith(key + ".") ? 0 : 1) // only its end is missing
+                        .thenComparingInt(known ->
+                                known.startsWith(key + ".") ? 0 : 1) // The user has left out only the end of the key.
                         .thenComparingInt(known -> distance(key, known))
                         .thenComparing(known -> known));
     }
 
-    /** The part of a key before its first dot. */
+    /** Returns the part of a key before its first dot. */
     public static String firstWord(String key) {
         int dot = key.indexOf('.');
         return dot < 0 ? key : key.substring(0, dot);
     }
 
-    /** Whether Connect itself reads this key of a connector. */
+    /** Returns whether Connect itself reads this key of a connector. */
     public static boolean belongsToConnect(String key) {
         return Set.of(
                                 "name",
@@ -97,7 +98,7 @@ public final class Misspellings {
                         + "|key\\.converter|value\\.converter|header\\.converter|connector|config)(\\..+)?");
     }
 
-    /** The optimal string alignment distance, in which a swap of two adjacent letters counts as one change. */
+    /** Returns the optimal string alignment distance, in which a swap of two adjacent letters counts as one change. */
     private static int distance(String a, String b) {
         int[][] d = new int[a.length() + 1][b.length() + 1];
         for (int i = 0; i <= a.length(); i++) {
@@ -116,14 +117,20 @@ public final class Misspellings {
         return d[a.length()][b.length()];
     }
 
-    /** Whether two words differ only in case and punctuation, and by at most two letters that are at most half of the shorter word. */
+    /**
+     * Returns whether two words differ only in case and punctuation, and by at most two letters that are at most half of the
+     * shorter word.
+     */
     public static boolean areSimilarWords(String word, String other) {
         String a = word.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}]", "");
         String b = other.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}]", "");
         return distance(a, b) <= Math.min(NEAR, Math.min(a.length(), b.length()) / 2);
     }
 
-    /** Whether two names of fields differ only in case, underscores and hyphens, or, if they aren't short, also by one letter. */
+    /**
+     * Returns whether two names of fields differ only in case, underscores and hyphens, or, if they aren't short, also by
+     * one letter.
+     */
     public static boolean areAlike(String name, String other) {
         String a = name.toLowerCase(Locale.ROOT).replaceAll("[-_]", "");
         String b = other.toLowerCase(Locale.ROOT).replaceAll("[-_]", "");

@@ -11,7 +11,7 @@ public final class OptionGroup {
     private final String name;
     private int order;
 
-    /** Begins a group, or continues the one with this name. */
+    /** Begins a group, or continues the existing group with this name. */
     public OptionGroup(ConfigDef definitions, String name) {
         this.definitions = definitions;
         this.name = name;
@@ -60,7 +60,7 @@ public final class OptionGroup {
         return add(key, ConfigDef.Type.STRING, words.get(0), validator, importance, documentation);
     }
 
-    /** Adds an option for the name of something, which can't be empty. */
+    /** Adds an option for a name, such as that of a column. The value must not be empty. */
     public OptionGroup name(String key, String defaultValue, Importance importance, String documentation) {
         return add(key, ConfigDef.Type.STRING, defaultValue, new ConfigDef.NonEmptyString(), importance, documentation);
     }

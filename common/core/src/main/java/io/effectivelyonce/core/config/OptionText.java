@@ -4,16 +4,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Reads options that may be invalid, for the checks that run before a configuration is parsed. */
+/** Reads keys that have no definition in the plugin, such as Connect's own keys or those of another connector. */
 public final class OptionText {
     private OptionText() {}
 
-    /** The value without spaces around it; empty if the option isn't set. */
+    /** Returns the value without spaces around it; empty if the option isn't set. */
     public static String text(Map<String, String> props, String key) {
         return props.getOrDefault(key, "").trim();
     }
 
-    /** The elements of a list that aren't empty. */
+    /** Returns the elements of a list that aren't empty. */
     public static List<String> list(Map<String, String> props, String key) {
         return split(text(props, key));
     }

@@ -5,14 +5,14 @@ import java.util.function.Consumer;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 
-/** Accepts the text that a parser accepts, and no value at all. */
+/** Creates validators that accept an option if a parser accepts its text, or if the option has no value. */
 public final class ParsingValidator {
     private ParsingValidator() {}
 
     /**
-     * A validator for a string option.
+     * Returns a validator for a string option.
      *
-     * @param description what valid values are, for the reference
+     * @param description describes the valid values in the reference documentation
      * @param parser throws {@link IllegalArgumentException} with the reason
      */
     public static ConfigDef.Validator of(String description, Consumer<String> parser) {

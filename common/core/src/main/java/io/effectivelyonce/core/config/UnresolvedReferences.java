@@ -11,15 +11,19 @@ import java.util.regex.Pattern;
  * worker has no provider of that name or the provider doesn't know the key. Any other message about the value would mislead.
  */
 public final class UnresolvedReferences {
-    /** A colon in the time pattern or the default of a template's placeholder doesn't make it a reference. */
+    /**
+     * Matches a reference to a config provider. A template's placeholder doesn't match, even if its time pattern or its
+     * default contains a colon.
+     */
     private static final Pattern REFERENCE = Pattern.compile("\\$\\{(?!timestamp\\.)([^}:?]+):[^}]*}");
 
     private UnresolvedReferences() {}
 
     /**
-     * The keys whose value contains a reference, each with its error message. The message names the reference, never the rest of the value.
+     * The keys whose value contains a reference, each with its error message. The message names the reference, never the
+     * rest of the value.
      *
-     * @param ours which keys to look at
+     * @param ours selects the keys that are checked
      */
     public static Map<String, String> in(Map<String, String> config, Predicate<String> ours) {
         Map<String, String> problems = new TreeMap<>();

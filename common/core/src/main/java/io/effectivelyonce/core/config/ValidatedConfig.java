@@ -30,7 +30,7 @@ public final class ValidatedConfig {
                 .addErrorMessage(message.contains(key) ? message : key + ": " + message);
     }
 
-    /** Replaces the problems of a key with this one, because they follow from it. */
+    /** Replaces the problems of a key with a new problem that is their cause. */
     public void problemInstead(String key, String message) {
         if (byKey.containsKey(key)) {
             byKey.get(key).errorMessages().clear();
@@ -38,7 +38,7 @@ public final class ValidatedConfig {
         problem(key, message);
     }
 
-    /** Moves the problems of a key to the one under which its value was configured. */
+    /** Moves the problems of an option to the alias under which the user has set the option. */
     public void move(String from, String to) {
         if (hasProblem(from)) {
             List<String> messages = List.copyOf(byKey.get(from).errorMessages());

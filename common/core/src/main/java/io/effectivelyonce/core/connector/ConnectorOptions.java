@@ -29,10 +29,10 @@ import org.slf4j.LoggerFactory;
 public abstract class ConnectorOptions {
     private static final Logger LOG = LoggerFactory.getLogger(ConnectorOptions.class);
 
-    /** New definitions of all options, including those whose names depend on the configuration. */
+    /** Creates the definitions of all options, including those whose names depend on the configuration. */
     public abstract ConfigDef definitions(Map<String, String> props);
 
-    /** The options of other vendors' connectors. */
+    /** Returns the options of other vendors' connectors. */
     public abstract ForeignOptions foreign();
 
     /** States the rules between options, which the definitions of single options can't check. Some of the values may be invalid. */
@@ -47,17 +47,22 @@ public abstract class ConnectorOptions {
     /** Returns the likely mistakes in a valid configuration. */
     protected abstract List<String> warnings(OptionValues values);
 
-    /** Whether the connector reads or checks a key that has no definition. */
+    /** Returns whether the connector reads or checks a key that has no definition. */
     protected boolean reads(String key) {
         return false;
     }
 
-    /** Whether spaces or empty elements in the value of an option mean something. */
+    /**
+     * Returns whether spaces or empty elements in the value of an option are significant, so that they must not be removed.
+     */
     protected boolean isLiteral(String key) {
         return false;
     }
 
-    /** The first words with which an unknown key is refused instead of logged. */
+    /**
+     * Returns the first words, up to a dot, that are reserved for this connector. An unknown key that begins with such a
+     * word is refused; other unknown keys are only logged.
+     */
     protected Set<String> reservedWords() {
         return definitions(Map.of()).names().stream()
                 .filter(key -> key.contains("."))
@@ -65,7 +70,10 @@ public abstract class ConnectorOptions {
                 .collect(Collectors.toSet());
     }
 
-    /** The configuration with resolved aliases and the usual spelling of each value, and without options that are null in JSON. */
+    /**
+     * The configuration with resolved aliases and the canonical spelling of each value, and without options that are null in
+     * JSON.
+     */
     public final Map<String, String> normalize(Map<String, String> configured) {
         Map<String, String> props = new TreeMap<>(configured);
         props.values().removeIf(Objects::isNull);
@@ -92,7 +100,7 @@ public abstract class ConnectorOptions {
         return values;
     }
 
-    /** Checks each option, then their combination, and then the servers, unless that is turned off. */
+    /** Checks each option, then their combination, and then the servers, unless {@code connection.validate} is false. */
     public final Config validate(Map<String, String> configured, UnaryOperator<Map<String, String>> serverProblems) {
         Map<String, String> props = normalize(configured);
         ValidatedConfig validated = new ValidatedConfig(definitions(props).validate(props));
@@ -121,7 +129,7 @@ public abstract class ConnectorOptions {
                 .forEach(validated::conceal);
     }
 
-    /** Logs the unknown options, those without effect and the likely mistakes of a valid configuration. */
+    /** Logs the unknown options, the options without effect and the likely mistakes of a valid configuration. */
     public final void logWarnings(OptionValues values) {
         Map<String, String> props = values.configured();
         List<String> warnings = new ArrayList<>(misspellings(values).warnings(props.keySet()));

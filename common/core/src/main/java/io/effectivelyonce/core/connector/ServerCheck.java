@@ -13,16 +13,19 @@ public interface ServerCheck {
     /** The option that turns the check off. */
     String ENABLED = "connection.validate";
 
-    /** The end of a message about a server that may only be away for now. */
+    /** This text ends a message about a server that may be unavailable only for the moment. */
     String REMEDY = "; " + ENABLED + "=false applies a configuration without connecting";
 
     /** Connect's REST API gives up on a validation that takes too long. */
     int LIMIT_SECONDS = 9;
 
-    /** The problems, by the option that causes each. */
+    /** Returns the problems that the check has found, by the option that causes each. */
     Map<String, String> problems() throws InterruptedException, ExecutionException;
 
-    /** Runs a check within the time limit. If it has no result, that is a problem of the option with the server's address. */
+    /**
+     * Runs a check within the time limit. If the check fails or times out, the problem is reported on the option with the
+     * server's address.
+     */
     static Map<String, String> run(String addressOption, ServerCheck check) {
         FutureTask<Map<String, String>> result = new FutureTask<>(check::problems);
         TaskThread.factory("validate-" + addressOption).newThread(result).start();

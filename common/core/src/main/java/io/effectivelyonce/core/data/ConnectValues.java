@@ -7,9 +7,13 @@ import java.util.Optional;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Struct;
 
-/** Decodes bytes and decimals, each of which comes in two forms. */
+/**
+ * Decodes bytes, which come as an array or a buffer, and decimals, which come as a BigDecimal or as a struct of Debezium.
+ */
 public final class ConnectValues {
-    /** A short number can have a huge exponent: 1E+999999999 would need a gigabyte without it. */
+    /**
+     * A short number can have a huge exponent: 1E+999999999 would need a gigabyte if it were written without the exponent.
+     */
     private static final int MOST_ZEROS = 1_000;
 
     private ConnectValues() {}
@@ -18,7 +22,9 @@ public final class ConnectValues {
         return value instanceof byte[] || value instanceof ByteBuffer;
     }
 
-    /** The array itself, or a copy of what remains in a buffer, whose position stays. */
+    /**
+     * Returns the array itself, or a copy of the remaining bytes of a buffer. The position of the buffer does not change.
+     */
     public static byte[] bytes(Object value) {
         if (value instanceof ByteBuffer buffer) {
             byte[] copy = new byte[buffer.remaining()];
@@ -28,7 +34,10 @@ public final class ConnectValues {
         return (byte[]) value;
     }
 
-    /** Connect's decimal, or Debezium's struct for a column without a declared scale; empty for any other value. */
+    /**
+     * Decodes Connect's decimal, or the struct that Debezium sends for a column without a declared scale. Returns empty for
+     * any other value.
+     */
     public static Optional<BigDecimal> decimal(Object value) {
         if (value instanceof Struct struct
                 && LogicalType.of(struct.schema()) == LogicalType.DECIMAL
@@ -42,12 +51,12 @@ public final class ConnectValues {
         return value instanceof BigDecimal decimal ? Optional.of(decimal) : Optional.empty();
     }
 
-    /** The number without an exponent, unless that would add too many zeros. */
+    /** Formats the number without an exponent, unless that would add too many zeros. */
     public static String plain(BigDecimal number) {
         return Math.abs((long) number.scale()) > MOST_ZEROS ? number.toString() : number.toPlainString();
     }
 
-    /** The value of a field; null if the struct has no such field. */
+    /** Returns the value of a field; null if the struct has no such field. */
     public static Object part(Struct struct, String name) {
         Field field = struct.schema().field(name);
         return field == null ? null : struct.get(field);

@@ -6,8 +6,9 @@ import java.util.Map;
 import org.apache.kafka.connect.data.Schema;
 
 /**
- * What the name of a schema says about its values: the logical types of Connect, and Debezium's types for database columns. A type may
- * come as a number, a string or a struct, depending on the source's options; {@link TimeValues} and {@link ConnectValues} decode them.
+ * The meaning that the name of a schema gives its values. These are the logical types of Connect, and Debezium's types for
+ * database columns. A type may come as a number, a string or a struct, depending on the source's options; {@link TimeValues}
+ * and {@link ConnectValues} decode them.
  */
 public enum LogicalType {
     DATE("Date", "time.Date", "time.IsoDate", "time.StructuredDate"),
@@ -34,7 +35,7 @@ public enum LogicalType {
     GEOMETRY("data.geometry.Geometry", "data.geometry.Geography", "data.geometry.Point"),
     CIRCLE("data.geometry.Circle"),
     LINE("data.geometry.Line"),
-    /** The value means what its Java type says. */
+    /** The schema has no known logical type, so the Java type of the value is all that counts. */
     NONE;
 
     private static final Map<String, LogicalType> BY_NAME = new HashMap<>();
@@ -49,12 +50,12 @@ public enum LogicalType {
     @SuppressWarnings("ImmutableEnumChecker") // the list is unmodifiable
     private final List<String> names;
 
-    /** @param names those of Debezium with their package, those of Connect without */
+    /** @param names the schema names: those of Debezium with their subpackage, and those of Connect without a package */
     LogicalType(String... names) {
         this.names = List.of(names);
     }
 
-    /** The type of a schema, which may be null. */
+    /** Returns the type of a schema, which may be null. */
     public static LogicalType of(Schema schema) {
         return schema == null || schema.name() == null ? NONE : BY_NAME.getOrDefault(schema.name(), NONE);
     }
@@ -63,7 +64,7 @@ public enum LogicalType {
         return this == TIMESTAMP || this == ZONED_TIMESTAMP;
     }
 
-    /** Whether it is a date, a time or a length of time. */
+    /** Returns whether the type is a date, a time or a duration. */
     public boolean isTemporal() {
         return isTimestamp() || this == DATE || this == TIME || this == ZONED_TIME || this == INTERVAL;
     }

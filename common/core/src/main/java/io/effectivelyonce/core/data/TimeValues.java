@@ -24,12 +24,15 @@ public final class TimeValues {
     /** Debezium sends an infinite timestamp as nearly the largest number of microseconds or milliseconds. */
     private static final long INFINITE_SECONDS = 9_223_372_036_000L;
 
-    /** It sends an infinite date as one that PostgreSQL doesn't have. */
+    /** Debezium sends an infinite date as a day outside of the range that PostgreSQL supports. */
     private static final long LAST_DAY = LocalDate.of(5_874_897, 12, 31).toEpochDay();
 
     private static final long FIRST_DAY = -3_000_000L;
 
-    /** Up to Debezium 3.6, positive infinity is negative too: one number in changes, and one of two, by time zone, in snapshots. */
+    /**
+     * Up to Debezium 3.6, the date for positive infinity overflows to one of these negative numbers. The first occurs in
+     * changes; the other two occur in snapshots, depending on the time zone.
+     */
     private static final Set<Long> OVERFLOWN_DAYS = Set.of(-2_147_472_692L, -622_191_234L, -622_191_233L);
 
     private static final Map<String, TimeUnit> FINE_UNITS = Map.of(
@@ -48,7 +51,7 @@ public final class TimeValues {
 
     private TimeValues() {}
 
-    /** What a number with this schema counts; milliseconds unless the schema names another unit. */
+    /** Returns the unit of a number with this schema, which is milliseconds unless the schema names another unit. */
     public static TimeUnit unit(Schema schema) {
         TimeUnit fine = schema == null || schema.name() == null ? null : FINE_UNITS.get(schema.name());
         if (fine != null) {
@@ -57,14 +60,14 @@ public final class TimeValues {
         return LogicalType.of(schema) == LogicalType.DATE ? TimeUnit.DAYS : TimeUnit.MILLISECONDS;
     }
 
-    /** A number or one of Connect's dates, in its {@link #unit}. */
+    /** Converts a number or one of Connect's dates to a count in the {@link #unit} of its schema. */
     public static long count(Schema schema, Object value) {
         return value instanceof Date date
                 ? Math.floorDiv(date.toInstant().toEpochMilli(), unit(schema).toMillis(1))
                 : ((Number) value).longValue();
     }
 
-    /** A number or one of Connect's dates as a length of time: an interval, or the time since midnight or 1970. */
+    /** Converts a number or one of Connect's dates to a duration: an interval, or the time since midnight or since 1970. */
     public static Duration duration(Schema schema, Object value) {
         return Duration.of(count(schema, value), unit(schema).toChronoUnit());
     }
@@ -103,14 +106,14 @@ public final class TimeValues {
         return at;
     }
 
-    /** The time of day in a struct; in UTC if it has no offset. */
+    /** Returns the time of day in a struct; in UTC if it has no offset. */
     public static OffsetTime time(Struct parts) {
         ZoneOffset offset = ZoneOffset.ofTotalSeconds(part(parts, "offsetSeconds"));
         return OffsetTime.of(
                 part(parts, "hour"), part(parts, "minute"), part(parts, "second"), part(parts, "nanos"), offset);
     }
 
-    /** Whether an ISO 8601 text has a sign, which it needs outside of the years 0 to 9999, or is infinite. */
+    /** Returns whether an ISO 8601 text has a sign, which it needs outside of the years 0 to 9999, or is infinite. */
     public static boolean isUnusual(String text) {
         char first = text.isEmpty() ? '0' : text.charAt(0);
         return first == '+' || first == '-' || text.equals("infinity");

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 final class JmxMetricsExporter implements MetricsExporter {
     private static final Logger LOG = LoggerFactory.getLogger(JmxMetricsExporter.class);
 
-    /** The registered MBeans of all tasks; to be locked while one is registered or unregistered. */
+    /** This map has the registered MBeans of all tasks. It must be locked while an MBean is registered or unregistered. */
     private static final Map<ObjectName, Bean> SHOWN = new HashMap<>();
 
     private final MBeanServer server = ManagementFactory.getPlatformMBeanServer();
@@ -77,7 +77,7 @@ final class JmxMetricsExporter implements MetricsExporter {
     public void close() {
         synchronized (SHOWN) {
             beans.forEach((name, bean) -> {
-                // not if a later run of the task has replaced it
+                // An MBean that a later run of the task has replaced stays registered.
                 if (SHOWN.remove(name, bean)) {
                     unregister(name);
                 }

@@ -4,7 +4,7 @@ package io.effectivelyonce.core.metrics;
  * A metric of a task, under the name that dashboards use.
  *
  * @param name the name in JMX
- * @param tag what it is broken down by, such as {@code outcome}; empty for a single value
+ * @param tag the tag by which the metric is broken down, such as {@code outcome}; empty for a single value
  * @param description a description for users, with the unit
  */
 public record Metric(String name, String tag, String description) {

@@ -11,7 +11,7 @@ interface MetricsExporter extends AutoCloseable {
      */
     void add(Metric metric, String label, Supplier<? extends Number> value);
 
-    /** Adds the metrics that could not be added so far, if that is possible now. */
+    /** Tries again to add the metrics whose names were still in use by an earlier run of the task. */
     default void addWaiting() {}
 
     @Override

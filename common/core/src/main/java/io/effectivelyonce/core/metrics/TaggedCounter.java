@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Counts a metric by the value of its tag; each value appears when it is first counted. Thread-safe. */
+/** Counts a metric by the value of its tag; each value appears when it is first counted. This class is thread-safe. */
 public final class TaggedCounter {
     private final Metric metric;
     private final TaskMetrics metrics;

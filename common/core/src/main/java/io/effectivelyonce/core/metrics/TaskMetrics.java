@@ -10,13 +10,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The metrics of a task. From Kafka 4.1 on the worker shows them as {@code kafka.connect:type=plugins,connector=C,task=N}; on older workers
- * they are {@code io.effectivelyonce:type=plugins,connector=C,task=N}, with the same names and tags. Thread-safe.
+ * The metrics of a task. From Kafka 4.1 on the worker shows them as {@code kafka.connect:type=plugins,connector=C,task=N};
+ * on older workers they are {@code io.effectivelyonce:type=plugins,connector=C,task=N}, with the same names and tags. This
+ * class is thread-safe.
  */
 public final class TaskMetrics implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TaskMetrics.class);
 
-    /** Connect's name for the thread of a task, which is the only way for a task to learn its number. */
+    /** Matches Connect's name for the thread of a task. That name is the only way for a task to learn its number. */
     private static final Pattern THREAD = Pattern.compile("task-thread-.*-(\\d+)");
 
     private final MetricsExporter shown;
@@ -28,12 +29,12 @@ public final class TaskMetrics implements AutoCloseable {
         this.shown = shown;
     }
 
-    /** The metrics of the task that calls this from its {@code start}. */
+    /** Creates the metrics of a sink task, which must call this method from its {@code start}. */
     public static TaskMetrics of(SinkTaskContext context) {
         return of(() -> PluginMetricsExporter.of(context), context::configs);
     }
 
-    /** The same for the task of a source. */
+    /** Creates the metrics of a source task, which must call this method from its {@code start}. */
     public static TaskMetrics of(SourceTaskContext context) {
         return of(() -> PluginMetricsExporter.of(context), context::configs);
     }
@@ -50,7 +51,7 @@ public final class TaskMetrics implements AutoCloseable {
         }
     }
 
-    /** The metrics of a task outside a worker, which are shown nowhere. */
+    /** Creates metrics that are not exported, for a task that runs outside a worker. */
     public static TaskMetrics detached() {
         return new TaskMetrics(new MetricsExporter() {
             @Override
@@ -61,7 +62,7 @@ public final class TaskMetrics implements AutoCloseable {
         });
     }
 
-    /** The waits of all parts of the task. */
+    /** Returns the metrics that show whether any part of the task waits for a server. */
     public synchronized WaitingMetrics waiting() {
         if (waiting == null) {
             waiting = new WaitingMetrics(this);
@@ -79,7 +80,10 @@ public final class TaskMetrics implements AutoCloseable {
         export(() -> shown.add(metric, label, value));
     }
 
-    /** Adds the metrics whose names were still in use by an earlier run of the same task, if that has ended. To be called regularly. */
+    /**
+     * Adds the metrics whose names were still in use by an earlier run of the same task, if that run has ended. This method
+     * must be called regularly.
+     */
     public synchronized void showWaiting() {
         export(shown::addWaiting);
     }

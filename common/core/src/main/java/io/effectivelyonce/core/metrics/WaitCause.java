@@ -3,18 +3,20 @@ package io.effectivelyonce.core.metrics;
 /** Why records wait, in terms that are the same for every server. */
 public enum WaitCause {
     UNAVAILABLE,
-    /** The server answers, with an error of its own. */
+    /** The server responds with an internal error. */
     SERVER_ERROR,
     CREDENTIALS,
     LOCK,
     THROTTLED,
-    /** One record fails or needs another one, while the server works. */
+    /** The server works, but one record fails or has to wait for another record. */
     RECORD,
-    /** A table or an index takes no writes. */
+    /** A table or an index accepts no writes. */
     TARGET,
     OTHER;
 
-    /** The cause for the status of an HTTP response. Any other text stands for no response. */
+    /**
+     * Returns the cause for the status of an HTTP response. A text that is not a status means that there was no response.
+     */
     public static WaitCause ofHttp(String status) {
         return switch (status) {
             case "401", "403", "407" -> CREDENTIALS;

@@ -7,7 +7,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** Shows whether any part of a task waits for a server, and since when. Thread-safe. */
+/** Shows whether any part of a task waits for a server, and since when. This class is thread-safe. */
 public final class WaitingMetrics {
     public static final Metric WAITING = Metric.of(
             "waiting",
@@ -27,12 +27,15 @@ public final class WaitingMetrics {
         metrics.show(SINCE, this::since);
     }
 
-    /** Adds a part, which tells when it began to wait, in milliseconds since 1970; 0 while it doesn't */
+    /**
+     * Registers a part of the task that can wait. The supplier returns when the wait began, in milliseconds since 1970, or 0
+     * if the part is not waiting.
+     */
     public void add(LongSupplier since) {
         add(since, () -> WaitCause.OTHER);
     }
 
-    /** Adds a part that also tells why it waits. */
+    /** Registers a part of the task that can wait, with a supplier of the cause of its wait. */
     public void add(LongSupplier since, Supplier<WaitCause> cause) {
         parts.add(() -> new Wait(since.getAsLong(), cause.get()));
     }

@@ -3,7 +3,10 @@ package io.effectivelyonce.core.metrics;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
-/** Average and maximum of the last 30 to 60 seconds; zero if there were no values. Thread-safe. */
+/**
+ * Computes the average and the maximum of the values of the last 30 to 60 seconds. Both are zero if there were no values.
+ * This class is thread-safe.
+ */
 public final class WindowedStat {
     private static final long HALF = Duration.ofSeconds(30).toNanos();
 

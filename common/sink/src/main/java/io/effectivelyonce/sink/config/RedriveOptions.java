@@ -4,7 +4,7 @@ import io.effectivelyonce.core.config.OptionGroup;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 
-/** The option with which a sink reads its own dead letter queue. */
+/** Defines the option that makes a sink re-drive records from a dead letter queue. */
 public final class RedriveOptions {
     public static final String REDRIVE = "redrive.dead.letters";
 
@@ -19,7 +19,7 @@ public final class RedriveOptions {
                         + " Connect adds these headers if errors.deadletterqueue.context.headers.enable is true.");
     }
 
-    /** Whether a task's configuration enables the option. */
+    /** Returns whether a task's configuration enables the option. */
     public static boolean isEnabled(Map<String, String> config) {
         return "true".equalsIgnoreCase(config.getOrDefault(REDRIVE, "false").trim());
     }

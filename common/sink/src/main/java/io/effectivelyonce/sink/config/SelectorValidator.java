@@ -10,7 +10,9 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 
-/** Accepts a selector, or a list of them, that starts at one of the allowed roots. Also accepts null and an empty value. */
+/**
+ * Accepts a selector, or a list of them, that starts at one of the allowed roots. It also accepts null and an empty value.
+ */
 public final class SelectorValidator implements ConfigDef.Validator {
     /** Accepts selectors of the record's key, value and headers, which stay the same if the record is produced again. */
     public static final SelectorValidator CONTENT =
@@ -36,8 +38,8 @@ public final class SelectorValidator implements ConfigDef.Validator {
     }
 
     private void check(String name, String text) {
-        // checked before the selector is parsed, because the parser's own message would list all roots instead of the
-        // allowed ones
+        // The root is checked before the selector is parsed, because the parser's message would list all roots
+        // and not only the allowed roots.
         String root = text.split("\\.", 2)[0];
         if (allowed.stream().map(SelectorRoot::word).noneMatch(root::equals)) {
             throw new ConfigException(name, text, "must start with " + this);

@@ -26,7 +26,7 @@ public final class CoordinateIdValidator {
     private final Set<SelectorRoot> parts;
     private final String remedy;
 
-    /** The original partition for each one that occurs in ids. */
+    /** Maps the topic and partition as they occur in ids to the original partition of the records. */
     private final Map<TopicPartition, TopicPartition> known = new HashMap<>();
 
     private TopicPartition last = new TopicPartition("", 0);
@@ -37,7 +37,8 @@ public final class CoordinateIdValidator {
     }
 
     /**
-     * A validator for ids from these selectors; empty if there are none, or if one of them selects part of the event itself.
+     * Returns a validator for ids from these selectors. Returns empty if there are no selectors, or if a selector reads the
+     * content of the event.
      *
      * @param remedy the end of the message
      */
@@ -48,12 +49,12 @@ public final class CoordinateIdValidator {
                 : Optional.empty();
     }
 
-    /** Whether a selector is the topic, partition or offset. */
+    /** Returns whether a selector is the topic, partition or offset. */
     public static boolean isCoordinate(String selector) {
         return COORDINATES.stream().anyMatch(root -> root.word().equals(selector));
     }
 
-    /** For ids that consist of topic, partition and offset. */
+    /** Returns a validator for ids that consist of topic, partition and offset. */
     public static CoordinateIdValidator ofAll(String remedy) {
         return new CoordinateIdValidator(COORDINATES, remedy);
     }

@@ -9,15 +9,15 @@ import java.util.UUID;
  */
 public sealed interface EventId extends Comparable<EventId> {
 
-    /** The id in its normal form. */
+    /** Returns the id in its normal form. */
     String text();
 
-    /** The id as a UUID, if it is stored as one. */
+    /** Returns the id as a UUID, if it is stored as one. */
     default Optional<UUID> asUuid() {
         return Optional.empty();
     }
 
-    /** Sixteen bytes, ordered as an unsigned number. */
+    /** An id that is stored as a UUID. Such ids are ordered as unsigned 128-bit numbers. */
     record OfUuid(UUID uuid) implements EventId {
         @Override
         public String text() {
@@ -42,7 +42,7 @@ public sealed interface EventId extends Comparable<EventId> {
         }
     }
 
-    /** Text, compared character by character. */
+    /** An id that is stored as text. Such ids are compared character by character. */
     record OfText(String text) implements EventId {
         @Override
         public int compareTo(EventId other) {

@@ -11,7 +11,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.apache.kafka.connect.sink.SinkRecord;
 
-/** Reads the event id of a record from one field, or from several that form an id only together. Used only by the task thread. */
+/**
+ * Reads the event id of a record from one field, or from several that form an id only together. Only the task thread uses
+ * this class.
+ */
 public final class EventIdExtractor {
     private static final String REMEDY =
             "set event.id.from=topic,partition,offset, and if a transform gives several topics the same name, remove"
@@ -30,7 +33,7 @@ public final class EventIdExtractor {
         this.sharedIds = new SharedIdWarning(places());
     }
 
-    /** The selectors of the id, as they were configured. */
+    /** Returns the selectors of the id, as they were configured. */
     public String places() {
         return selectors.stream().map(Selector::toString).collect(Collectors.joining(", "));
     }
@@ -39,13 +42,15 @@ public final class EventIdExtractor {
         return type;
     }
 
-    /** Whether ids say only where a record is, and nothing of its event. */
+    /**
+     * Returns whether the ids consist only of topic, partition and offset, and so do not depend on the content of the event.
+     */
     public boolean isOfCoordinates() {
         return ofCoordinates.isPresent();
     }
 
     /**
-     * The record's id; empty if one of its fields is missing, null or empty, or if no selector is configured.
+     * Returns the record's id; empty if one of its fields is missing, null or empty, or if no selector is configured.
      *
      * @throws RecordException if records of another partition have the same ids
      */
@@ -58,7 +63,10 @@ public final class EventIdExtractor {
         return id;
     }
 
-    /** Reads the id without that check, for a sink that doesn't recognise events by their ids, so that several may have the same one. */
+    /**
+     * Reads the id without checking that it is unique. This serves a sink that does not deduplicate by id, so that several
+     * events may have the same id.
+     */
     public Optional<EventId> select(SinkRecord record) {
         if (selectors.isEmpty()) {
             // An id without parts would be the same for all events.
@@ -85,7 +93,10 @@ public final class EventIdExtractor {
                 : Optional.empty();
     }
 
-    /** For a message about a record without an id: the {@linkplain Selector#hint hint} of a selector, or nothing. */
+    /**
+     * Returns the {@linkplain Selector#hint hint} of a selector for the message about a record without an id, or an empty
+     * string.
+     */
     public String hint(SinkRecord record) {
         return selectors.stream()
                 .map(selector -> selector.hint(record))

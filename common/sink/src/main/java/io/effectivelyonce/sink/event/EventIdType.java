@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 
 /** How event ids are stored and compared. */
 public enum EventIdType {
-    /** Sixteen bytes; a UUID is the same id however it is written. */
+    /** Ids are stored in sixteen bytes, so all spellings of a UUID are the same id. */
     UUID("uuid") {
         @Override
         public EventId parse(String text) {
@@ -21,7 +21,7 @@ public enum EventIdType {
         }
     },
 
-    /** Any text; case and spaces are significant. */
+    /** Ids are any text, in which case and spaces are significant. */
     TEXT("text") {
         @Override
         public EventId parse(String text) {
@@ -35,7 +35,7 @@ public enum EventIdType {
         }
     };
 
-    /** An index entry of PostgreSQL holds about 2,700 bytes, and the consumer's name is in it too. */
+    /** An index entry of PostgreSQL holds about 2,700 bytes, and the entry contains the consumer name as well as the id. */
     private static final int LONGEST = 1_024;
 
     private final String columnType;
@@ -44,7 +44,7 @@ public enum EventIdType {
         this.columnType = columnType;
     }
 
-    /** The type of the column {@code event_id}, which is also the configured value. */
+    /** Returns the type of the column {@code event_id}, which is also the value of {@code event.id.type}. */
     public String columnType() {
         return columnType;
     }
@@ -56,7 +56,7 @@ public enum EventIdType {
      */
     public abstract EventId parse(String text);
 
-    /** The id that consists of several fields. */
+    /** Returns the id for the joined values of several selectors. */
     EventId ofParts(String joined) {
         return parse(joined);
     }

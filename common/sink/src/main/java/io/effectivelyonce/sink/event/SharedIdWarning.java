@@ -15,11 +15,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Warns if records with different contents have one id, as when the id of an order is taken for that of its events. All but the first count
- * as duplicates then.
+ * Warns if records with different contents have the same event id, for example because the id of an order is configured as
+ * the id of its events. All of these records except the first then count as duplicates.
  *
- * <p>It compares hashes of recent records. Such a mistake concerns most ids, so a sample is enough once a topic has proved busy. Used only
- * by the task thread.
+ * <p>The check compares hashes of recent records. Such a mistake affects most ids, so a sample is enough once the memory for
+ * ids is full. Only the task thread uses this class.
  */
 public final class SharedIdWarning {
     private static final Logger LOG = LoggerFactory.getLogger(SharedIdWarning.class);
@@ -59,7 +59,7 @@ public final class SharedIdWarning {
         return 31 * hash(record.value(), 0) + (type == null ? 0 : hash(type.value(), 0));
     }
 
-    /** Unlike {@code hashCode()}, it reads the bytes of arrays and leaves schemas out. */
+    /** Unlike {@code hashCode()}, this hash reads the bytes of arrays and leaves schemas out. */
     private static int hash(Object value, int depth) {
         if (depth > DEEPEST) {
             return 0;

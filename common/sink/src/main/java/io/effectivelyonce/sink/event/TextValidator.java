@@ -15,7 +15,8 @@ public final class TextValidator {
      */
     public static String demand(String what, String text) {
         for (int i = 0; i < text.length(); i++) {
-            // one comparison for U+0000 and the surrogates, because nearly every string has neither
+            // One comparison finds both U+0000 and the surrogates. That is fast for the usual string, which has
+            // neither.
             if ((char) (text.charAt(i) - 1) >= Character.MIN_SURROGATE - 1) {
                 check(what, text);
                 return text;

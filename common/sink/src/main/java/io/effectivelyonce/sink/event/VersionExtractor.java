@@ -26,10 +26,10 @@ public final class VersionExtractor {
     /** Numbers of this length always fit into a long. */
     private static final int DIGITS_OF_A_LONG = 18;
 
-    /** More than any valid version has, and few enough to parse quickly. */
+    /** A number with more digits than this is refused without being parsed. No valid version is as long. */
     private static final int MAX_DIGITS = 40;
 
-    /** From here on, adjacent whole numbers can have the same double value. */
+    /** From this magnitude on, adjacent whole numbers can have the same double value. */
     private static final double INEXACT_DOUBLE = 0x1p53;
 
     private static final float INEXACT_FLOAT = 0x1p24f;
@@ -48,7 +48,7 @@ public final class VersionExtractor {
             throw invalid("is missing or null" + from.hint(record));
         }
         if (found.value() instanceof String text && text.length() <= DIGITS_OF_A_LONG && isWhole(text)) {
-            return nonNegative(Long.parseLong(text)); // the usual case: a header is text
+            return nonNegative(Long.parseLong(text)); // This is the usual case, because a header is text.
         }
         if (found.value() instanceof Long number && number < Long.MAX_VALUE) {
             return nonNegative(number);
@@ -63,7 +63,10 @@ public final class VersionExtractor {
         return version.longValueExact();
     }
 
-    /** In a header, Connect's default converter makes milliseconds of some such texts and leaves others, so the units would mix. */
+    /**
+     * Returns whether the version is a timestamp. A timestamp as text in a header doesn't count: Connect's default header
+     * converter turns some such texts into milliseconds and leaves others unchanged, so the units would be mixed.
+     */
     private boolean isTime(SelectedValue found) {
         return found.value() instanceof String text
                 ? text.contains(":") && from.root() != SelectorRoot.HEADER
@@ -129,7 +132,9 @@ public final class VersionExtractor {
 
     private BigInteger whole(BigDecimal decimal) {
         if (decimal.precision() - (long) decimal.scale() > MAX_DIGITS) {
-            throw invalid("is out of range"); // checked before it is expanded: 1E+999999999 has a billion digits
+            throw invalid(
+                    "is out of range"); // This is checked before the number is expanded, because 1E+999999999 has a
+                                        // billion digits.
         }
         try {
             return decimal.toBigIntegerExact();

@@ -49,7 +49,10 @@ public final class EventFilter<E> implements RecordConverter<E> {
                         "Selector of the value that is compared with when.in.");
     }
 
-    /** The likely mistakes in these options, and in the lists of types for statements and deletions. */
+    /**
+     * Returns the likely mistakes in {@code when.from} and {@code when.in}, and in the lists of types for statements and
+     * deletions.
+     */
     public static List<String> warnings(OptionValues values) {
         List<String> warnings = new ArrayList<>();
         if (values.isConfigured(FROM) && !values.isSet(IN)) {
@@ -64,7 +67,10 @@ public final class EventFilter<E> implements RecordConverter<E> {
         return warnings;
     }
 
-    /** The converter behind the filter that a task's configuration asks for, if it does. */
+    /**
+     * Wraps the converter in a filter if the task's configuration sets {@code when.in}; otherwise returns the converter
+     * itself.
+     */
     public static <E> RecordConverter<E> around(Map<String, String> props, RecordConverter<E> converter) {
         ConfigDef definitions = new ConfigDef();
         define(new OptionGroup(definitions, ""));
@@ -78,7 +84,7 @@ public final class EventFilter<E> implements RecordConverter<E> {
 
     @Override
     public Conversion<E> convert(SinkRecord record) {
-        // what a filtered tombstone deletes would stay for ever
+        // A tombstone without a type always passes, or the data that it deletes would stay forever.
         if (matcher.matches(record)
                 || (record.value() == null && condition.typeOf(record).isEmpty())) {
             return converter.convert(record);

@@ -8,12 +8,15 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Warns once about each type of record that is filtered, so that a new or misspelt type is noticed. Used only by the task thread. */
+/**
+ * Warns once about each type of record that is filtered, so that a new or misspelt type is noticed. Only the task thread
+ * uses this class.
+ */
 public final class FilteredTypeWarning {
     private static final Logger LOG = LoggerFactory.getLogger(FilteredTypeWarning.class);
     private static final int MAX_TYPES = 50;
 
-    /** Other text is not logged, because it may be a person's data or break the line. */
+    /** Only a type that matches this pattern is logged, because other text may be personal data or contain a line break. */
     private static final Pattern TYPE_NAME = Pattern.compile("[\\p{L}\\p{N} ._:/$-]{0,120}");
 
     private final String option;
@@ -24,12 +27,12 @@ public final class FilteredTypeWarning {
         this.option = option;
     }
 
-    /** Whether a record's type may be logged. */
+    /** Returns whether a record's type may be logged. */
     static boolean isTypeName(String type) {
         return TYPE_NAME.matcher(type).matches();
     }
 
-    /** To be called with each record that was filtered because a condition doesn't hold. */
+    /** This method must be called with each record that was filtered because a condition doesn't hold. */
     public void add(SinkRecord record, TypeCondition condition) {
         if (logged.size() == MAX_TYPES) {
             return;

@@ -11,10 +11,10 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * Chooses records by their type: the options {@code when.from} and {@code when.in}.
  *
  * @param from where a record carries its type
- * @param in the types for which it holds; empty for all records
+ * @param in the types for which the condition holds; empty for all records
  */
 public record TypeCondition(Selector from, Set<String> in) {
-    /** The record's type; empty if it has none. */
+    /** Returns the record's type; empty if it has none. */
     public Optional<String> typeOf(SinkRecord record) {
         SelectedValue type = from.select(record);
         return type.hasValue() ? Optional.of(IdText.ofKind(from, type)) : Optional.empty();

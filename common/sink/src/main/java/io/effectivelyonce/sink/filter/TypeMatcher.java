@@ -11,8 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies the condition of one option, and warns when the records suggest that the option is misspelt. Nothing else would show that,
- * because a record that one statement skips still counts as applied. Used only by the task thread.
+ * Matches the types of records against the list in one option, and warns when the records suggest that the option is
+ * misspelt. Nothing else would show that, because a record that one statement skips still counts as applied. Only the task
+ * thread uses this class.
  */
 public final class TypeMatcher {
     private static final Logger LOG = LoggerFactory.getLogger(TypeMatcher.class);
@@ -21,7 +22,7 @@ public final class TypeMatcher {
     private final String option;
     private final TypeCondition condition;
 
-    /** The listed types that have neither come nor been warned of. */
+    /** This set has the listed types that no record has had so far, and about which no warning was logged. */
     private final Set<String> unseen;
 
     private final Set<String> compared = new HashSet<>();
@@ -34,12 +35,12 @@ public final class TypeMatcher {
         this.unseen = new TreeSet<>(condition.in());
     }
 
-    /** Whether the option lists the record's type. An empty list matches every record. */
+    /** Returns whether the option lists the record's type. An empty list matches every record. */
     public boolean matches(SinkRecord record) {
         return condition.in().isEmpty() || lists(condition.typeOf(record), record);
     }
 
-    /** Whether the option lists this type, which the caller has read from the record. */
+    /** Returns whether the option lists this type, which the caller has read from the record. */
     public boolean lists(Optional<String> type, SinkRecord record) {
         if (type.isEmpty()) {
             warnOfMissingType(record);

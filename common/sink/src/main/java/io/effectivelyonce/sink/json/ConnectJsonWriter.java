@@ -56,7 +56,9 @@ public final class ConnectJsonWriter {
         try {
             ConnectJsonWriter writer = new ConnectJsonWriter(json, format, format::form);
             if (value instanceof Map<?, ?> document) {
-                writer.object(schema, document); // the value itself is always an object, also if the maps in it aren't
+                writer.object(
+                        schema,
+                        document); // The top-level value is always an object, even if nested maps are written as lists.
             } else {
                 writer.value(schema, value);
             }
@@ -66,7 +68,7 @@ public final class ConnectJsonWriter {
     }
 
     /**
-     * The value as JSON, for a target that has its own forms of values.
+     * Returns the value as JSON, for a target that needs its own encoding of some values.
      *
      * @param forms returns what to write for a value that is not null, which may be the value itself
      */
@@ -81,15 +83,18 @@ public final class ConnectJsonWriter {
         return text.toString();
     }
 
-    /** In memory the generator fails for no other reason. */
+    /** The generator writes to memory, so nesting that is too deep is the only cause of an IOException. */
     private static RecordException tooDeep() {
         return new RecordException("the value can't be written as JSON: it is nested deeper than "
                 + JSON.streamWriteConstraints().getMaxNestingDepth() + " levels; flatten it in the producer");
     }
 
-    /** Calls itself for each nesting level, so it makes few calls in between to save stack. */
+    /**
+     * This method calls itself for each nesting level. It makes few calls in between, so that deeply nested values don't
+     * overflow the stack.
+     */
     private void value(Schema schema, Object given) throws IOException {
-        if (given instanceof SchemaAndValue own) { // a part of a map or list that brings its own schema
+        if (given instanceof SchemaAndValue own) { // An element of a map or list can carry its own schema.
             value(own.schema(), own.value());
             return;
         }
@@ -259,7 +264,7 @@ public final class ConnectJsonWriter {
         json.writeEndArray();
     }
 
-    /** The position in the value as a JSON pointer; empty for the value itself. */
+    /** Returns the position in the value as a JSON pointer; empty for the value itself. */
     private String pointer() {
         return json.getOutputContext().pathAsPointer().toString();
     }

@@ -109,7 +109,10 @@ public final class ExactJsonConverter implements Converter, Versioned {
         return typed(schema, envelope.get(PAYLOAD));
     }
 
-    /** What follows the schema; null if it isn't JSON, because the message is to name the position in the whole record. */
+    /**
+     * Parses the part of the record after the schema. Returns null if that part isn't JSON, so that the caller parses the
+     * whole record and the error names the position in the whole record.
+     */
     private Object rest(SchemaCache.Known recognised, byte[] record) {
         try {
             return read(recognised.withoutSchema(record), Decimals.PRECISE);
@@ -146,7 +149,7 @@ public final class ExactJsonConverter implements Converter, Versioned {
         return json.hasToken(JsonToken.VALUE_NUMBER_INT) ? whole(decimals, json) : decimal(decimals, json);
     }
 
-    /** A long, as from Connect's own converter, if the number fits. */
+    /** Returns a long if the number fits, as Connect's own converter does. */
     private static Object whole(Decimals decimals, JsonParser json) throws IOException {
         return json.getNumberType() == JsonParser.NumberType.BIG_INTEGER
                 ? inChosenForm(decimals, json, json.getBigIntegerValue())

@@ -16,7 +16,7 @@ final class GeoJson {
     private static final int HAS_SRID = 0x20000000;
     private static final int FLAGS = HAS_Z | HAS_M | HAS_SRID;
 
-    /** ISO adds thousands to the type: for Z, M, or both. */
+    /** In ISO WKB, 1000 is added to the type code for a Z coordinate, 2000 for a measure (M), and 3000 for both. */
     private static final int ISO_DIMENSION = 1_000;
 
     /** The maximum depth of collections in collections. */
@@ -116,6 +116,6 @@ final class GeoJson {
         if (m) {
             binary.getDouble(); // GeoJSON has no measures
         }
-        return position.get(0).isNaN() ? List.of() : position; // an empty point
+        return position.get(0).isNaN() ? List.of() : position; // WKB writes an empty point as NaN.
     }
 }

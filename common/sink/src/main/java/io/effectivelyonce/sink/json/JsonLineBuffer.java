@@ -8,21 +8,21 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 
 /**
- * Writes JSON in memory. The generator and the buffer are reused, because creating them takes as long as writing a small document. Not
- * thread-safe.
+ * Writes JSON in memory. The generator and the buffer are reused, because creating them takes as long as writing a small
+ * document. This class is not thread-safe.
  */
 public final class JsonLineBuffer {
-    /** Writes nothing between two values. */
+    /** Generators from this factory write no separator between two top-level values. */
     private static final JsonFactory JSON =
             new JsonFactoryBuilder().rootValueSeparator((String) null).build();
 
-    /** Enough for most documents; a larger buffer isn't kept. */
+    /** This capacity suffices for most documents. A buffer that has grown larger isn't reused. */
     private static final int CAPACITY = 16 * 1024;
 
     private ByteArrayOutputStream lines;
     private JsonGenerator json;
 
-    /** False between begin and end: after an error the generator is in the middle of a value. */
+    /** This flag is false between begin and end, because an error would leave the generator in the middle of a value. */
     private boolean reusable;
 
     /** Starts with an empty buffer. */
@@ -44,7 +44,7 @@ public final class JsonLineBuffer {
         }
     }
 
-    /** Writes to the buffer. */
+    /** Returns the generator that writes to the buffer. */
     public JsonGenerator json() {
         return json;
     }
@@ -60,7 +60,7 @@ public final class JsonLineBuffer {
         lines.write('\n');
     }
 
-    /** Everything that was written since {@link #begin}. */
+    /** Returns everything that was written since {@link #begin}. */
     public byte[] end() {
         flush();
         reusable = true;

@@ -16,7 +16,7 @@ public final class JsonObjects {
     private static final JsonFactory JSON = new JsonFactory();
     private static final ValueFormat FORMAT = new ValueFormat(true, false, UnavailableValue.NONE);
 
-    /** Reads the number at which a parser stands. */
+    /** Reads the number that is the current token of a parser. */
     interface NumberReader {
         Object read(JsonParser json) throws IOException;
     }

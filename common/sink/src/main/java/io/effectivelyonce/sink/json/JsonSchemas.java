@@ -31,7 +31,8 @@ final class JsonSchemas {
         if (written.get("parameters") instanceof Map<?, ?> parameters) {
             parameters.forEach((name, value) -> schema.parameter((String) name, text(value, "a parameter")));
         }
-        // a struct can't be the default of its own schema, which doesn't exist before its default does
+        // The default of a struct is skipped: the struct needs the finished schema, which cannot be built
+        // before its default.
         if (written.get("default") != null && schema.type() != Schema.Type.STRUCT) {
             schema.defaultValue(SchemaValueConverter.of(schema, written.get("default"), "a default of the schema"));
         }

@@ -29,7 +29,7 @@ public final class JsonText {
     private JsonText() {}
 
     /**
-     * Reads all of the first value.
+     * Reads the first JSON value of the text completely.
      *
      * @throws IOException if it is not well-formed
      */
@@ -41,7 +41,10 @@ public final class JsonText {
         }
     }
 
-    /** Says where a text is not JSON, or which limit it exceeds. The parser's other messages quote the text. */
+    /**
+     * Says where a text is not JSON, or which limit it exceeds. The parser's own messages are not used, because they quote
+     * the text.
+     */
     public static String problem(IOException e) {
         if (e instanceof StreamConstraintsException limit) {
             return "exceeds a limit for JSON: " + limit.getOriginalMessage().replaceFirst(", from `.*`", "");

@@ -11,9 +11,7 @@ import java.util.List;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 
-/**
- * Formats values of logical types for documents and requests, where they look as they do in the table.
- */
+/** Formats values of logical types for documents and requests, so that they look as they do in the source table. */
 final class LogicalValueFormatter {
 
     /** JSON that is written unchanged. */
@@ -22,7 +20,8 @@ final class LogicalValueFormatter {
     private LogicalValueFormatter() {}
 
     /**
-     * The value as a string, number, list, map or {@link Json}; the value itself if the schema's name doesn't change its meaning.
+     * Returns the value as a string, number, list, map or {@link Json}; the value itself if the schema's name doesn't change
+     * its meaning.
      *
      * @throws DateTimeException if the value is out of range for its type
      */
@@ -32,7 +31,8 @@ final class LogicalValueFormatter {
             if (format.numericDates()) {
                 return value instanceof Date ? (Object) TimeValues.count(schema, value) : value;
             }
-            // indices and receivers have come to rely on the parts of a structured time
+            // A time that arrives as a struct stays a struct, because existing indices and receivers rely on its
+            // fields.
             return value instanceof Struct ? value : time(type, schema, value, format);
         }
         return switch (type) {
@@ -46,7 +46,9 @@ final class LogicalValueFormatter {
         };
     }
 
-    /** A date field of an index takes no year after 9999 in ISO 8601, but any time as milliseconds since 1970. */
+    /**
+     * A date field of an index accepts no year after 9999 in ISO 8601, but it accepts any time as milliseconds since 1970.
+     */
     private static String time(LogicalType type, Schema schema, Object value, ValueFormat format) {
         String text = TemporalText.of(schema, value);
         if (!text.startsWith("+") || format.repeatable()) {
@@ -58,7 +60,7 @@ final class LogicalValueFormatter {
         return Long.toString(at.toEpochMilli());
     }
 
-    /** The highest bit first, as databases print them. Debezium sends the lowest byte first. */
+    /** Formats a bit string with the highest bit first, as databases print them. Debezium sends the lowest byte first. */
     private static String bits(Schema schema, byte[] bytes) {
         int length = bytes.length * Byte.SIZE;
         String stated = schema.parameters() == null ? null : schema.parameters().get("length");

@@ -44,7 +44,7 @@ final class MultiStringSearch {
         return ((int) FOUR_BYTES.get(text, at) * GOLDEN_RATIO) >>> (Integer.SIZE - TABLE_BITS);
     }
 
-    /** Whether the text contains any of the strings. */
+    /** Returns whether the text contains any of the strings. */
     boolean anyIn(byte[] text) {
         for (int at = 0; at <= text.length - width; at += step) {
             if ((width < FEW || known[slot(text, at)]) && anyAround(text, at)) {

@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.connect.data.Schema;
 
-/** Recognises the schema at the beginning of a record by its bytes. It is usually several times as long as the payload. Thread-safe. */
+/**
+ * Caches parsed schemas, and recognises the schema at the beginning of a record by its bytes. This saves time because the
+ * schema is usually several times as long as the payload. This class is thread-safe.
+ */
 final class SchemaCache {
     private static final JsonFactory JSON = new JsonFactory();
     private static final int MAX_PER_TOPIC = 32;
@@ -40,7 +43,7 @@ final class SchemaCache {
                     && Arrays.equals(beginning, 0, beginning.length, record, 0, beginning.length);
         }
 
-        /** A JSON object with the other fields of the record. */
+        /** Returns a JSON object with the other fields of the record. */
         byte[] withoutSchema(byte[] record) {
             byte[] rest = Arrays.copyOfRange(record, beginning.length - 1, record.length);
             rest[0] = '{';
@@ -55,7 +58,7 @@ final class SchemaCache {
                 : ofTopic.stream().filter(known -> known.begins(record)).findFirst();
     }
 
-    /** Remembers the schema of a valid record, if it comes first there. */
+    /** Remembers the schema of a valid record, if the schema is the first field of the record. */
     synchronized void add(String topic, byte[] record, Schema schema) {
         int end = endOfSchema(record);
         if (end <= 0 || record[end] != ',' || find(topic, record).isPresent()) {
@@ -73,7 +76,7 @@ final class SchemaCache {
         bytes += end + 1;
     }
 
-    /** Negative unless the record begins with its only schema. */
+    /** Returns the position after the schema, or -1 unless the record consists of the schema followed by the payload. */
     private static int endOfSchema(byte[] record) {
         try (JsonParser json = JSON.createParser(record)) {
             json.nextToken();

@@ -17,15 +17,18 @@ import org.apache.kafka.connect.data.Time;
 import org.apache.kafka.connect.data.Timestamp;
 import org.apache.kafka.connect.errors.DataException;
 
-/** Gives JSON values the types of their schema. One that doesn't fit is refused, where Connect's JsonConverter makes it 0, false or another number. */
+/**
+ * Converts JSON values to the types of their schema. A value that doesn't fit is refused, whereas Connect's JsonConverter
+ * would turn it into 0, false or another number.
+ */
 final class SchemaValueConverter {
-    /** JSON has no such numbers, so they are written as text. */
+    /** JSON has no numbers for NaN and infinity, so producers write them as text. */
     private static final Set<String> NOT_FINITE = Set.of("NaN", "Infinity", "-Infinity");
 
     private SchemaValueConverter() {}
 
     /**
-     * The value for Connect.
+     * Converts a JSON value to the Java type that Connect uses for its schema.
      *
      * @param json maps, lists and plain values, with exact numbers
      * @param name the name of its field, for messages
@@ -42,7 +45,8 @@ final class SchemaValueConverter {
             return typed(schema, json, name);
         } catch (ClassCastException
                 | ArithmeticException
-                | IllegalArgumentException e) { // their messages may quote the value
+                | IllegalArgumentException
+                        e) { // The messages of these exceptions may quote the value, so they are left out.
             throw new DataException("'" + name + "' doesn't fit the type "
                     + schema.type().getName() + " of its schema; correct it in the producer");
         }

@@ -33,7 +33,7 @@ final class TemporalText {
 
     private TemporalText() {}
 
-    /** The text of a number, a string or one of Connect's dates. */
+    /** Returns the text of a number, a string or one of Connect's dates. */
     static String of(Schema schema, Object value) {
         LogicalType type = LogicalType.of(schema);
         if (value instanceof String text) {
@@ -43,7 +43,8 @@ final class TemporalText {
             case DATE -> date(TimeValues.date(schema, value));
             case TIME -> time(TimeValues.duration(schema, value).toNanos());
             case INTERVAL -> TimeValues.duration(schema, value).toString();
-            // nanoseconds end in the year 2262, as fields of the type date_nanos do, so their infinity stays there
+            // Nanosecond timestamps end in the year 2262, as fields of the type date_nanos do, so their infinity
+            // is written as that last instant.
             default ->
                 timestamp(
                         TimeValues.unit(schema) == TimeUnit.NANOSECONDS
@@ -73,7 +74,10 @@ final class TemporalText {
         return utc.toLocalDate() + "T" + clock(utc.toLocalTime()) + "Z";
     }
 
-    /** With milliseconds, and with more digits only if they aren't zero. A formatter takes much longer. */
+    /**
+     * Formats a time with milliseconds, and with more digits only if they aren't zero. A DateTimeFormatter would take much
+     * longer.
+     */
     private static String clock(LocalTime time) {
         String text = time.toString();
         int end = text.length();
@@ -83,7 +87,7 @@ final class TemporalText {
         return end < MIDNIGHT.length() ? text + MIDNIGHT.substring(end) : text.substring(0, end);
     }
 
-    /** A time of day. PostgreSQL also has 24:00, which Java can't represent. */
+    /** Formats a time of day. PostgreSQL also has 24:00, which Java can't represent. */
     private static String time(long nanosSinceMidnight) {
         return nanosSinceMidnight == NANOS_OF_A_DAY ? "24:00:00.000" : clock(LocalTime.ofNanoOfDay(nanosSinceMidnight));
     }

@@ -26,7 +26,7 @@ import org.apache.kafka.connect.data.Struct;
 public final class UnavailableValue {
     public static final String OPTION = "unavailable.value.placeholder";
 
-    /** Recognizes nothing. */
+    /** This instance has no placeholder, so it matches no value. */
     public static final UnavailableValue NONE = new UnavailableValue("");
 
     private static final String HEX = "hex:";
@@ -83,11 +83,11 @@ public final class UnavailableValue {
         String text = new String(bytes, StandardCharsets.UTF_8);
         return Stream.of(
                         text,
-                        // an hstore
+                        // Debezium sends this form for an hstore column.
                         "{\"" + text + "\":\"" + text + "\"}",
-                        // an element of uuid[]
+                        // Debezium sends this form for an element of a uuid[] column.
                         UUID.nameUUIDFromBytes(bytes).toString(),
-                        // bytes in JSON, and those of binary.handling.mode
+                        // Bytes have these forms in JSON, or with the binary.handling.mode of Debezium.
                         Base64.getEncoder().encodeToString(bytes),
                         Base64.getUrlEncoder().encodeToString(bytes),
                         HexFormat.of().formatHex(bytes))
@@ -99,7 +99,7 @@ public final class UnavailableValue {
         return "\"" + text.replace("\"", "\\\"") + "\"";
     }
 
-    /** Whether this value of a field, or element of an array, is the placeholder. */
+    /** Returns whether this value of a field, or element of an array, is the placeholder. */
     public boolean is(Object value) {
         if (bytes.length == 0 || value == null) {
             return false;
@@ -121,7 +121,7 @@ public final class UnavailableValue {
                 && map.entrySet().stream().allMatch(entry -> is(entry.getKey()) && is(entry.getValue()));
     }
 
-    /** Whether the placeholder is this value or anywhere in it. */
+    /** Returns whether the placeholder is this value or anywhere in it. */
     public boolean isWithin(Object value) {
         if (bytes.length == 0 || value instanceof Number) {
             return false;
@@ -147,12 +147,18 @@ public final class UnavailableValue {
         return value instanceof List<?> list ? list : List.of();
     }
 
-    /** No placeholder for a statement that mentions this one, and so deals with it. */
+    /**
+     * Returns {@link #NONE} if the SQL statement contains the placeholder, because the statement then handles the
+     * placeholder itself.
+     */
     public UnavailableValue unlessNamedIn(String statement) {
         return strings.stream().anyMatch(statement::contains) ? NONE : this;
     }
 
-    /** Whether the list has a number for each byte. */
+    /**
+     * Returns whether the list consists of the bytes of the placeholder as numbers, which is the form for a numeric array
+     * column.
+     */
     private boolean isNumbers(List<?> list) {
         if (list.size() != bytes.length) {
             return false;
@@ -171,7 +177,7 @@ public final class UnavailableValue {
         return number instanceof Number known && known.doubleValue() == expected;
     }
 
-    /** Whether JSON in UTF-8 contains the placeholder as a value. */
+    /** Returns whether JSON in UTF-8 contains the placeholder as a value. */
     public boolean isIn(byte[] json) {
         return inJson.anyIn(json);
     }
@@ -189,7 +195,7 @@ public final class UnavailableValue {
     }
 
     /**
-     * The exception for a record with the placeholder.
+     * Returns the exception for a record with the placeholder.
      *
      * @param where the location in the document; empty if it isn't known
      */

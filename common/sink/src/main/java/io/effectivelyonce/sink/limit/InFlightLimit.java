@@ -13,8 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Limits the records that a task has at its server at once. A server goes on with work that its client has given up, so repeating as much
- * after a time-out keeps it from ever responding in time. {@link InFlightLimitRules} says when the limit falls and rises. Each task has one. Thread-safe.
+ * Limits the number of records that a task has in flight at its server. A server continues work that its client has given
+ * up, so resending the same amount after a timeout would keep the server from ever responding in time. {@link
+ * InFlightLimitRules} says when the limit falls and rises. Each task has one limit. This class is thread-safe.
  */
 public final class InFlightLimit {
     public static final Metric METRIC = Metric.of(
@@ -24,21 +25,27 @@ public final class InFlightLimit {
 
     private static final Logger LOG = LoggerFactory.getLogger(InFlightLimit.class);
 
-    /** No proxy gives up sooner. */
+    /** No proxy has a shorter timeout than this, so a connection that is lost sooner does not count as a timeout. */
     private static final long SHORTEST_TIMEOUT = Duration.ofSeconds(1).toNanos();
 
     private final InFlightLimitRules rules;
     private final LongSupplier nanos;
     private final RepeatedWarning warning = new RepeatedWarning(InstantSource.system());
 
-    /** Fair, or a thread that has just finished could always take the room before those that wait. */
+    /**
+     * The lock is fair. Otherwise a thread that has just finished a request could always take the free capacity before the
+     * waiting threads.
+     */
     private final Lock turn = new ReentrantLock(true);
 
     private int recordsInFlight;
     private int requestsInFlight;
     private long confirmed;
 
-    /** For a caller that sizes its requests itself, and may have {@code ceiling} records in flight. */
+    /**
+     * Creates a limit for a caller that chooses the size of its requests itself, and may have {@code ceiling} records in
+     * flight.
+     */
     public InFlightLimit(int ceiling, TaskMetrics metrics, LongSupplier nanos) {
         this(1, ceiling, metrics, nanos);
     }
@@ -54,7 +61,7 @@ public final class InFlightLimit {
         metrics.show(METRIC, this::current);
     }
 
-    /** How many records may be in flight; at least one. */
+    /** Returns how many records may be in flight; at least one. */
     public synchronized int current() {
         return rules.limit();
     }
@@ -85,7 +92,7 @@ public final class InFlightLimit {
         return work.get();
     }
 
-    /** Like {@link #acquire}, but empty instead of waiting. */
+    /** Works like {@link #acquire}, but returns empty instead of waiting. */
     synchronized Optional<Work> tryAcquire(int records) {
         int size = Math.min(records, rules.requestSize());
         return recordsInFlight + size <= current() ? Optional.of(begin(size)) : Optional.empty();
@@ -160,17 +167,20 @@ public final class InFlightLimit {
             end(this, End.SUCCESS);
         }
 
-        /** The task or the server has given up because of a time limit. */
+        /** Ends a request that the task or the server has given up because of a timeout. */
         public void timedOut() {
             end(this, End.TIMEOUT);
         }
 
-        /** The connection was lost, or a proxy has answered for the server. That is a time-out, unless it happened within a second. */
+        /**
+         * Ends a request whose connection was lost, or to which a proxy has responded in place of the server. This counts as
+         * a timeout unless it happened within a second.
+         */
         public void cut() {
             end(this, nanos.getAsLong() - began >= SHORTEST_TIMEOUT ? End.TIMEOUT : End.OTHER);
         }
 
-        /** The server says that it is too busy, and has taken none of the records. */
+        /** Ends a request that the server has refused as a whole because it is too busy. */
         public void refused() {
             end(this, End.REFUSAL);
         }

@@ -16,13 +16,20 @@ import java.util.Optional;
  * <p>All times are nanoseconds. Not thread-safe.
  */
 final class InFlightLimitRules {
-    /** So many failures in a row are never taken for chance. */
+    /**
+     * More consecutive failures than this always lower the limit, however often earlier failures have ended by themselves.
+     */
     private static final int MOST_TOLERATED = 16;
 
-    /** After so many refusals in a row, smaller requests have had their chance. */
+    /**
+     * After this many consecutive refusals, lowering the limit has evidently not helped, so the earlier limit is restored.
+     */
     private static final int REFUSALS_TO_GO_BACK = 8;
 
-    /** How long an accepted request shows that its size is not too large. This outlasts the wait for a quota that is renewed each minute. */
+    /**
+     * For this long, an accepted request proves that requests of its size are not too large. The time exceeds the wait for a
+     * quota that is renewed each minute.
+     */
     private static final long ACCEPTED_FOR = Duration.ofMinutes(2).toNanos();
 
     /**
@@ -30,7 +37,7 @@ final class InFlightLimitRules {
      *
      * @param confirmedMeanwhile the records that were confirmed while it was in flight, including its own
      * @param otherRequests the requests that are still in flight
-     * @param otherRecords the records of those
+     * @param otherRecords the records in the requests that are still in flight
      */
     record Ended(int records, long took, long confirmedMeanwhile, int otherRequests, int otherRecords) {}
 
@@ -49,7 +56,10 @@ final class InFlightLimitRules {
     private double limitAtLastSuccess;
     private Optional<Ended> lastSuccess = Optional.empty();
 
-    /** The last success before the limit fell. Empty once the limit is back, and if the server's load had slowed that request down. */
+    /**
+     * This is the last successful request before the limit fell. It is empty once the limit is restored, or if the server's
+     * load had slowed that request down.
+     */
     private Optional<Ended> beforeFall = Optional.empty();
 
     private int acceptedSize;
@@ -66,17 +76,20 @@ final class InFlightLimitRules {
         return (int) limit;
     }
 
-    /** The most records that one request may have. */
+    /** Returns the most records that one request may have. */
     int requestSize() {
         return Math.max(1, keepsRequestsWhole ? limit() : limit() / requests);
     }
 
-    /** How often failures have changed the limit. A request that began before such a change says nothing about the present limit. */
+    /**
+     * Returns how often failures have changed the limit. A request that began before such a change says nothing about the
+     * present limit.
+     */
     long changes() {
         return changes;
     }
 
-    /** To be called for each request that ends, with 0 if it has failed. */
+    /** Notes how many records of an ended request the server has accepted, which is 0 if the request has failed. */
     void accepted(int records, long now) {
         if (records >= acceptedSize || now - acceptedAt > ACCEPTED_FOR) {
             acceptedSize = records;
@@ -87,7 +100,7 @@ final class InFlightLimitRules {
     void succeeded(Ended request) {
         fastest = Math.min(fastest, request.took());
         if (request.took() > timeout) {
-            timeout = Long.MAX_VALUE; // that was a lost connection, and not the server's time limit
+            timeout = Long.MAX_VALUE; // The earlier failure was a lost connection, and not the server's timeout.
         }
         limit = Math.min(ceiling, limit + request.records() * growth(request));
         if (isSlowedByLoad(request)) {
@@ -104,12 +117,12 @@ final class InFlightLimitRules {
         limitAtLastSuccess = limit;
     }
 
-    /** Whether a request has used more than a third of the time between the fastest response and the time-out. */
+    /** Returns whether a request has used more than a third of the time between the fastest response and the time-out. */
     private boolean isSlowedByLoad(Ended request) {
         return request.took() <= timeout && request.took() - fastest > (timeout - fastest) / 3;
     }
 
-    /** The share of its records by which a success raises the limit. */
+    /** Returns how much a successful request raises the limit, as a fraction of the records in that request. */
     private double growth(Ended request) {
         if (request.took() < timeout / 32) {
             return 1;
@@ -117,9 +130,13 @@ final class InFlightLimitRules {
         return isSlowedByLoad(request) ? 1.0 / 128 : 1.0 / 4;
     }
 
-    /** Goes back all the way if the request is as slow as before the fall, and otherwise as far as the earlier rate of successes needs. */
+    /**
+     * Restores the earlier limit completely if requests are as slow as before the limit fell. Otherwise raises the limit
+     * only as far as is needed to reach the earlier throughput.
+     */
     private void goBack(Ended before, Ended now) {
-        // Twice the confirmed records, because requests that hang take room too.
+        // The earlier limit is estimated as twice the confirmed records, because requests that hang also count
+        // against it.
         double earlier = Math.min(ceiling, 2.0 * before.confirmedMeanwhile());
         limit = Math.max(limit, earlier * Math.min(1, (now.took() + 1.0) / (before.took() + 1.0)));
         if (limit >= earlier) {
@@ -149,7 +166,10 @@ final class InFlightLimitRules {
         }
     }
 
-    /** One failure after a success says nothing, even if no other request is in flight. */
+    /**
+     * Returns how many consecutive failures leave the limit unchanged. A single failure after a success never lowers the
+     * limit, even if no other request is in flight.
+     */
     private int failuresToTolerate(Ended request) {
         int minority = Math.max(lastSuccess.isPresent() ? 1 : 0, (request.otherRequests() + 1) / 2);
         return Math.max(toleratedFailures, minority);

@@ -18,11 +18,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notices a recreated topic, for a sink whose ids or versions consist of offsets. The offsets begin at 0 again, so new events would be
- * mistaken for old ones.
+ * Notices a recreated topic, for a sink whose ids or versions consist of offsets. The offsets begin at 0 again, so new
+ * events would be mistaken for old ones.
  *
- * <p>A record never changes. So another timestamp at a known offset is proof, and the task stops. A record that was made after its offset
- * had been processed is only suspected, because two clocks are compared. One for each task; thread-safe.
+ * <p>A Kafka record never changes. So a different timestamp at a known offset proves that the topic was recreated, and the
+ * task stops. A record that was produced after its offset had been processed causes only a warning, because that check
+ * compares two clocks. Each task has one detector, which is thread-safe.
  */
 public final class ReusedOffsetDetector {
     public static final Metric METRIC = Metric.of(
@@ -40,7 +41,9 @@ public final class ReusedOffsetDetector {
     private final LongAdder count = new LongAdder();
     private final RepeatedWarning warning = new RepeatedWarning(InstantSource.system());
 
-    /** @param remedy what gives the events new ids or versions in this sink, such as "set another dedupe.consumer" */
+    /**
+     * @param remedy the step that gives the events new ids or versions in this sink, such as "set another dedupe.consumer"
+     */
     public ReusedOffsetDetector(String remedy, TaskMetrics metrics) {
         this.remedy = "Stop the connector, " + remedy
                 + ", delete the connector's offsets, and resume it. It then reads the topic from the beginning";
@@ -61,14 +64,14 @@ public final class ReusedOffsetDetector {
         }
     }
 
-    /** The error that stops the task at a record for which the sink has proof. */
+    /** Returns the error that stops the task when the sink has proof that the topic was recreated. */
     public RecordException error(String proof) {
         return new RecordException(
                 RecordException.Reaction.FAIL,
                 proof + ": its topic has been recreated, and new events would be mistaken for old ones. " + remedy);
     }
 
-    /** Suspects a duplicate or stale record if it was made after the time by which its offset had been processed. */
+    /** Warns about a duplicate or stale record if it was produced after the time by which its offset had been processed. */
     public void checkMadeBefore(SinkRecord record, Instant processed) {
         Long timestamp = record.timestamp();
         if (timestamp != null && timestamp > processed.plus(CLOCK_SKEW).toEpochMilli()) {
@@ -89,7 +92,10 @@ public final class ReusedOffsetDetector {
         }
     }
 
-    /** To be called before the first write, if offsets are the versions and these topics write, or have written, to one target. */
+    /**
+     * Warns that the offsets of several topics are used as versions in one target. This method must be called before the
+     * first write.
+     */
     public static void warnOfSeveralTopics(String target, Collection<String> topics) {
         LOG.warn(
                 "Offsets are the versions in {}, which may have records of the topics {}. Offsets of different topics can't be compared: if"
@@ -100,8 +106,8 @@ public final class ReusedOffsetDetector {
     }
 
     /**
-     * Suspects a stale record whose version is its offset, if it is read for the first time: no higher offset of its own partition can
-     * have been written then.
+     * Warns about a stale record whose version is its offset, if the record is read for the first time. No higher offset of
+     * its own partition can have been written at that point, so the stored version comes from another topic or partition.
      *
      * @param newPartition whether this task is the first to write the record's partition to a target that has other topics
      */
@@ -110,7 +116,8 @@ public final class ReusedOffsetDetector {
     }
 
     /**
-     * The same for a target whose keys may have several spellings, which Kafka puts into different partitions.
+     * Works like {@link #checkStale(SinkRecord, boolean)} for a target that may treat several spellings of a key as equal.
+     * Kafka puts these spellings into different partitions.
      *
      * @param textKey names the columns of the record's key that hold text, if it has any
      */

@@ -4,15 +4,18 @@ import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.config.OptionGroup;
 import org.apache.kafka.common.config.ConfigDef;
 
-/** What happens to a record that is too old: it lies before what the sink remembers, so it may have had its effect or not. */
+/**
+ * The choices for a record that is too old. Such a record is older than the claims or other state that the sink has kept, so
+ * the sink cannot know whether the record has had its effect.
+ */
 public enum TooOldBehavior {
-    /** The task stops at it. */
+    /** The task stops at the record. */
     FAIL,
-    /** It is counted as filtered. */
+    /** The record is skipped and counted as filtered. */
     SKIP,
     /** {@code errors.tolerance} and the dead letter queue apply. */
     REJECT,
-    /** It has its effect, perhaps for the second time. */
+    /** The record is applied, perhaps for the second time. */
     APPLY;
 
     public static final String OPTION = "behavior.on.too.old";
@@ -31,7 +34,10 @@ public enum TooOldBehavior {
         define(group, "fail", ChoiceValidator.of("fail", "skip", "reject", "apply"), whatIsTooOld);
     }
 
-    /** Adds the option for a sink whose default depends on other options, as the sentences have to say. It is empty unless set. */
+    /**
+     * Adds the option for a sink whose default depends on other options, which the given sentences must explain. The value
+     * is empty unless the user sets it.
+     */
     public static void defineWithoutDefault(OptionGroup group, String whatIsTooOld) {
         define(group, "", ChoiceValidator.of("", "fail", "skip", "reject", "apply"), whatIsTooOld);
     }

@@ -14,8 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles the records that a sink has found to be too old, so that none passes in silence. The sink gives the reason as a clause, such as
- * "the record is 3 days old, and the service keeps keys for 1 day". One for each task; thread-safe.
+ * Handles the records that a sink has found to be too old, and makes sure that each of them is counted. The sink gives the
+ * reason as a clause, such as "the record is 3 days old, and the service keeps keys for 1 day". Each task has one handler,
+ * which is thread-safe.
  */
 public final class TooOldRecordHandler {
     public static final Metric METRIC = Metric.of(
@@ -43,7 +44,10 @@ public final class TooOldRecordHandler {
         this.count = count;
     }
 
-    /** Handles another kind of old records in another way, and counts them in the same metric. To be called once for each kind. */
+    /**
+     * Returns a handler with another behavior that counts in the same metric. A sink that has several reasons for a record
+     * to be too old creates one handler for each reason.
+     */
     public TooOldRecordHandler with(TooOldBehavior other) {
         return new TooOldRecordHandler(other, count);
     }
@@ -52,7 +56,10 @@ public final class TooOldRecordHandler {
         return behavior;
     }
 
-    /** The error with which such a record is rejected or stops the task; empty if it is skipped or applied. Reports nothing. */
+    /**
+     * Returns the error with which a record that is too old is rejected or stops the task, or empty if the record is skipped
+     * or applied. This method neither counts nor logs the record.
+     */
     public Optional<RecordException> error(String reason) {
         return switch (behavior) {
             case FAIL -> Optional.of(error(Reaction.FAIL, reason));
@@ -65,7 +72,10 @@ public final class TooOldRecordHandler {
         return new RecordException(reaction, reason + UNKNOWN + CHOICES).withReason("too-old");
     }
 
-    /** Counts the record. Warns once a minute of those that no error names. */
+    /**
+     * Counts the record. If the record is skipped or applied, no error will mention it, so this method also warns, at most
+     * once a minute.
+     */
     public void report(SinkRecord record, String reason) {
         count.increment();
         boolean skipped = behavior == TooOldBehavior.SKIP;

@@ -3,7 +3,7 @@ package io.effectivelyonce.sink.selector;
 import java.util.List;
 import java.util.StringJoiner;
 
-/** An id of several parts as one string: {@code tenant|order}. */
+/** Joins the parts of an id to one string, such as {@code tenant|order}. */
 public final class CompositeId {
     private CompositeId() {}
 

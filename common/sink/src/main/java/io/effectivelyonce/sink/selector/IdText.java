@@ -7,12 +7,15 @@ import java.util.regex.Pattern;
 import org.apache.kafka.connect.data.Schema;
 
 /**
- * Converts an id to text. Ids are compared as text, so two different ones must never become equal. An id in a header that the header
- * converter has converted ({@code 007} becomes the number 7) is therefore refused, and so is a type whose values can be written in more
- * than one way.
+ * Converts an id to text. Ids are compared as text, so two different ids must never become equal. An id in a header that the
+ * header converter has converted ({@code 007} becomes the number 7) is therefore refused, and so is a type whose values can
+ * be written in more than one way.
  */
 public final class IdText {
-    /** What {@code toString()} makes of a ByteBuffer, which is the same for all ids, and of an array, which is never the same twice. */
+    /**
+     * Matches the result of {@code toString()} for a ByteBuffer, which is the same for all ids, and for a byte array, which
+     * differs each time.
+     */
     private static final Pattern LOST_BYTES =
             Pattern.compile("java\\.nio\\.\\w*ByteBufferR?\\[pos=.*]|\\[B@\\p{XDigit}{1,8}");
 
@@ -34,7 +37,7 @@ public final class IdText {
     }
 
     /**
-     * The id as text, without any change of case or blanks.
+     * Returns the id as text, without any change of case or blanks.
      *
      * @param selector where the id came from
      * @param found a value that is not null
@@ -64,8 +67,8 @@ public final class IdText {
     }
 
     /**
-     * The text of a value that distinguishes kinds of records, to compare it with words in the configuration. It may also have a type that
-     * ids can't have, such as a boolean.
+     * Returns the type of an event as text, so that it can be compared with the types that the configuration lists. Unlike
+     * an id, the value may also be a boolean or a decimal.
      */
     public static String ofKind(Selector selector, SelectedValue found) {
         Object value = found.value();

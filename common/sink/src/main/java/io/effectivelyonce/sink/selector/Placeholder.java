@@ -8,9 +8,10 @@ import java.util.Optional;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * What a template takes from a record: a selector, {@code name} as short for {@code value.name}, {@code topic.table} for what follows the
- * last dot of the topic, or {@code timestamp.} and a pattern of {@link DateTimeFormatter}. After it may come {@code ?} if there may be no
- * value, or a space, {@code ??} and a default.
+ * A placeholder of a template, which is replaced with a part of the record. It is a selector, or {@code name} as short for
+ * {@code value.name}, or {@code topic.table} for the part of the topic after its last dot, or {@code timestamp.} followed by
+ * a pattern of {@link DateTimeFormatter}. A trailing {@code ?} makes the value optional; a space followed by {@code ??}
+ * introduces a default.
  */
 public final class Placeholder implements RecordTemplate.Part {
     private static final String TIME = "timestamp.";
@@ -37,7 +38,7 @@ public final class Placeholder implements RecordTemplate.Part {
      */
     public static Placeholder parse(String text) {
         int marks = text.indexOf(" ??", text.lastIndexOf('`'));
-        // without a space before them, or at the end, the marks belong to a field's name
+        // Two question marks without a preceding space, or at the very end, are part of a field's name.
         if (marks >= 0 && marks + 3 < text.length()) {
             return new Placeholder(
                     text.substring(0, marks).strip(),
@@ -65,12 +66,12 @@ public final class Placeholder implements RecordTemplate.Part {
         return isShort() ? "value." + name : name;
     }
 
-    /** The name as it was written, without question marks and default. */
+    /** Returns the name as it was written, without question marks and default. */
     public String name() {
         return name;
     }
 
-    /** Whether the name lacks a root, and so means a field of the value. */
+    /** Returns whether the name lacks a root, and so means a field of the value. */
     public boolean isShort() {
         return SelectorRoot.of(firstWord())
                 .filter(root -> root != SelectorRoot.ITEM)
@@ -81,22 +82,25 @@ public final class Placeholder implements RecordTemplate.Part {
         return selector;
     }
 
-    /** Whether it is left out if the record has no value for it. */
+    /** Returns whether the placeholder is left out if the record has no value for it. */
     public boolean isOptional() {
         return optional;
     }
 
-    /** Whether a record that lacks it is invalid. */
+    /** Returns whether a record without a value for this placeholder is invalid. */
     public boolean isRequired() {
         return !optional && defaultText.isEmpty();
     }
 
-    /** The pattern, if it stands for the record's timestamp as text. */
+    /** Returns the time pattern if the placeholder stands for the record's formatted timestamp. */
     public Optional<DateTimeFormatter> timeFormat() {
         return time;
     }
 
-    /** The text for all records of a topic; empty if it doesn't stand for the topic or a part of it. */
+    /**
+     * Returns the text for all records of a topic; empty if the placeholder doesn't stand for the topic or a part of the
+     * topic.
+     */
     public Optional<String> ofTopic(String topic) {
         if (selector.root() != SelectorRoot.TOPIC) {
             return Optional.empty();
@@ -104,7 +108,7 @@ public final class Placeholder implements RecordTemplate.Part {
         return Optional.of(name.equals(TABLE) ? topic.substring(topic.lastIndexOf('.') + 1) : topic);
     }
 
-    /** The value in a record, which may be null or missing. */
+    /** Returns the value in a record, which may be null or missing. */
     public SelectedValue select(SinkRecord record) {
         if (time.isPresent() && record.timestamp() != null) {
             return SelectedValue.ofText(time.get().format(Instant.ofEpochMilli(record.timestamp())));
@@ -112,12 +116,15 @@ public final class Placeholder implements RecordTemplate.Part {
         return ofTopic(record.topic()).map(SelectedValue::ofText).orElseGet(() -> orDefault(selector.select(record)));
     }
 
-    /** The default in place of a value that is null or missing. */
+    /** Returns the value that was found, or the default if that value is null or missing. */
     public SelectedValue orDefault(SelectedValue found) {
         return found.hasValue() ? found : defaultText.map(SelectedValue::ofText).orElse(found);
     }
 
-    /** As it is written in a template, without the default, which may be a part of a secret option. */
+    /**
+     * Returns the placeholder as it is written in a template. The default is left out, because it may be part of a secret
+     * option.
+     */
     @Override
     public String toString() {
         return "${" + fullName() + (optional ? "?" : "") + "}";

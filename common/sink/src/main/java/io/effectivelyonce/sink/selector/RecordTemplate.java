@@ -7,11 +7,11 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Text with {@linkplain Placeholder placeholders}, as in {@code orders-${region}-${timestamp.yyyy-MM}}. The syntax is the same in all sinks;
- * each says how values are written.
+ * Text with {@linkplain Placeholder placeholders}, as in {@code orders-${region}-${timestamp.yyyy-MM}}. The syntax is the
+ * same in all sinks; each sink decides how the values are formatted.
  */
 public record RecordTemplate(List<Part> parts) {
-    /** Text, or a placeholder. */
+    /** A part of a template is either literal text or a placeholder. */
     public sealed interface Part permits Text, Placeholder {}
 
     /** Text that is the same for all records. */
@@ -47,17 +47,17 @@ public record RecordTemplate(List<Part> parts) {
         return parts.stream().filter(Placeholder.class::isInstance).map(Placeholder.class::cast);
     }
 
-    /** Whether the text is the same for every record. */
+    /** Returns whether the text is the same for every record. */
     public boolean isLiteral() {
         return placeholders().findAny().isEmpty();
     }
 
-    /** The placeholder, if there is nothing else. */
+    /** Returns the placeholder if the template consists of exactly one placeholder. */
     public Optional<Placeholder> single() {
         return parts.size() == 1 && parts.get(0) instanceof Placeholder only ? Optional.of(only) : Optional.empty();
     }
 
-    /** The text with each placeholder replaced. */
+    /** Returns the text with each placeholder replaced. */
     public String fill(Function<Placeholder, String> values) {
         StringBuilder filled = new StringBuilder();
         for (Part part : parts) {

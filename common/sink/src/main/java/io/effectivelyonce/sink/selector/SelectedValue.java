@@ -25,12 +25,12 @@ public record SelectedValue(boolean present, Schema schema, Object value) {
         return of(Schema.STRING_SCHEMA, text);
     }
 
-    /** Whether there is a value to work with. */
+    /** Returns whether the value exists and is not null. */
     public boolean hasValue() {
         return value != null;
     }
 
-    /** Values stay out of messages and logs. */
+    /** Returns only the type, because values must not appear in messages and logs. */
     @Override
     public String toString() {
         return present ? (value == null ? "null" : value.getClass().getSimpleName()) : "missing";

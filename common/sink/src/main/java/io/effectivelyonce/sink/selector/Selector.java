@@ -38,7 +38,7 @@ public final class Selector {
         return new SelectorParser(text).parse();
     }
 
-    /** The field of the record value with exactly this name, which may contain dots. */
+    /** Returns the field of the record value with exactly this name, which may contain dots. */
     public static Selector valueField(String name) {
         return new Selector(SelectorRoot.VALUE, List.of(name), "value." + name);
     }
@@ -47,13 +47,16 @@ public final class Selector {
         return root;
     }
 
-    /** The selected value; without a current {@code item}, that is missing. */
+    /**
+     * Returns the selected value. A selector that starts at {@code item} finds nothing here, because there is no current
+     * element.
+     */
     public SelectedValue select(SinkRecord record) {
         return select(record, SelectedValue.missing());
     }
 
     /**
-     * The selected value.
+     * Returns the selected value.
      *
      * @param item the current element inside {@code for.each}
      * @throws RecordException if the header occurs more than once with different values
@@ -71,7 +74,10 @@ public final class Selector {
         };
     }
 
-    /** For a message about a missing value: names a field or header that is spelt nearly like it, or a converter that has read no fields. */
+    /**
+     * Returns a hint for the message about a missing value. The hint names a field or header with a similar name, or says
+     * that the converter has not parsed the record into fields.
+     */
     public Optional<String> nearMiss(SinkRecord record, SelectedValue item) {
         for (int depth = 0; depth < path.size(); depth++) {
             List<String> names = new ArrayList<>();
@@ -98,7 +104,7 @@ public final class Selector {
         return Optional.empty();
     }
 
-    /** The {@link #nearMiss} in brackets after a space, or nothing. */
+    /** Returns the {@link #nearMiss} in brackets after a space, or an empty string if there is none. */
     public String hint(SinkRecord record) {
         return nearMiss(record, SelectedValue.missing())
                 .map(hint -> " (" + hint + ")")
@@ -159,7 +165,7 @@ public final class Selector {
         return found;
     }
 
-    /** The selector as text in its normal form: backticks only where a name needs them. */
+    /** Returns the selector as text in its normal form: backticks only where a name needs them. */
     public String canonical() {
         StringBuilder canonical = new StringBuilder(root.word());
         for (String name : path) {
@@ -171,7 +177,7 @@ public final class Selector {
         return canonical.toString();
     }
 
-    /** The selector as it was configured. */
+    /** Returns the selector as it was configured. */
     @Override
     public String toString() {
         return text;

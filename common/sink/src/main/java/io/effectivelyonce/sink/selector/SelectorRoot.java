@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Where a selector starts. */
+/** The part of a record at which a selector starts. */
 public enum SelectorRoot {
     /** The record key, or a field in it. */
     KEY,
@@ -23,7 +23,7 @@ public enum SelectorRoot {
     /** The current element inside {@code for.each}. */
     ITEM;
 
-    /** The word in a configuration. */
+    /** Returns the word that stands for this root in a selector. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -15,8 +15,9 @@ import org.apache.kafka.connect.sink.SinkConnector;
 /** The connector of a sink. It validates the configuration and gives all of it to each task. */
 public abstract class AbstractSinkConnector extends SinkConnector {
     /**
-     * The definitions that Connect received last. Connect gets them, validates a configuration on the same thread, and then returns the
-     * definitions to the user. So those whose names depend on the configuration are added during validation.
+     * Holds the definitions that this thread last returned to Connect. Connect gets the definitions, validates a
+     * configuration on the same thread, and then shows the definitions to the user. So validation adds the options whose
+     * names depend on the configuration to the same object.
      */
     private static final ThreadLocal<ConfigDef> SHOWN = new ThreadLocal<>();
 
@@ -55,7 +56,10 @@ public abstract class AbstractSinkConnector extends SinkConnector {
         return options.validate(configured, this::serverProblems);
     }
 
-    /** Keeps the keys as they are: Connect puts references to secrets back under them before it stores the tasks' configuration. */
+    /**
+     * Keeps the keys without resolving aliases, because Connect restores the references to secrets by key before it stores
+     * the configuration of the tasks.
+     */
     @Override
     public final void start(Map<String, String> configured) {
         taskConfig = new HashMap<>(configured);

@@ -29,7 +29,7 @@ import org.apache.kafka.connect.sink.SinkTask;
  * @param <E> what a record is converted to
  */
 public abstract class AbstractSinkTask<E> extends SinkTask {
-    /** What a sink supplies. */
+    /** The converter, the writer and the limits that a sink supplies for its task. */
     public record Parts<E>(RecordConverter<E> converter, SinkWriter<E> writer, Limits limits) {}
 
     private final SinkOptions options;
@@ -44,7 +44,9 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
     /** Makes the converter and starts the writer. The server doesn't have to be available. */
     protected abstract Parts<E> startParts(Map<String, String> props, ErrorTolerance tolerance, TaskMetrics metrics);
 
-    /** Reads the configuration again if the server has refused credentials. Called before each {@link #put}. */
+    /**
+     * Reads the configuration again if the server has refused credentials. This method is called before each {@link #put}.
+     */
     protected abstract void refreshIfRefused(Supplier<Map<String, String>> props);
 
     @Override
@@ -103,7 +105,8 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
         try {
             started.put(records);
         } finally {
-            // A task that stops at one of these records still commits, and so moves past a gap before them.
+            // A task that stops at one of these records still commits its offsets. The monitor must see the
+            // records even then, or a gap before them would go unnoticed.
             monitor.delivered(records, started.hasPending());
         }
     }

@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 
-/** How fast the committed offset of each partition rises, over about the last minute. */
+/** Measures how fast the committed offset of each partition has risen over about the last minute. */
 final class CommitRates {
     private static final long WINDOW_NANOS = Duration.ofMinutes(1).toNanos();
 
@@ -16,7 +16,7 @@ final class CommitRates {
 
     private final Map<TopicPartition, Deque<Sample>> samples = new HashMap<>();
 
-    /** Gives the first commit something to compare with. */
+    /** Notes the first delivered offset, so that a rate can be computed at the first commit. */
     void delivered(TopicPartition partition, long offset) {
         if (!samples.containsKey(partition)) {
             committed(partition, offset, false);
@@ -27,7 +27,7 @@ final class CommitRates {
         partitions.forEach(samples::remove);
     }
 
-    /** Offsets a second; 0 if the partition has neither moved nor pending records. */
+    /** Returns the rate in offsets per second, or 0 if the offset has not moved and the partition has no pending records. */
     double committed(TopicPartition partition, long offset, boolean pending) {
         Sample now = new Sample(offset, System.nanoTime());
         Deque<Sample> earlier = samples.computeIfAbsent(partition, absent -> new ArrayDeque<>());

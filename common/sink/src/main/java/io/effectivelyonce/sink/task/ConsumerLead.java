@@ -14,8 +14,9 @@ import javax.management.ObjectName;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * How far the task's consumer is from the beginning of a partition. Connect gives a task neither its consumer nor Kafka's credentials, so
- * this reads the consumer's metric {@code records-lead}. Empty where the worker doesn't publish that in JMX.
+ * Finds out how far the task's consumer is from the beginning of a partition. Connect gives a task neither its consumer nor
+ * Kafka's credentials, so this class reads the consumer's metric {@code records-lead}. The result is empty if the worker
+ * doesn't publish that metric in JMX.
  */
 final class ConsumerLead implements Function<TopicPartition, OptionalLong> {
     private static final String THREAD = "task-thread-";
@@ -23,7 +24,7 @@ final class ConsumerLead implements Function<TopicPartition, OptionalLong> {
     private final String clientId;
     private final Map<TopicPartition, ObjectName> names = new HashMap<>();
 
-    /** To be made on the task's thread, whose name has the task's number. */
+    /** An instance must be created on the task's thread, because the name of that thread contains the task's number. */
     ConsumerLead(Map<String, String> props) {
         this.clientId = props.getOrDefault(
                 "consumer.override.client.id",

@@ -9,7 +9,9 @@ import org.apache.kafka.common.metrics.PluginMetrics;
 import org.apache.kafka.connect.sink.ErrantRecordReporter;
 import org.apache.kafka.connect.sink.SinkTaskContext;
 
-/** The context of a task that has no worker and no consumer. It keeps the reason of the last rejection. */
+/**
+ * The context for a task that the CLI runs, which has no worker and no consumer. It keeps the reason of the last rejection.
+ */
 final class DetachedContext implements SinkTaskContext {
     private final Map<String, String> props;
     private final Set<TopicPartition> assignment = new HashSet<>();
@@ -19,7 +21,7 @@ final class DetachedContext implements SinkTaskContext {
         this.props = props;
     }
 
-    /** Returns whether the partition is new. */
+    /** Assigns the partition, and returns whether it was not assigned before. */
     boolean assign(TopicPartition partition) {
         return assignment.add(partition);
     }

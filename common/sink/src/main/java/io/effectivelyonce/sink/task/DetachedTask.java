@@ -17,8 +17,9 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * A sink's task outside any worker, which writes chosen records one at a time. To the connector's running tasks it is one more task that
- * was given the same record, so claims, versions and keys protect as they always do. It commits no offsets.
+ * Runs the task of a sink outside a worker, so that the CLI can write chosen records one at a time. For the connector's
+ * running tasks this is like one more task that got the same record, so claims, versions and idempotency keys prevent a
+ * second effect as usual. It commits no offsets.
  */
 public final class DetachedTask implements AutoCloseable {
     /** The outcome of a record, with the reason if it was rejected. */
@@ -36,7 +37,7 @@ public final class DetachedTask implements AutoCloseable {
         props.keySet().removeIf(key -> key.startsWith("errors."));
         props.put("errors.tolerance", "all");
         props.put("errors.log.enable", "true");
-        // single records out of their order must not be mistaken for a recreated topic
+        // Single records arrive out of order here, which the sink must not mistake for a recreated topic.
         props.put(RedriveOptions.REDRIVE, "true");
         this.task = task;
         this.context = new DetachedContext(props);

@@ -18,11 +18,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notices records that Kafka has removed before the task got them. The consumer goes on at the partition's new beginning, and Connect
- * doesn't tell the task.
+ * Notices records that Kafka has removed before the task got them. The consumer goes on at the partition's new beginning,
+ * and Connect doesn't tell the task.
  *
- * <p>Compaction, transactions and transforms leave gaps too. So a gap is a loss only if the partition now begins after its start. Where the
- * task doesn't know how far the sink had read, it says so and counts nothing. Used only by the task thread.
+ * <p>Compaction, transactions and transforms also leave gaps in the offsets. So a gap counts as a loss only if the oldest
+ * offset of the partition is now higher than the start of the gap. If the task doesn't know how far the sink had read, it
+ * logs that and counts nothing. Only the task thread uses this class.
  */
 public final class LostRecordDetector {
     public static final Metric METRIC = Metric.of(
@@ -33,10 +34,15 @@ public final class LostRecordDetector {
     private static final Logger LOG = LoggerFactory.getLogger(LostRecordDetector.class);
     private static final long UNKNOWN = -1;
 
-    /** Shorter than the three requests after which a consumer whose offset was removed gets its first records. */
+    /**
+     * A poll with this timeout returns before a consumer whose offset was removed gets its first records, which takes three
+     * requests.
+     */
     private static final int SHORT_POLL_MS = 2;
 
-    /** About a minute of short polls, which is longer than a group waits for a member that has crashed. */
+    /**
+     * This many short polls take about a minute, which is longer than a consumer group waits for a member that has crashed.
+     */
     private static final int MAX_SHORT_POLLS = 30_000;
 
     private static final int MOST_NOTED = 3;
@@ -46,7 +52,7 @@ public final class LostRecordDetector {
         long next = UNKNOWN;
         /** The consumer has passed everything below this offset, markers and aborted records too. */
         long passed = UNKNOWN;
-        /** The partition begins here or later. */
+        /** The oldest offset that Kafka still has in the partition is at least this offset. */
         long beginning = UNKNOWN;
     }
 
@@ -84,7 +90,9 @@ public final class LostRecordDetector {
         partitions.forEach(positions::remove);
     }
 
-    /** Takes Connect's positions, which also pass what a transform has dropped, and go back at a rewind. */
+    /**
+     * Adopts Connect's positions. They also advance past records that a transform has dropped, and they go back at a rewind.
+     */
     void committing(Map<TopicPartition, OffsetAndMetadata> delivered) {
         delivered.forEach((partition, next) -> {
             Position position = positions.get(partition);
@@ -95,7 +103,7 @@ public final class LostRecordDetector {
         });
     }
 
-    /** To be called with each batch that Connect delivers. */
+    /** This method must be called with each batch that Connect delivers. */
     void check(Map<TopicPartition, OffsetSpan> batch) {
         batch.forEach((partition, span) -> {
             Position position = positions.get(partition);
@@ -119,7 +127,10 @@ public final class LostRecordDetector {
         position.passed = UNKNOWN;
     }
 
-    /** The offset 0 says no more than a missing one, because it is how an operator asks for a replay from the beginning. */
+    /**
+     * Logs that the task cannot tell whether records were lost. A committed offset of 0 is treated like a missing offset,
+     * because an operator sets 0 to replay from the beginning.
+     */
     private static void noteUnknownStart(TopicPartition partition, OffsetSpan span, Position position) {
         if (position.beginning > 0 && span.first() <= position.beginning) {
             LOG.info(
@@ -132,12 +143,18 @@ public final class LostRecordDetector {
         }
     }
 
-    /** Never too high, because the consumer stands after the batch's last record or further on. */
+    /**
+     * Estimates the oldest offset of the partition. The estimate is never too high, because the consumer's position is after
+     * the last record of the batch, or further on.
+     */
     private long beginning(TopicPartition partition, OffsetSpan span) {
         return Math.max(0, span.last() + 1 - lead.apply(partition).orElse(Long.MAX_VALUE));
     }
 
-    /** To be called when a poll has brought nothing: what the consumer has passed since the last record held none. */
+    /**
+     * Notes the consumer's position after an empty poll. The offsets that the consumer has passed since the last delivered
+     * record contained no records.
+     */
     void idle() {
         positions.forEach((partition, position) -> {
             if (position.beginning != UNKNOWN) {
@@ -175,12 +192,15 @@ public final class LostRecordDetector {
                 gap.until() - 1);
     }
 
-    /** The largest gaps since the task started. */
+    /** Returns the largest gaps since the task started. */
     List<TaskNote.Gap> gaps(TopicPartition partition) {
         return gaps.getOrDefault(partition, List.of());
     }
 
-    /** The offset below which the consumer is known to have passed everything; negative if only its records tell. */
+    /**
+     * Returns the offset below which the consumer is known to have passed everything; negative if nothing is known beyond
+     * the delivered records.
+     */
     long passed(TopicPartition partition) {
         return positions.containsKey(partition) ? positions.get(partition).passed : UNKNOWN;
     }

@@ -13,7 +13,7 @@ record OffsetSpan(long first, long last) {
         Map<TopicPartition, OffsetSpan> spans = new HashMap<>();
         SinkRecord first = null;
         SinkRecord last = null;
-        // a partition's records come together, so the map is touched once for each
+        // The records of a partition are adjacent in a batch, so the map is updated once for each partition.
         for (SinkRecord record : batch) {
             if (first != null && !inOnePartition(first, record)) {
                 add(spans, first, last);

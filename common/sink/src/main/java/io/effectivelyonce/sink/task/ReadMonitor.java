@@ -11,10 +11,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Shows Connect's calls to the parts of a task that only observe: the detection of lost records, and the notes in committed offsets.
+ * Forwards Connect's calls to the parts of a task that only observe: the detection of lost records, and the notes in
+ * committed offsets.
  *
- * <p>What only observes must never change delivery, so no exception leaves this class. After one, the observers may have missed a call and
- * could report a loss that never happened. They therefore stay off for as long as the task runs. Used only by the task thread.
+ * <p>Monitoring must never affect the delivery of records, so no exception leaves this class. After an exception, the
+ * observers may have missed a call and could report a loss that never happened. They therefore stay off for as long as the
+ * task runs. Only the task thread uses this class.
  */
 final class ReadMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(ReadMonitor.class);
@@ -36,7 +38,7 @@ final class ReadMonitor {
         observe(() -> lost.open(partitions));
     }
 
-    /** To be called when the task has taken the records of a poll, which may be none. */
+    /** This method must be called when the task has taken the records of a poll, which may be none. */
     void delivered(Collection<SinkRecord> records, boolean anyPending) {
         observe(() -> {
             Map<TopicPartition, OffsetSpan> batch = OffsetSpan.of(records);

@@ -15,13 +15,16 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.kafka.common.config.ConfigDef;
 
-/** The options of a sink: those that every sink has, with their problems and warnings, and its own. */
+/**
+ * The base class for the options of a sink. It adds the options that every sink has, with their rules and warnings, to the
+ * options of one sink.
+ */
 public abstract class SinkOptions extends ConnectorOptions {
     private static final String GROUP_PROTOCOL = "consumer.override.group.protocol";
 
     private final ConfigDef definitions = new ConfigDef();
 
-    /** Defines the sink's own options, and then those of every sink. */
+    /** Defines the sink's own options, and then the options that every sink has. */
     protected SinkOptions(Consumer<ConfigDef> own) {
         own.accept(definitions);
         EventFilter.define(new OptionGroup(definitions, "Choosing events"));
@@ -30,7 +33,7 @@ public abstract class SinkOptions extends ConnectorOptions {
         TaskNote.define(new OptionGroup(definitions, "Monitoring"));
     }
 
-    /** The names of the options that are in every configuration. */
+    /** Returns the names of the options that are in every configuration. */
     public final Set<String> keys() {
         return definitions.names();
     }
@@ -43,7 +46,7 @@ public abstract class SinkOptions extends ConnectorOptions {
     /** States the rules between the sink's own options. */
     protected abstract void checkOwn(OptionValues values, OptionRules rules);
 
-    /** The likely mistakes in the sink's own options, which are valid. */
+    /** Returns the likely mistakes in the sink's own options, which are valid. */
     protected List<String> ownWarnings(OptionValues values) {
         return List.of();
     }

@@ -14,18 +14,21 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigDef;
 
 /**
- * What a task says about itself in the metadata of a committed offset, such as {@code eo1 WAITING LOCK 1798178400 1798178460}. It can be
- * read from anywhere, also while the sink's server is down. It never contains anything of a record.
+ * A status note that a task writes into the metadata of a committed offset, such as {@code eo1 WAITING LOCK 1798178400
+ * 1798178460}. It can be read from anywhere, also while the sink's server is down. It never contains anything of a record.
  *
  * @param since when the task began to wait, or else when it started
- * @param written rounded down to minutes, because Connect commits whenever the text changes
- * @param reading what it adds about this partition, as in {@code rate=12.50 lost=17-20}
+ * @param written when the note was written, rounded down to minutes, because Connect commits whenever the text changes
+ * @param reading the details about this partition, as in {@code rate=12.50 lost=17-20}
  */
 public record TaskNote(State state, WaitCause cause, Instant since, Instant written, Reading reading) {
     static final String OPTION = "offset.notes";
     private static final String FORMAT = "eo1";
 
-    /** A partition without pending records has no note, unless it has a reading or no record of the task has had an effect. */
+    /**
+     * The state of the task. A partition without pending records gets a note only if there is a {@link Reading} for it, or
+     * if the task has filtered or rejected all of its records.
+     */
     public enum State {
         WORKING,
         WAITING,
@@ -33,7 +36,10 @@ public record TaskNote(State state, WaitCause cause, Instant since, Instant writ
         ALL_REJECTED
     }
 
-    /** The offsets from one to before another, which Kafka removed before the task read them. */
+    /**
+     * A range of offsets that Kafka removed before the task read them. {@code from} is inclusive, and {@code until} is
+     * exclusive.
+     */
     public record Gap(long from, long until) {
         public long size() {
             return until - from;
@@ -41,10 +47,11 @@ public record TaskNote(State state, WaitCause cause, Instant since, Instant writ
     }
 
     /**
-     * How the task reads a partition.
+     * The details of a note about one partition.
      *
-     * @param rate the offsets that it commits in a second; 0 if none
-     * @param passed from the committed offset to before this one there are only markers and aborted records; 0 if that isn't known
+     * @param rate the number of offsets that the task commits in a second; 0 if none
+     * @param passed an offset such that only transaction markers and aborted records lie between the committed offset and
+     *     it; 0 if that isn't known
      * @param lost the largest gaps since the task started
      */
     public record Reading(double rate, long passed, List<Gap> lost) {
@@ -83,7 +90,7 @@ public record TaskNote(State state, WaitCause cause, Instant since, Instant writ
                         + " most 256 bytes. The command effectively-once status reads these notes.");
     }
 
-    /** Empty for metadata in another format. */
+    /** Parses the metadata of a committed offset. Returns empty if the metadata is not a note in this format. */
     public static Optional<TaskNote> parse(String metadata) {
         String[] words = metadata.split(" ", -1);
         if (words.length < 5 || !words[0].equals(FORMAT)) {
