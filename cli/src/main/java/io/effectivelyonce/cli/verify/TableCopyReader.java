@@ -6,6 +6,7 @@ import io.effectivelyonce.cli.verify.SqlTable.Column;
 import io.effectivelyonce.cli.verify.SqlTable.TableRow;
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.core.config.OptionText;
+import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.database.OnDemandConnection;
@@ -19,7 +20,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 
 /** Reads the database table into which the JDBC sink copies a source table. */
@@ -50,7 +50,7 @@ final class TableCopyReader implements CopyReader {
         ConfigDef options = new ConfigDef();
         DatabaseOptions.define(new OptionGroup(options, "Connection"), "", "");
         Map<String, String> driver = DatabaseOptions.driverProperties(config, sink::isOption);
-        return DatabaseOptions.connection(new AbstractConfig(options, config, false), driver, "effectively-once");
+        return DatabaseOptions.connection(OptionValues.parse(options, config), driver, "effectively-once");
     }
 
     private Column keyColumn(Column source) {
