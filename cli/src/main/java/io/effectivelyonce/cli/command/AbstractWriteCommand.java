@@ -5,7 +5,7 @@ import io.effectivelyonce.cli.evidence.RecordState;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
-import io.effectivelyonce.cli.output.Row;
+import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.repair.Repairs;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.task.DetachedTask;
@@ -19,7 +19,7 @@ abstract class AbstractWriteCommand extends AbstractRepairCommand {
     @Option(names = "--force", description = "Accept the risks that the plan names.")
     boolean force;
 
-    void refuseRisks(List<Row> events) {
+    void refuseRisks(List<ReportRow> events) {
         long risks = events.stream().filter(row -> row.has("risk")).count();
         if (risks > 0 && !force) {
             throw CommandException.refused("nothing was changed, because " + risks + " of " + events.size()
@@ -29,7 +29,7 @@ abstract class AbstractWriteCommand extends AbstractRepairCommand {
 
     /** Returns the exit code. If a write fails with an exception, the outcomes of the earlier writes are still printed. */
     int writeEach(List<RecordEvidence> records, Function<RecordEvidence, DetachedTask.Result> write) {
-        List<Row> rows = new ArrayList<>();
+        List<ReportRow> rows = new ArrayList<>();
         int done = 0;
         report.beginProgress("Writing");
         try {

@@ -6,7 +6,7 @@ import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
-import io.effectivelyonce.cli.output.Row;
+import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.status.RemovedRecords;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,8 +39,8 @@ final class AcknowledgeCommand extends AbstractRepairCommand {
         return ExitCodes.OK;
     }
 
-    private static Row row(OffsetRange gap) {
-        return new Row()
+    private static ReportRow row(OffsetRange gap) {
+        return new ReportRow()
                 .cell("partition", gap.partition())
                 .cell("first", gap.from())
                 .cell("last", gap.until() - 1);

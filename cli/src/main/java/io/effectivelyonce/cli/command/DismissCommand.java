@@ -5,7 +5,7 @@ import io.effectivelyonce.cli.evidence.RecordState;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.ExitCodes;
-import io.effectivelyonce.cli.output.Row;
+import io.effectivelyonce.cli.output.ReportRow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -62,7 +62,7 @@ final class DismissCommand extends AbstractRepairCommand {
                 .flatMap(record -> evidence.assess(List.of(record)).stream());
     }
 
-    private static Row row(RecordEvidence record) {
+    private static ReportRow row(RecordEvidence record) {
         boolean recorded = record.consumer().isPresent();
         String again = "tries it again: there is no table or no id to record";
         return record.row()

@@ -6,11 +6,11 @@ import io.effectivelyonce.cli.evidence.SinkEvidence;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
-import io.effectivelyonce.cli.output.Row;
+import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.cli.status.DeadLetterRetention;
 import io.effectivelyonce.cli.status.Notice;
-import io.effectivelyonce.cli.status.QueueRetention;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -61,7 +61,7 @@ final class ListDeadLettersCommand extends AbstractCommand {
                         + evidence.decisions().readError().get() + ".");
             }
             // With false, the notice is urgent only if Kafka has already removed dead letters.
-            Optional<Notice> removed = QueueRetention.of(sink, false).filter(Notice::urgent);
+            Optional<Notice> removed = DeadLetterRetention.of(sink, false).filter(Notice::urgent);
             removed.ifPresent(notice -> report.note(notice.text() + "."));
             known &= removed.isEmpty();
             chosen.stream()
@@ -74,7 +74,7 @@ final class ListDeadLettersCommand extends AbstractCommand {
         open.forEach(each -> groups.computeIfAbsent(
                         List.of(each.deadLetter().connector(), each.reason()), absent -> new ArrayList<>())
                 .add(each));
-        List<Row> reasons = groups.values().stream()
+        List<ReportRow> reasons = groups.values().stream()
                 .sorted(Comparator.comparingInt(group -> -group.size()))
                 .map(ListDeadLettersCommand::summary)
                 .toList();
@@ -85,13 +85,13 @@ final class ListDeadLettersCommand extends AbstractCommand {
         return ExitCodes.okIf(open.isEmpty() && known && !selection.wasIncomplete());
     }
 
-    private static Row summary(List<Open> group) {
+    private static ReportRow summary(List<Open> group) {
         DeadLetter oldest = group.stream()
                 .map(Open::deadLetter)
                 .min(Comparator.comparingLong(
                         deadLetter -> deadLetter.original().timestamp()))
                 .orElseThrow();
-        return new Row()
+        return new ReportRow()
                 .cell("connector", oldest.connector())
                 .cell("open", group.size())
                 .cell("oldest", RecordPosition.of(oldest.original()))
@@ -99,9 +99,9 @@ final class ListDeadLettersCommand extends AbstractCommand {
                 .below("why", group.get(0).reason());
     }
 
-    private Row row(Open open) {
+    private ReportRow row(Open open) {
 
-        Row row = open.record()
+        ReportRow row = open.record()
                 .row()
                 .cell("connector", open.deadLetter().connector())
                 .cell("outcome", open.record().state())

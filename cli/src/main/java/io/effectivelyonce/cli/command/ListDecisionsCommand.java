@@ -6,7 +6,7 @@ import io.effectivelyonce.cli.decisions.Decisions;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
-import io.effectivelyonce.cli.output.Row;
+import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.Sink;
@@ -38,7 +38,7 @@ final class ListDecisionsCommand extends AbstractCommand {
 
     @Override
     int run(Cluster cluster, Report report) {
-        List<Row> rows = new ArrayList<>();
+        List<ReportRow> rows = new ArrayList<>();
         List<String> readErrors = new ArrayList<>();
         for (Sink sink : cluster.sinks(connectors)) {
             Decisions decisions = DecisionTopic.read(sink);
@@ -55,11 +55,11 @@ final class ListDecisionsCommand extends AbstractCommand {
         return ExitCodes.okIf(readErrors.isEmpty());
     }
 
-    private Row row(Sink sink, Decision decision) {
+    private ReportRow row(Sink sink, Decision decision) {
         Optional<String> record = decision.removed()
                 .map(OffsetRange::text)
                 .or(() -> decision.position().map(Object::toString));
-        Row row = new Row()
+        ReportRow row = new ReportRow()
                 .cell("connector", sink.name())
                 .cell("record", record)
                 .cell("decision", decision.kind())

@@ -3,7 +3,7 @@ package io.effectivelyonce.cli.command;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
-import io.effectivelyonce.cli.output.Row;
+import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.sink.inspect.RequestsInDoubt;
@@ -26,7 +26,7 @@ final class ListUnknownCommand extends AbstractCommand {
 
     @Override
     int run(Cluster cluster, Report report) {
-        List<Row> rows = new ArrayList<>();
+        List<ReportRow> rows = new ArrayList<>();
         for (Sink sink : cluster.sinks(connectors)) {
             if (!connectors.isEmpty() || !sink.option("delivery.table").isEmpty()) {
 
@@ -38,8 +38,8 @@ final class ListUnknownCommand extends AbstractCommand {
         return ExitCodes.okIf(rows.isEmpty());
     }
 
-    private Row row(Sink sink, RequestsInDoubt.Request request) {
-        Row row = new Row()
+    private ReportRow row(Sink sink, RequestsInDoubt.Request request) {
+        ReportRow row = new ReportRow()
                 .cell("connector", sink.name())
                 .cell("id", request.eventId())
                 .cell("attempt", request.attempt())

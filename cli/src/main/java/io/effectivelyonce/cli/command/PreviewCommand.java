@@ -8,7 +8,7 @@ import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
-import io.effectivelyonce.cli.output.Row;
+import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.Preview;
@@ -74,7 +74,7 @@ final class PreviewCommand extends AbstractCommand {
         report.field("record", RecordPosition.of(record));
         report.field("id", sink.records().id(record));
         try {
-            Optional<List<Row>> effects = new Preview(sink, true).of(record);
+            Optional<List<ReportRow>> effects = new Preview(sink, true).of(record);
             report.field("outcome", effects.isPresent() ? "accepted" : "filtered");
             report.table("effects", effects.orElse(List.of()));
             if (effects.isEmpty()) {
@@ -96,8 +96,8 @@ final class PreviewCommand extends AbstractCommand {
         }
     }
 
-    private static Row row(Header header) {
-        return new Row().cell("header", header.key()).cell("value", Texts.of(header.value()));
+    private static ReportRow row(Header header) {
+        return new ReportRow().cell("header", header.key()).cell("value", Texts.of(header.value()));
     }
 
     private ConsumerRecord<byte[], byte[]> fromFile(Sink sink, Path file) {

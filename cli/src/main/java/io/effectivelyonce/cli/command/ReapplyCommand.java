@@ -9,7 +9,7 @@ import io.effectivelyonce.cli.evidence.SinkEvidence;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
-import io.effectivelyonce.cli.output.Row;
+import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.repair.Repairs;
 import io.effectivelyonce.cli.sink.EventSearch;
@@ -92,7 +92,7 @@ final class ReapplyCommand extends AbstractWriteCommand {
             return ExitCodes.okIf(found.stream().allMatch(each -> each.state().isDone() || wasApplied(each)));
         }
         Preview preview = new Preview(sink, values);
-        List<Row> rows = due.stream().map(this::row).toList();
+        List<ReportRow> rows = due.stream().map(this::row).toList();
         report.summary("events", rows, row -> row.has("risk"));
         report.summary(
                 "effects",
@@ -116,7 +116,7 @@ final class ReapplyCommand extends AbstractWriteCommand {
         return sink.inspector().table().filter(DedupeTable::canRemoveClaims).isPresent();
     }
 
-    private Row row(RecordEvidence record) {
+    private ReportRow row(RecordEvidence record) {
         RepairAdvice advice = new RepairAdvice(record);
         return record.row()
                 .cell("outcome", record.state())
@@ -144,7 +144,7 @@ final class ReapplyCommand extends AbstractWriteCommand {
     /** Returns the selected records that would have an effect, one for each event, and reports why the others are left out. */
     private List<RecordEvidence> due(SinkEvidence evidence, List<RecordEvidence> found) {
         List<RecordEvidence> possible = new ArrayList<>();
-        List<Row> leftOut = new ArrayList<>();
+        List<ReportRow> leftOut = new ArrayList<>();
         for (RecordEvidence each : found) {
             obstacle(each)
                     .ifPresentOrElse(

@@ -9,7 +9,7 @@ import io.effectivelyonce.cli.evidence.ReplayPlan;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
-import io.effectivelyonce.cli.output.Row;
+import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.sink.Preview;
 import java.nio.file.Path;
 import java.util.List;
@@ -48,8 +48,9 @@ final class RedriveCommand extends AbstractWriteCommand {
         List<RecordEvidence> due =
                 value.map(bytes -> List.of(corrected(evidence, open, bytes))).orElse(open);
         evidence.prepareWriting(due);
-        List<Row> rows = due.stream().map(RedriveCommand::row).toList();
-        report.json("found", ReplayPlan.states(due).stream().map(Row::json).toList());
+        List<ReportRow> rows = due.stream().map(RedriveCommand::row).toList();
+        report.json(
+                "found", ReplayPlan.states(due).stream().map(ReportRow::json).toList());
         report.summary("events", rows, row -> row.has("risk"));
         if (value.isPresent() && due.get(0).invalid().isEmpty()) {
             report.table(
@@ -71,7 +72,7 @@ final class RedriveCommand extends AbstractWriteCommand {
         return writeEach(due, each -> repairs(evidence).write(each, kind, force));
     }
 
-    private static Row row(RecordEvidence record) {
+    private static ReportRow row(RecordEvidence record) {
         return record.row()
                 .below("risk", new RepairAdvice(record).riskOfRedriving())
                 .below("invalid", record.invalid().orElse(""))

@@ -9,7 +9,7 @@ import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
-import io.effectivelyonce.cli.output.Row;
+import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.sink.OffsetMove;
 import io.effectivelyonce.cli.sink.SinkOffsets;
 import io.effectivelyonce.cli.status.RemovedRecords;
@@ -89,8 +89,8 @@ final class ReplayCommand extends AbstractRepairCommand {
     }
 
     private void printOffsets(List<OffsetRange> moved, SinkOffsets offsets) {
-        List<Row> rows = moved.stream()
-                .map(range -> new Row()
+        List<ReportRow> rows = moved.stream()
+                .map(range -> new ReportRow()
                         .cell("partition", range.partition())
                         .cell("committed", offsets.committed().get(range.partition()))
                         .cell("new", range.from()))

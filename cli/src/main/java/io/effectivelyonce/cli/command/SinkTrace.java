@@ -6,7 +6,7 @@ import io.effectivelyonce.cli.evidence.RecordState;
 import io.effectivelyonce.cli.evidence.RepairAdvice;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
 import io.effectivelyonce.cli.kafka.RecordPosition;
-import io.effectivelyonce.cli.output.Row;
+import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.sink.EventSearch;
 import io.effectivelyonce.cli.sink.Sink;
 import java.time.Instant;
@@ -34,7 +34,7 @@ final class SinkTrace {
     }
 
     /** Returns a row for each record, and for each selected event of which only a dead letter, a decision or a claim is left. */
-    List<Row> rows(List<ConsumerRecord<byte[], byte[]>> found) {
+    List<ReportRow> rows(List<ConsumerRecord<byte[], byte[]>> found) {
         Map<RecordPosition, ConsumerRecord<byte[], byte[]>> records = new LinkedHashMap<>();
         found.forEach(record -> records.put(RecordPosition.of(record), record));
         SinkEvidence evidence = new SinkEvidence(
@@ -45,10 +45,10 @@ final class SinkTrace {
                 .deadLetters()
                 .forEach(deadLetter ->
                         records.putIfAbsent(RecordPosition.of(deadLetter.original()), deadLetter.original()));
-        List<Row> rows = new ArrayList<>();
+        List<ReportRow> rows = new ArrayList<>();
         Set<String> otherIds = new LinkedHashSet<>(search.ids(sink.records()));
         for (RecordEvidence each : evidence.assess(List.copyOf(records.values()))) {
-            Row row = row(Optional.of(each.position()), each.id(), each)
+            ReportRow row = row(Optional.of(each.position()), each.id(), each)
                     .below(
                             "invalid",
                             each.inspected()
@@ -78,11 +78,11 @@ final class SinkTrace {
     }
 
     /** Returns the row that says why the sink's servers could not be queried. */
-    Row failure(String reason) {
+    ReportRow failure(String reason) {
         return row(Optional.empty(), Optional.empty(), RecordState.CANNOT_KNOW, Optional.empty(), reason);
     }
 
-    private Row row(Optional<RecordPosition> position, Optional<String> id, RecordEvidence record) {
+    private ReportRow row(Optional<RecordPosition> position, Optional<String> id, RecordEvidence record) {
         String why = record.why();
         return row(position, id, record.state(), record.at(), why)
                 .below(
@@ -93,13 +93,13 @@ final class SinkTrace {
                                 .collect(Collectors.joining("; ")));
     }
 
-    private Row row(
+    private ReportRow row(
             Optional<RecordPosition> position,
             Optional<String> id,
             RecordState state,
             Optional<Instant> at,
             String why) {
-        return new Row()
+        return new ReportRow()
                 .cell("connector", sink.name())
                 .cell("record", position)
                 .cell("outcome", state)

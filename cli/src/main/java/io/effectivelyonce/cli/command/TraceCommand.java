@@ -1,13 +1,13 @@
 package io.effectivelyonce.cli.command;
 
 import io.effectivelyonce.cli.connect.Connector;
+import io.effectivelyonce.cli.kafka.KafkaTransactions;
 import io.effectivelyonce.cli.kafka.TopicReader;
-import io.effectivelyonce.cli.kafka.Transactions;
 import io.effectivelyonce.cli.outbox.OutboxTrace;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
-import io.effectivelyonce.cli.output.Row;
+import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.EventSearch;
 import io.effectivelyonce.cli.sink.RecordInspector;
@@ -44,7 +44,7 @@ final class TraceCommand extends AbstractCommand {
     @Option(names = "--values", description = VALUES)
     boolean values;
 
-    private final List<Row> rows = new ArrayList<>();
+    private final List<ReportRow> rows = new ArrayList<>();
     private final Set<Sink> failed = new HashSet<>();
 
     @Override
@@ -63,7 +63,7 @@ final class TraceCommand extends AbstractCommand {
                         && !(search.ids().isEmpty() && search.keys().isEmpty()))
                 .map(each -> new OutboxTrace(each, cluster, search))
                 .toList();
-        List<Row> outboxRows =
+        List<ReportRow> outboxRows =
                 outboxes.stream().flatMap(outbox -> outbox.rows().stream()).toList();
         if (!outboxes.isEmpty()) {
             report.table("outbox", outboxRows);
@@ -98,7 +98,7 @@ final class TraceCommand extends AbstractCommand {
                     found.keySet().stream().map(Source::topic).sorted().toList();
             sinks.stream()
                     .filter(sink -> !failed.contains(sink))
-                    .flatMap(sink -> new Transactions(sink.admin()).open(sink.ranges()).stream())
+                    .flatMap(sink -> new KafkaTransactions(sink.admin()).open(sink.ranges()).stream())
                     .findFirst()
                     .ifPresent(open -> report.note("An open transaction in "
                             + open.heldBack().partition().topic() + " may hide the newest records."));

@@ -33,14 +33,14 @@ public final class Plugins {
     public record Loaded<T>(T plugin, String type, String version, boolean bundled) {}
 
     private final List<Path> path;
-    private final Optional<WorkersTransforms> ofWorker;
+    private final Optional<WorkerKafkaJars> ofWorker;
     private List<ClassLoader> installed;
 
     /** @param libs the folders besides the plugin path that may contain the worker's own Kafka jars */
     Plugins(List<Path> path, List<Path> libs) {
         this.path = path;
         this.ofWorker = Stream.concat(path.stream(), libs.stream())
-                .flatMap(folder -> WorkersTransforms.among(entries(folder)).stream())
+                .flatMap(folder -> WorkerKafkaJars.among(entries(folder)).stream())
                 .findFirst();
     }
 
@@ -87,7 +87,7 @@ public final class Plugins {
 
     private <T> Loaded<T> instance(Class<T> kind, Class<? extends T> type) {
         return inContextOf(type, () -> {
-            if (ofWorker.isPresent() && WorkersTransforms.has(type)) {
+            if (ofWorker.isPresent() && WorkerKafkaJars.has(type)) {
                 return ofWorker.get().load(kind, type.getName());
             }
             T plugin = type.getConstructor().newInstance();

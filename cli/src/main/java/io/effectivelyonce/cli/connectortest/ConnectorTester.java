@@ -3,7 +3,7 @@ package io.effectivelyonce.cli.connectortest;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Report;
-import io.effectivelyonce.cli.output.Row;
+import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.sink.task.DetachedTask;
 import io.effectivelyonce.sink.task.DetachedTask.Result;
@@ -63,8 +63,9 @@ public final class ConnectorTester {
             report.table(
                     "problems",
                     problems.entrySet().stream()
-                            .map(problem ->
-                                    new Row().cell("option", problem.getKey()).below("why", problem.getValue()))
+                            .map(problem -> new ReportRow()
+                                    .cell("option", problem.getKey())
+                                    .below("why", problem.getValue()))
                             .toList());
             report.note("The configuration is not valid for this target, so no record was delivered."
                     + " Its address and login are those of --target, --delivery-table, --user and the password.");

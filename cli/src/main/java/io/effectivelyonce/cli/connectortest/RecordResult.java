@@ -1,7 +1,7 @@
 package io.effectivelyonce.cli.connectortest;
 
 import io.effectivelyonce.cli.kafka.RecordPosition;
-import io.effectivelyonce.cli.output.Row;
+import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.sink.UnrecognisedRetry;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.task.DetachedTask.Result;
@@ -66,8 +66,8 @@ final class RecordResult {
                 .isPresent();
     }
 
-    Row row() {
-        return new Row()
+    ReportRow row() {
+        return new ReportRow()
                 .cell("line", record.line())
                 .cell("outcome", first.outcome().label())
                 .cell("expected", record.expected().map(Outcome::label))

@@ -5,7 +5,7 @@ import io.effectivelyonce.cli.deadletters.Rejection;
 import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.decisions.Decision.Kind;
 import io.effectivelyonce.cli.kafka.RecordPosition;
-import io.effectivelyonce.cli.output.Row;
+import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.sink.InspectedRecord;
 import io.effectivelyonce.cli.sink.SinkOffsets.ReadProgress;
 import io.effectivelyonce.sink.inspect.Evidence;
@@ -130,8 +130,8 @@ public final class RecordEvidence {
     }
 
     /** Returns the first cells of an output row about the record. */
-    public Row row() {
-        return new Row().cell("record", position()).cell("id", id);
+    public ReportRow row() {
+        return new ReportRow().cell("record", position()).cell("id", id);
     }
 
     public Optional<byte[]> correction() {

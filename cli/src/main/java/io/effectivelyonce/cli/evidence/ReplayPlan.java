@@ -1,7 +1,7 @@
 package io.effectivelyonce.cli.evidence;
 
 import io.effectivelyonce.cli.output.Report;
-import io.effectivelyonce.cli.output.Row;
+import io.effectivelyonce.cli.output.ReportRow;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
@@ -37,8 +37,8 @@ public final class ReplayPlan {
         report.table("records", effects.keySet().stream().map(this::row).toList());
     }
 
-    private Row row(ReplayEffect effect) {
-        return new Row()
+    private ReportRow row(ReplayEffect effect) {
+        return new ReportRow()
                 .cell("records", effects.get(effect))
                 .cell("verdict", effect.verdict)
                 .cell("first", examples.get(effect).position())
@@ -47,15 +47,15 @@ public final class ReplayPlan {
     }
 
     /** Returns a row for each state that the records are in, with the number of those records. */
-    public static List<Row> states(List<RecordEvidence> records) {
+    public static List<ReportRow> states(List<RecordEvidence> records) {
         ReplayPlan plan = new ReplayPlan();
         records.forEach(each -> plan.states.merge(each.state(), 1L, Long::sum));
         return plan.stateRows();
     }
 
-    private List<Row> stateRows() {
+    private List<ReportRow> stateRows() {
         return states.entrySet().stream()
-                .map(each -> new Row().cell("records", each.getValue()).cell("outcome", each.getKey()))
+                .map(each -> new ReportRow().cell("records", each.getValue()).cell("outcome", each.getKey()))
                 .toList();
     }
 }

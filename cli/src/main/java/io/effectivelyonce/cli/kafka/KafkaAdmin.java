@@ -84,11 +84,11 @@ public final class KafkaAdmin implements AutoCloseable {
     }
 
     /** Returns empty if this principal may not read the topic's configuration. */
-    public Optional<Retention> retention(String topic) {
+    public Optional<TopicRetention> retention(String topic) {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
         Future<Config> config =
                 client.describeConfigs(List.of(resource)).values().get(resource);
-        return CommandException.valueOr(() -> Optional.of(Retention.of(result(config))), Optional.empty());
+        return CommandException.valueOr(() -> Optional.of(TopicRetention.of(result(config))), Optional.empty());
     }
 
     /** Waits for the result of a request to these brokers, and throws a one-line message if the request fails. */

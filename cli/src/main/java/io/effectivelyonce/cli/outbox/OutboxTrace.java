@@ -9,7 +9,7 @@ import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.kafka.TopicReader;
 import io.effectivelyonce.cli.outbox.OutboxTopics.RowOutcome;
 import io.effectivelyonce.cli.output.CommandException;
-import io.effectivelyonce.cli.output.Row;
+import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.EventSearch;
@@ -38,7 +38,7 @@ public final class OutboxTrace {
     private final Connector connector;
     private final Cluster cluster;
     private final EventSearch search;
-    private final List<Row> rows = new ArrayList<>();
+    private final List<ReportRow> rows = new ArrayList<>();
     private boolean found;
 
     /** Queries the database and Kafka. If a query fails, the output gets a row with the reason. */
@@ -55,7 +55,7 @@ public final class OutboxTrace {
         }
     }
 
-    public List<Row> rows() {
+    public List<ReportRow> rows() {
         return rows;
     }
 
@@ -164,7 +164,7 @@ public final class OutboxTrace {
     }
 
     private void add(Optional<String> id, RowOutcome state, Optional<RecordPosition> position, String why) {
-        rows.add(new Row()
+        rows.add(new ReportRow()
                 .cell("source", connector)
                 .cell("record", position)
                 .cell("id", id)

@@ -54,14 +54,14 @@ public final class Report implements AutoCloseable {
     }
 
     /** Prints a table, whose rows must all have the same columns. */
-    public void table(String name, List<Row> rows) {
-        members.put(name, rows.stream().map(Row::json).toList());
+    public void table(String name, List<ReportRow> rows) {
+        members.put(name, rows.stream().map(ReportRow::json).toList());
         printRows(rows);
     }
 
     /** Prints a table of which the text output has at most twenty rows, with the urgent ones first. The JSON output has all rows. */
-    public void summary(String name, List<Row> rows, Predicate<Row> urgent) {
-        members.put(name, rows.stream().map(Row::json).toList());
+    public void summary(String name, List<ReportRow> rows, Predicate<ReportRow> urgent) {
+        members.put(name, rows.stream().map(ReportRow::json).toList());
         if (rows.size() <= SUMMARY_ROWS) {
             printRows(rows);
             return;
@@ -72,19 +72,19 @@ public final class Report implements AutoCloseable {
         print("and " + (rows.size() - SUMMARY_ROWS) + " more; --json lists all");
     }
 
-    private void printRows(List<Row> rows) {
+    private void printRows(List<ReportRow> rows) {
         if (rows.isEmpty()) {
             return;
         }
         List<String> headings = rows.get(0).headings();
         int[] widths = headings.stream().mapToInt(String::length).toArray();
         rows.stream()
-                .map(Row::texts)
+                .map(ReportRow::texts)
                 .forEach(texts -> Arrays.setAll(
                         widths, i -> Math.max(widths[i], texts.get(i).length())));
         separate();
         print(aligned(headings, widths));
-        for (Row row : rows) {
+        for (ReportRow row : rows) {
             print(aligned(row.texts(), widths));
             row.linesBelow()
                     .forEach(line ->

@@ -6,8 +6,8 @@ import io.effectivelyonce.cli.connect.ConnectHttp;
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.Plugins;
 import io.effectivelyonce.cli.connect.WorkerConfig;
-import io.effectivelyonce.cli.kafka.ClientClasses;
 import io.effectivelyonce.cli.kafka.KafkaAdmin;
+import io.effectivelyonce.cli.kafka.KafkaClassPreloader;
 import io.effectivelyonce.cli.kafka.TopicReader;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Report;
@@ -31,7 +31,7 @@ public final class Cluster implements AutoCloseable {
     private ConnectClient connect;
 
     public Cluster(ClusterOptions options, Report report) {
-        ClientClasses.preload();
+        KafkaClassPreloader.preload();
         this.options = options;
         this.report = report;
         this.worker = new WorkerConfig(options.workerConfig, options.bootstrap, options.pluginPath);

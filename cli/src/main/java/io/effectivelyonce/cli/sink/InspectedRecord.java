@@ -1,7 +1,7 @@
 package io.effectivelyonce.cli.sink;
 
 import io.effectivelyonce.cli.kafka.RecordPosition;
-import io.effectivelyonce.cli.output.Row;
+import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.sink.inspect.Evidence;
 import java.util.List;
@@ -31,7 +31,7 @@ public record InspectedRecord(
                 position().record(raw.timestamp(), raw.key(), null, List.of()), id, evidence, unreadable, content);
     }
 
-    public Row addValuesTo(Row row) {
+    public ReportRow addValuesTo(ReportRow row) {
         return row.below("key", Texts.of(raw.key())).below("value", Texts.of(raw.value()));
     }
 }

@@ -1,7 +1,7 @@
 package io.effectivelyonce.cli.sink;
 
 import io.effectivelyonce.cli.kafka.RecordPosition;
-import io.effectivelyonce.cli.output.Row;
+import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.sink.inspect.Effect;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +15,7 @@ public record Preview(Sink sink, boolean showsValues) {
      *
      * @throws RecordException if the record is invalid
      */
-    public Optional<List<Row>> of(ConsumerRecord<byte[], byte[]> raw) {
+    public Optional<List<ReportRow>> of(ConsumerRecord<byte[], byte[]> raw) {
         return sink.records()
                 .decode(raw)
                 .flatMap(sink.inspector()::preview)
@@ -24,8 +24,8 @@ public record Preview(Sink sink, boolean showsValues) {
                         .toList());
     }
 
-    private Row row(ConsumerRecord<byte[], byte[]> raw, Effect effect) {
-        Row row = new Row()
+    private ReportRow row(ConsumerRecord<byte[], byte[]> raw, Effect effect) {
+        ReportRow row = new ReportRow()
                 .cell("record", RecordPosition.of(raw))
                 .cell("action", effect.action())
                 .below("sql", effect.sql());

@@ -1,10 +1,10 @@
 package io.effectivelyonce.cli.status;
 
 import io.effectivelyonce.cli.kafka.KafkaAdmin;
+import io.effectivelyonce.cli.kafka.KafkaTransactions;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
-import io.effectivelyonce.cli.kafka.Retention;
-import io.effectivelyonce.cli.kafka.Transactions;
+import io.effectivelyonce.cli.kafka.TopicRetention;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.cli.sink.SinkOffsets;
 import io.effectivelyonce.sink.task.TaskNote;
@@ -30,7 +30,7 @@ final class Backlog {
      *
      * @param left zero if Kafka may remove the record at any time
      */
-    record Expiry(RecordPosition record, Duration left, Retention retention) {}
+    record Expiry(RecordPosition record, Duration left, TopicRetention retention) {}
 
     /** A healthy task has committed every record that arrived before this time. */
     final Instant overdue;
@@ -40,7 +40,7 @@ final class Backlog {
     /** The first uncommitted record of each partition that has one, with the oldest record first. */
     final List<ConsumerRecord<byte[], byte[]>> waiting;
     /** The open Kafka transactions that keep the sink from reading further. */
-    final List<Transactions.Open> transactions;
+    final List<KafkaTransactions.Open> transactions;
 
     Backlog(Sink sink) {
         this.overdue = Instant.now()
@@ -58,7 +58,7 @@ final class Backlog {
                 sink.worker().client("consumer", sink.connector().config());
         boolean committedOnly = String.valueOf(consumer.get("isolation.level")).matches("(?i)\\s*read_committed\\s*");
         this.transactions =
-                committedOnly && !ranges.isEmpty() ? new Transactions(sink.admin()).open(ranges) : List.of();
+                committedOnly && !ranges.isEmpty() ? new KafkaTransactions(sink.admin()).open(ranges) : List.of();
     }
 
     /** Returns the number of uncommitted offsets that the sink can read now. */
@@ -73,7 +73,7 @@ final class Backlog {
         return transactions.stream().map(open -> open.heldBack().size()).reduce(readable(), Long::sum);
     }
 
-    boolean hangs(Transactions.Open transaction) {
+    boolean hangs(KafkaTransactions.Open transaction) {
         return transaction.since().filter(overdue::isAfter).isPresent();
     }
 
@@ -97,10 +97,10 @@ final class Backlog {
 
     /** Returns the unread record that Kafka may remove first because of its age. */
     Optional<Expiry> firstToExpire(KafkaAdmin admin) {
-        Map<String, Optional<Retention>> retentions = new HashMap<>();
+        Map<String, Optional<TopicRetention>> retentions = new HashMap<>();
         List<Expiry> expiries = new ArrayList<>();
         for (ConsumerRecord<byte[], byte[]> record : waiting) {
-            Optional<Retention> retention = retentions.computeIfAbsent(record.topic(), admin::retention);
+            Optional<TopicRetention> retention = retentions.computeIfAbsent(record.topic(), admin::retention);
             retention
                     .flatMap(known -> known.timeLeft(record.timestamp()))
                     .ifPresent(left -> expiries.add(new Expiry(RecordPosition.of(record), left, retention.get())));

@@ -2,7 +2,7 @@ package io.effectivelyonce.cli.status;
 
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.output.CommandException;
-import io.effectivelyonce.cli.output.Row;
+import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Cluster;
 import java.util.Collections;
@@ -65,10 +65,10 @@ public final class ConnectorStatus {
     }
 
     /** Returns the connector's row of the output. A healthy connector gets a single line, unless advice is requested. */
-    public Row row(boolean withAdvice) {
+    public ReportRow row(boolean withAdvice) {
         List<String> tasks = connector.taskStates();
         String running = Collections.frequency(tasks, "RUNNING") + "/" + tasks.size();
-        Row row = new Row()
+        ReportRow row = new ReportRow()
                 .cell("connector", connector)
                 .cell("state", health.state())
                 .cell("tasks", connector.status().map(known -> running))

@@ -3,8 +3,8 @@ package io.effectivelyonce.cli.status;
 import io.effectivelyonce.cli.decisions.DecisionTopic;
 import io.effectivelyonce.cli.decisions.Decisions;
 import io.effectivelyonce.cli.evidence.LostOffsets;
+import io.effectivelyonce.cli.kafka.KafkaTransactions;
 import io.effectivelyonce.cli.kafka.OffsetRange;
-import io.effectivelyonce.cli.kafka.Transactions;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.sink.task.TaskNote;
@@ -67,7 +67,7 @@ public final class RemovedRecords {
         if (gap.size() > 1) {
             return true;
         }
-        Optional<Boolean> transactional = new Transactions(sink.admin()).areUsedIn(gap.partition());
+        Optional<Boolean> transactional = new KafkaTransactions(sink.admin()).areUsedIn(gap.partition());
         if (transactional.isPresent()) {
             return !transactional.get();
         }

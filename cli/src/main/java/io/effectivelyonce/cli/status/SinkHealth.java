@@ -17,7 +17,7 @@ import java.util.Set;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /** Diagnoses whether a sink makes progress. It uses Connect's state, the committed offsets and the tasks' notes, and queries the target last. */
-record SinkHealth(Sink sink, Backlog backlog, Servers servers, boolean areDeadLettersSettled) {
+record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, boolean areDeadLettersSettled) {
     /** Resumed tasks get this much time to start and to join their consumer group. */
     private static final Duration TASK_START = Duration.ofSeconds(30);
 

@@ -1,7 +1,7 @@
 package io.effectivelyonce.cli.status;
 
+import io.effectivelyonce.cli.kafka.KafkaTransactions;
 import io.effectivelyonce.cli.kafka.OffsetRange;
-import io.effectivelyonce.cli.kafka.Transactions;
 import io.effectivelyonce.cli.sink.Sink;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,8 +23,8 @@ final class SinkStatus {
 
     /** Adds the lag, the notices and the gauges to the connector's status, and returns the sink's health. */
     Health check() {
-        Servers servers = new Servers(sink.connector(), sink.worker());
-        OpenEvents open = new OpenEvents(sink, servers, status);
+        ConnectorServers servers = new ConnectorServers(sink.connector(), sink.worker());
+        UnsettledEvents open = new UnsettledEvents(sink, servers, status);
         Health health = new SinkHealth(sink, backlog, servers, open.areDeadLettersSettled).diagnose();
         boolean works = health.state() == Health.State.IDLE || health.state() == Health.State.MOVING;
         status.lag = Optional.of(backlog.lag());
@@ -37,8 +37,9 @@ final class SinkStatus {
                 .ifPresent(this::reportTransaction);
         new RemovedRecords(sink, backlog.ranges, backlog.commits).report(status);
         reportOffsets();
-        SharedNames.conflict(sink).ifPresent(conflict -> status.add(Notice.Kind.SHARED, conflict, true));
-        QueueRetention.of(sink, !open.areDeadLettersSettled && open.queued > 0).ifPresent(status::add);
+        SharedConsumerCheck.conflict(sink).ifPresent(conflict -> status.add(Notice.Kind.SHARED, conflict, true));
+        DeadLetterRetention.of(sink, !open.areDeadLettersSettled && open.queued > 0)
+                .ifPresent(status::add);
 
         if (sink.connector().is("STOPPED") && status.isUrgent(Notice.Kind.OFFSETS)) {
             String replay = "effectively-once replay " + sink.name() + " --from beginning";
@@ -76,7 +77,7 @@ final class SinkStatus {
         }
     }
 
-    private void reportTransaction(Transactions.Open transaction) {
+    private void reportTransaction(KafkaTransactions.Open transaction) {
         OffsetRange heldBack = transaction.heldBack();
         String text = heldBack.size() + " offsets from " + heldBack.first() + " on wait for an open transaction"
                 + transaction.id().map(id -> " of the producer " + id).orElse("");

@@ -33,7 +33,7 @@ final class SourceHealth {
 
     private static Health explain(SQLException thrown, Connector connector, WorkerConfig worker) {
         DatabaseException failure = SourceDatabase.classify(thrown, connector, worker);
-        String server = new Servers(connector, worker).targetName();
+        String server = new ConnectorServers(connector, worker).targetName();
         String detail = ": " + failure.getMessage();
         return switch (failure.waitCause()) {
             case UNAVAILABLE -> Health.unreachable(server + " is down or can't be reached from this machine" + detail);

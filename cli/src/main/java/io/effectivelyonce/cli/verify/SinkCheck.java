@@ -12,7 +12,7 @@ import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.cli.status.Health;
 import io.effectivelyonce.cli.status.RemovedRecords;
-import io.effectivelyonce.cli.status.SharedNames;
+import io.effectivelyonce.cli.status.SharedConsumerCheck;
 import io.effectivelyonce.cli.verify.Tally.Example;
 import io.effectivelyonce.cli.verify.Tally.Grade;
 import java.time.Instant;
@@ -49,7 +49,8 @@ final class SinkCheck {
 
     /** Returns whether the sink's topics have ever had a record. */
     boolean run() {
-        SharedNames.conflict(sink).ifPresent(why -> tally.fail("the records that another connector takes", why));
+        SharedConsumerCheck.conflict(sink)
+                .ifPresent(why -> tally.fail("the records that another connector takes", why));
         List<OffsetRange> all = sink.ranges();
         if (sink.topics().isEmpty()) {
             tally.fail("all of it", "No topic matches its topics.regex");

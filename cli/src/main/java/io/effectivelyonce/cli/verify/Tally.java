@@ -1,6 +1,6 @@
 package io.effectivelyonce.cli.verify;
 
-import io.effectivelyonce.cli.output.Row;
+import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.output.Texts;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -124,12 +124,12 @@ final class Tally {
     }
 
     /** @param members the names of the counts that the JSON has, even if they are zero */
-    Row row(String heading, List<String> members) {
+    ReportRow row(String heading, List<String> members) {
         Map<String, Long> byWord = new TreeMap<>();
         counts.forEach((outcome, count) -> byWord.merge(outcome.word(), count, Long::sum));
         StringJoiner outcomes = new StringJoiner(", ");
         byWord.forEach((word, count) -> outcomes.add(count + " " + word));
-        Row row = new Row()
+        ReportRow row = new ReportRow()
                 .cell(heading, name)
                 .cell("total", total())
                 .cell("correct", count(Grade.CORRECT))
@@ -141,10 +141,10 @@ final class Tally {
                 .field("note", String.join(". ", problems.isEmpty() ? leftOut : problems));
     }
 
-    Stream<Row> examples(String heading, boolean withValues) {
+    Stream<ReportRow> examples(String heading, boolean withValues) {
         return examples.keySet().stream()
                 .flatMap(outcome -> examples.get(outcome).stream().map(example -> {
-                    Row row = new Row()
+                    ReportRow row = new ReportRow()
                             .cell(heading, heading.equals("connector") ? connector : name)
                             .cell("outcome", outcome.word())
                             .field("outcome", outcome.member())

@@ -3,8 +3,8 @@ package io.effectivelyonce.cli.verify;
 import io.effectivelyonce.cli.kafka.KafkaAdmin;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
-import io.effectivelyonce.cli.kafka.Retention;
 import io.effectivelyonce.cli.kafka.TopicReader;
+import io.effectivelyonce.cli.kafka.TopicRetention;
 import io.effectivelyonce.cli.outbox.OutboxTopics;
 import io.effectivelyonce.cli.outbox.OutboxTopics.RowOutcome;
 import io.effectivelyonce.cli.verify.OutboxReader.OutboxEvent;
@@ -136,7 +136,8 @@ final class TopicSearch {
         trimmed.removeIf(range -> range.from() == 0);
         List<ConsumerRecord<byte[], byte[]>> first = reader.firstOfEach(trimmed);
         long newest = first.stream().mapToLong(ConsumerRecord::timestamp).max().orElse(Long.MIN_VALUE);
-        boolean compacts = admin.retention(topic).filter(Retention::compacts).isPresent();
+        boolean compacts =
+                admin.retention(topic).filter(TopicRetention::compacts).isPresent();
         return new Removals(compacts, first.size() < trimmed.size() ? Long.MAX_VALUE : newest);
     }
 }

@@ -4,7 +4,7 @@ import io.effectivelyonce.cli.connect.ConfigFiles;
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Report;
-import io.effectivelyonce.cli.output.Row;
+import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.Sink;
@@ -168,7 +168,7 @@ public final class Verification {
         return tallies.stream().mapToLong(each -> each.count(grades)).sum();
     }
 
-    private static List<Row> rows(List<Tally> tallies, String heading, List<String> members) {
+    private static List<ReportRow> rows(List<Tally> tallies, String heading, List<String> members) {
         return tallies.stream().map(each -> each.row(heading, members)).toList();
     }
 
@@ -192,7 +192,8 @@ public final class Verification {
         if (alarm || uncheckable) {
             verdict = alarm || correct > 0 ? "This needs attention." : "Nothing was checked.";
         }
-        Row counts = new Row().cell("correct", correct).cell("wrong", wrong).cell("not-checked", unchecked);
+        ReportRow counts =
+                new ReportRow().cell("correct", correct).cell("wrong", wrong).cell("not-checked", unchecked);
         Map<String, Object> summary = counts.json();
         summary.put("left-out", leftOut);
         report.json("summary", summary);

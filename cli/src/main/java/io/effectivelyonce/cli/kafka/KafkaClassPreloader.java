@@ -6,8 +6,8 @@ import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Preloads the classes of Kafka's clients in a background thread while the CLI starts, because loading them takes longer than their requests. */
-public final class ClientClasses {
-    private ClientClasses() {}
+public final class KafkaClassPreloader {
+    private KafkaClassPreloader() {}
 
     /** Loads only classes without a logger, so that it can run before {@code --verbose} has set the log level. */
     public static void preloadProtocol() {

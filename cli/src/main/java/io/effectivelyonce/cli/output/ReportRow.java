@@ -8,24 +8,24 @@ import java.util.Map;
 import java.util.Objects;
 
 /** One row of the CLI's output. It is printed as a line of a table with further lines below it, or as an object in the JSON output. */
-public final class Row {
+public final class ReportRow {
     private final Map<String, Object> cells = new LinkedHashMap<>();
     private final Map<String, Object> below = new LinkedHashMap<>();
     private final Map<String, Object> fields = new LinkedHashMap<>();
 
-    public Row cell(String name, Object value) {
+    public ReportRow cell(String name, Object value) {
         cells.put(name, Texts.plain(value));
         return this;
     }
 
     /** Adds a value that is too long for a column. Unless it is empty, it is printed on a line below the row; a map gets a line for each entry. */
-    public Row below(String name, Object value) {
+    public ReportRow below(String name, Object value) {
         below.put(name, Texts.plain(value));
         return this;
     }
 
     /** Adds a value that only the JSON output has, where it replaces a cell of the same name. */
-    public Row field(String name, Object value) {
+    public ReportRow field(String name, Object value) {
         fields.put(name, Texts.plain(value));
         return this;
     }

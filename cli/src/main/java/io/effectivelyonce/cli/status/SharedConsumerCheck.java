@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** Detects that two sinks share a consumer group or a consumer name, in which case each of them applies only some of the records. */
-public final class SharedNames {
-    private SharedNames() {}
+public final class SharedConsumerCheck {
+    private SharedConsumerCheck() {}
 
     /** Returns a sentence that names the other connector and the remedy; empty if the sink shares neither name. */
     public static Optional<String> conflict(Sink sink) {

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * Loads Kafka's transforms, predicates and converters from a worker's own jars. They need the {@code ConfigDef} of their Kafka version, which
  * their interfaces mention, so these interfaces are loaded again too and are called through a proxy. The record classes are shared.
  */
-final class WorkersTransforms {
+final class WorkerKafkaJars {
 
     private static final Pattern JAR =
             Pattern.compile("(connect-api|connect-json|connect-transforms|kafka-clients)-(\\d.*)\\.jar");
@@ -25,18 +25,18 @@ final class WorkersTransforms {
     private final ClassLoader loader;
     private final String version;
 
-    private WorkersTransforms(List<Path> jars) {
+    private WorkerKafkaJars(List<Path> jars) {
         this.loader = new PluginLoader(jars, OWN.asMatchPredicate());
         // The version is taken from the file's name, because the classes would report the CLI's Kafka version.
         this.version = JAR.matcher(jars.get(0).getFileName().toString()).replaceFirst("$2");
     }
 
     /** Returns empty unless the files include the four jars of exactly one Kafka version. */
-    static Optional<WorkersTransforms> among(List<Path> files) {
+    static Optional<WorkerKafkaJars> among(List<Path> files) {
         List<Path> jars = files.stream()
                 .filter(file -> JAR.matcher(file.getFileName().toString()).matches())
                 .toList();
-        return jars.size() == 4 ? Optional.of(new WorkersTransforms(jars)) : Optional.empty();
+        return jars.size() == 4 ? Optional.of(new WorkerKafkaJars(jars)) : Optional.empty();
     }
 
     static boolean has(Class<?> type) {

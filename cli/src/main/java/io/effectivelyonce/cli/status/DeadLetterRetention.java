@@ -2,15 +2,15 @@ package io.effectivelyonce.cli.status;
 
 import io.effectivelyonce.cli.deadletters.DeadLetterQueue;
 import io.effectivelyonce.cli.kafka.OffsetRange;
-import io.effectivelyonce.cli.kafka.Retention;
+import io.effectivelyonce.cli.kafka.TopicRetention;
 import io.effectivelyonce.cli.sink.Sink;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** Checks whether Kafka has removed dead letters from a sink's queue, or will. Connect creates the queue with the brokers' default retention. */
-public final class QueueRetention {
-    private QueueRetention() {}
+public final class DeadLetterRetention {
+    private DeadLetterRetention() {}
 
     /** Returns empty if the sink has no dead letter queue, or if the queue has lost nothing and keeps its records forever. */
     public static Optional<Notice> of(Sink sink, boolean hasOpenDeadLetters) {
@@ -27,7 +27,7 @@ public final class QueueRetention {
                     + " the other dead letters are settled, delete the queue and create it with retention.ms=-1";
             return notice(text, true);
         }
-        Optional<Retention> retention = sink.admin().retention(queue);
+        Optional<TopicRetention> retention = sink.admin().retention(queue);
         if (retention.isEmpty()) {
             return notice(
                     "it isn't known whether " + queue + " keeps its dead letters; grant DESCRIBE_CONFIGS on it", false);
@@ -35,7 +35,7 @@ public final class QueueRetention {
         return removalWarning(retention.get(), queue, hasOpenDeadLetters);
     }
 
-    private static Optional<Notice> removalWarning(Retention retention, String queue, boolean urgent) {
+    private static Optional<Notice> removalWarning(TopicRetention retention, String queue, boolean urgent) {
         List<String> when = new ArrayList<>();
         List<String> settings = new ArrayList<>(List.of("retention.ms=-1"));
         // A dead letter has the timestamp of the rejected record, so its age counts from the event.

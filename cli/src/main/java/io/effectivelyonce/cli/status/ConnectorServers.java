@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Names the servers in a connector's configuration by host and port, and tests whether they accept a TCP connection. */
-final class Servers {
+final class ConnectorServers {
     private static final String[] URL_OPTIONS = {"http.api.url", "connection.url", "delivery.connection.url"};
     private static final Pattern AUTHORITY =
             Pattern.compile("(?:^|,)\\s*([a-z:-]+)://(?:[^/?#]*@)?((?:[^/?#,]|,(?![^/]*://))+)");
@@ -26,7 +26,7 @@ final class Servers {
     private final Map<String, String> config;
     private final WorkerConfig worker;
 
-    Servers(Connector connector, WorkerConfig worker) {
+    ConnectorServers(Connector connector, WorkerConfig worker) {
         this.config = new HashMap<>(connector.config());
         this.worker = worker;
         // Debezium's configuration has a host and a port instead of a URL.

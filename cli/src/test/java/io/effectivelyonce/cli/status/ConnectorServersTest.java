@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class ServersTest {
+class ConnectorServersTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -25,7 +25,8 @@ class ServersTest {
     void serversAreNamedByHostAndPortAlone(String url, String names) {
         Connector connector = new Connector(Map.of("connection.url", url), Optional.empty());
 
-        assertThat(new Servers(connector, new WorkerConfig(Optional.empty(), Optional.empty(), List.of())).targetName())
+        assertThat(new ConnectorServers(connector, new WorkerConfig(Optional.empty(), Optional.empty(), List.of()))
+                        .targetName())
                 .isEqualTo(names);
     }
 }

@@ -10,12 +10,12 @@ import org.apache.kafka.clients.admin.Config;
  *
  * @param time the topic's {@code retention.ms}; empty if Kafka removes no record because of its age
  */
-public record Retention(Optional<Duration> time, boolean bySize, boolean compacts) {
-    static Retention of(Config topic) {
+public record TopicRetention(Optional<Duration> time, boolean bySize, boolean compacts) {
+    static TopicRetention of(Config topic) {
         String policy = topic.get("cleanup.policy").value();
         boolean deletes = policy.contains("delete");
         long millis = deletes ? number(topic, "retention.ms") : -1;
-        return new Retention(
+        return new TopicRetention(
                 millis < 0 ? Optional.empty() : Optional.of(Duration.ofMillis(millis)),
                 deletes && number(topic, "retention.bytes") >= 0,
                 policy.contains("compact"));

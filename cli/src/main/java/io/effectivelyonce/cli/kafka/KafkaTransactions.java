@@ -19,7 +19,7 @@ import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 
 /** Queries the brokers about the Kafka transactions that producers use in partitions. */
-public record Transactions(KafkaAdmin admin) {
+public record KafkaTransactions(KafkaAdmin admin) {
     /**
      * An open transaction. A consumer with {@code read_committed} can't read past its first offset.
      *

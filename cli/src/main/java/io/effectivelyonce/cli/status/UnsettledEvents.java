@@ -15,7 +15,7 @@ import java.util.function.LongSupplier;
 import org.apache.kafka.common.KafkaException;
 
 /** Counts a sink's events that need an operator: open dead letters, skipped records, and HTTP requests whose result is in doubt. */
-final class OpenEvents {
+final class UnsettledEvents {
     /** Checking more dead letters than this would make {@code status} too slow. */
     private static final int MOST_DEAD_LETTERS = 5_000;
 
@@ -29,11 +29,11 @@ final class OpenEvents {
     boolean countFailed;
 
     private final Sink sink;
-    private final Servers servers;
+    private final ConnectorServers servers;
     private final ConnectorStatus status;
 
     /** Adds the counts to the connector's status, as notices and gauges. */
-    OpenEvents(Sink sink, Servers servers, ConnectorStatus status) {
+    UnsettledEvents(Sink sink, ConnectorServers servers, ConnectorStatus status) {
         this.sink = sink;
         this.servers = servers;
         this.status = status;
