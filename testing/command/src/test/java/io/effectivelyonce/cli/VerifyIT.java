@@ -21,6 +21,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plants faults between an outbox and a sink. {@code verify} must find each, and its remedy must work. */
 class VerifyIT extends AbstractVerifyIT {
+    private static final long END_OF_TOPIC = -1;
+
     @Test
     void everyRecordHasOneOutcomeAndADeletedClaimAndALostDeadLetterAreMissing() throws Exception {
         jdbcSink();
@@ -36,7 +38,8 @@ class VerifyIT extends AbstractVerifyIT {
         verify("NAME", 0, "applied=2 duplicate=1 filtered=1 rejected=1 dismissed=1 waiting=1");
 
         sql("delete from NAME_claims where event_id = 'NAME-k2'; delete from NAME where amount = 2");
-        removeBefore("dead." + name, 1);
+        // The whole queue is emptied, because a slow worker may have written a dead letter twice.
+        removeBefore("dead." + name, END_OF_TOPIC);
         Run found = verify("NAME", 1, "applied=1 duplicate=1 filtered=1 dismissed=1 waiting=1 missing=2")
                 .hides("amount");
         run("verify NAME --values")
