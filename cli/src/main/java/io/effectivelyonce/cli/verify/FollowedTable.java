@@ -8,10 +8,10 @@ import io.effectivelyonce.core.config.OptionText;
 import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.TableName;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -32,12 +32,15 @@ record FollowedTable(
 
     /** Returns all tables that the sink follows. With {@code topics.regex} they include the captured tables that have no topic yet. */
     static List<FollowedTable> all(Sink sink, List<Connector> connectors) {
-        Set<String> topics = new TreeSet<>(sink.topics());
+        Set<String> topics = new LinkedHashSet<>(sink.topics());
         Pattern pattern = Pattern.compile(sink.option("topics.regex"));
         for (CapturedTables source : sources(sink, connectors)) {
             Matcher beginning = pattern.matcher(source.topicPrefix());
             if (beginning.matches() || beginning.hitEnd()) {
-                source.topics().stream().filter(pattern.asMatchPredicate()).forEach(topics::add);
+                source.topics().stream()
+                        .filter(pattern.asMatchPredicate())
+                        .sorted()
+                        .forEach(topics::add);
             }
         }
         return topics.stream().map(topic -> of(sink, topic, connectors)).toList();
