@@ -54,6 +54,11 @@ final class DemoScenario {
      * Runs the demo on a pipeline that was just started. {@code began} is the {@link System#nanoTime()} from which the duration is counted.
      */
     RunResult run(OutboxSource source, long began) throws SQLException, IOException {
+        return run(source, began, () -> {});
+    }
+
+    /** Runs the demo, and a further check when all events have been processed and the servers are still running. */
+    RunResult run(OutboxSource source, long began, Runnable checkAtRest) throws SQLException, IOException {
         progress.tell("Registering the connectors");
         try (Environment environment = Environment.ofDemo(pipeline, source);
                 OutcomeCounters outcomes =
@@ -83,6 +88,7 @@ final class DemoScenario {
                 AuditReport report = run.audit();
                 progress.tell("Asking effectively-once verify");
                 List<CommandRun> verified = verify();
+                checkAtRest.run();
                 Summary summary = new Summary(
                         orders,
                         run.load().committed(),

@@ -33,8 +33,11 @@ class DemoScenarioIT {
                 // the killed worker returns at once with another id, so there is no need to wait for the old one
                 worker -> worker.set("scheduled.rebalance.max.delay.ms", 500),
                 plan -> {})) {
-            result = new DemoScenario(pipeline, ORDERS, SEED, new NoOutput()).run(OutboxSource.DEBEZIUM, began);
-            assertThat(NightlyScript.run(pipeline.stack().connect())).isEqualTo("exit 0");
+            result = new DemoScenario(pipeline, ORDERS, SEED, new NoOutput())
+                    .run(
+                            OutboxSource.DEBEZIUM,
+                            began,
+                            () -> NightlyScript.assertSilent(pipeline.stack().connect()));
         }
 
         DemoReport.of(result).forEach(System.out::println);

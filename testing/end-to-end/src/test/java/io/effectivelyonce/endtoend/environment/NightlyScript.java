@@ -2,6 +2,7 @@ package io.effectivelyonce.endtoend.environment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.effectivelyonce.endtoend.Checkout;
 import io.effectivelyonce.endtoend.ProgramOutput;
@@ -19,12 +20,15 @@ public final class NightlyScript {
 
     /** Waits for a run without output, because a sink is behind between its start and its first commit. */
     static void awaitSilence(ConnectWorker worker) {
-        await().atMost(Duration.ofMinutes(3))
-                .untilAsserted(() -> assertThat(run(worker)).isEqualTo("exit 0"));
+        await().atMost(Duration.ofMinutes(3)).untilAsserted(() -> assertSilent(worker));
+    }
+
+    public static void assertSilent(ConnectWorker worker) {
+        assertThat(assertDoesNotThrow(() -> run(worker))).isEqualTo("exit 0");
     }
 
     /** Runs the script on the worker's machine, in another time zone than the servers', and returns its output and its exit code. */
-    public static String run(ConnectWorker worker) throws IOException, InterruptedException {
+    private static String run(ConnectWorker worker) throws IOException, InterruptedException {
         Path root = Checkout.find().root();
         Map<String, String> variables = worker.commandEnvironment();
         String page = Files.readString(root.resolve("docs/operating/monitoring.md"));
