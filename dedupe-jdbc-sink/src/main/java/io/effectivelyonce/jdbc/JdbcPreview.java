@@ -48,7 +48,7 @@ final class JdbcPreview {
                     .toList();
         }
         List<StatementExplanation> explanations = described.explain(config.runOrder());
-        // the explanations say so themselves if events are kept apart
+        // If events need separate transactions, the explanations of the statements already say so.
         String way = described.batchRestriction().isEmpty()
                 ? " " + config.transactionPerEvent().explain(Optional.empty())
                 : "";

@@ -36,15 +36,15 @@ public record RetryConfig(Duration first, Duration longest, Optional<Duration> t
                 30_000L,
                 UP_TO_AN_HOUR,
                 Importance.LOW,
-                "The length at which the pause between two attempts stops doubling, in milliseconds.");
+                "The longest pause between two attempts, in milliseconds.");
         group.add(
                 TIMEOUT,
                 ConfigDef.Type.LONG,
                 -1L,
                 ConfigDef.Range.atLeast(-1),
                 Importance.MEDIUM,
-                "How long to retry while nothing succeeds before the task fails, in milliseconds; -1 retries forever. No"
-                        + " record is lost in either case.");
+                "How long the task retries without any success before it fails, in"
+                        + " milliseconds; -1 retries forever. No record is lost in either case.");
     }
 
     public static RetryConfig of(OptionValues values) {

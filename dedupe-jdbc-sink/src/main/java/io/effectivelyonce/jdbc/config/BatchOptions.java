@@ -30,61 +30,67 @@ public final class BatchOptions {
                 5_000,
                 between(1, 100_000),
                 Importance.MEDIUM,
-                "Maximum number of events in one transaction, up to 100000. A batch grows while the database is busy with the previous one.");
+                "The maximum number of events in one transaction. A batch grows"
+                        + " while the database is busy with the previous batch.");
         group.choice(
                 BATCH_ORDER,
                 BatchOrder.EVENT,
                 Importance.MEDIUM,
-                "Order in which the statements of a transaction run. event: all statements of an event before those of the"
-                        + " next, unless the catalog proves that another order has the same result."
-                        + " statement: the first statement for all events, then the second, and so on, each in event"
-                        + " order or sorted by its order.by. That needs fewer round trips. It also prevents deadlocks"
-                        + " between tasks if every statement that changes rows which events share has an order.by. Use it"
-                        + " only if no statement uses rows that another statement writes for a different event, as"
-                        + " when each statement writes to its own tables. It is ignored if events don't share a transaction, or if a statement reads what another left in the"
-                        + " session, as last_insert_id() and currval() do.");
+                "The order in which the statements of a transaction run. event: all statements of an event run"
+                        + " before those of the next event, unless the database's catalog proves that another order has"
+                        + " the same result. statement: the first statement runs for all events, then the second"
+                        + " statement, and so on, each in the order of the events or sorted by its order.by. This order"
+                        + " needs fewer round trips, and it prevents deadlocks between tasks if every statement that"
+                        + " changes shared rows has an order.by. Use it only if no statement uses rows that another"
+                        + " statement writes for a different event, as when each statement writes to its own tables. The"
+                        + " value statement is ignored if events don't share a transaction, or if a statement reads"
+                        + " session state that another statement has set, as last_insert_id() and currval() do.");
         group.choice(
                 TransactionPerEvent.OPTION,
                 TransactionPerEvent.AUTO,
                 Importance.LOW,
-                "Whether each event gets a transaction of its own. auto: on PostgreSQL, events share one only if the statements and"
-                        + " tables are plain. Otherwise a loop on the server commits each event, with one flush for many, so other"
-                        + " connections can see an event a moment before it is durable. The log says which way is taken, and why."
-                        + " always: each event gets a transaction and waits for its flush, which is many times slower."
-                        + " never: events share a transaction even if a trigger or function could notice that.");
+                "Whether each event gets a transaction of its own. auto: on PostgreSQL, events share a transaction only"
+                        + " if the statements and tables are simple enough to prove that sharing changes no result. Otherwise a"
+                        + " loop on the server commits each event separately and flushes many commits to disk at once, so other"
+                        + " connections can see an event a moment before it is durable. The log says which of the two the sink has"
+                        + " chosen, and why. always: each event gets a transaction and waits for its flush, which is many times"
+                        + " slower. never: events share a transaction even if a trigger or function could notice that.");
         group.add(
                 WRITERS,
                 ConfigDef.Type.INT,
                 1,
                 between(1, 16),
                 Importance.LOW,
-                "Connections on which a task writes at the same time, up to 16. With more than one, the key of a record determines"
-                        + " its connection: events with the same key keep their order, events with different keys don't. So"
-                        + " if events with different keys change the same rows, the order of their statements must not"
-                        + " matter, as with several tasks. Faster if processors are idle while one connection is busy.");
+                "The number of connections on which a task writes at the same time. With more than one, the"
+                        + " key of a record determines its connection: events with the same key keep their order, but"
+                        + " events with different keys don't. So if events with different keys change the same rows,"
+                        + " the order of their statements must not matter, just as with several tasks. More writers"
+                        + " are faster if the database has idle processors while one connection is busy.");
         group.add(
                 LINGER,
                 ConfigDef.Type.LONG,
                 0L,
                 between(0, HOUR),
                 Importance.LOW,
-                "Milliseconds that an incomplete batch waits for more records, up to an hour. During a backlog, batches fill without it.");
+                "How long a batch that is not full waits for more records, in"
+                        + " milliseconds. During a backlog, batches fill up without this wait.");
         group.add(
                 REFERENCE_WAIT,
                 ConfigDef.Type.LONG,
                 10_000L,
                 between(0, HOUR),
                 Importance.LOW,
-                "Milliseconds without progress, up to an hour, after which a record is rejected that waits for the change of"
-                        + " another row: because of a foreign key or, when rows are updated in table mode, a second unique key. Other"
-                        + " partitions continue meanwhile. No record waits more than 60 times as long. 0 rejects it immediately.");
+                "How long a record may wait for the change of another row, in milliseconds. A record waits if it"
+                        + " violates a foreign key or, when table mode updates a row, a second unique key; other"
+                        + " partitions continue meanwhile. The record is rejected when the sink has made no progress for"
+                        + " this time, and at the latest after 60 times this time. With 0 it is rejected immediately.");
         group.add(
                 MAX_RETRIES,
                 ConfigDef.Type.INT,
                 null,
                 null,
                 Importance.LOW,
-                "Accepted from configurations of other JDBC sinks and ignored with a warning: retries are limited by time,"
-                        + " see retry.timeout.ms.");
+                "This option of other JDBC sinks is accepted, and ignored with a"
+                        + " warning. This sink limits retries by time, with retry.timeout.ms.");
     }
 }

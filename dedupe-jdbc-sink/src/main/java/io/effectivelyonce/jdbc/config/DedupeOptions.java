@@ -21,16 +21,17 @@ public final class DedupeOptions {
                 MODE,
                 List.of("table", "none"),
                 Importance.MEDIUM,
-                "table: each event is claimed in the claims table, in the same transaction as its statements, so that it"
-                        + " is applied at most once. When events are redelivered after a series of new ones, the database"
-                        + " logs an error about a duplicate key in the claims table; the sink expects that."
-                        + " none: no claims; for statements that may run twice without harm.");
+                "How events are deduplicated. table: the id of each event is inserted into the claims table"
+                        + " in the same transaction as the event's changes, so that the event is applied at most once."
+                        + " When a redelivered event follows a series of new events, the database may log a duplicate"
+                        + " key error for the claims table; that error is expected and harmless. none: events are not"
+                        + " claimed. Use none only for statements that can run twice without harm.");
         group.text(
                 CONSUMER,
                 Importance.HIGH,
-                "Name under which events are claimed. Each consumer applies an event once. Default: the connector's name. Set"
-                        + " it to keep the name when the connector is renamed: under another name, all events that are"
-                        + " read again are applied again.");
+                "The consumer name, under which events are claimed. An event is applied once for each consumer"
+                        + " name. The default is the connector's name. Set this option if the connector may be renamed:"
+                        + " under another consumer name, all events that are read again are applied again.");
         EventIdOptions.define(group, StatementOptions.IN_RECORD, "The sink claims each event under this id.");
         group.add(
                 TABLE,
@@ -38,11 +39,13 @@ public final class DedupeOptions {
                 "processed_events",
                 TableName.VALIDATOR,
                 Importance.MEDIUM,
-                "Claims table, with or without a schema. With PostgreSQL, unquoted names are converted to lower case.");
+                "The name of the claims table, with or without a schema. With"
+                        + " PostgreSQL, unquoted names are converted to lower case.");
         group.enabledFlag(
                 CREATE,
                 Importance.LOW,
-                "Whether the claims table is created if it is missing and the consumer has never written: (consumer text, event_id uuid or text, processed_at"
-                        + " timestamptz default now(), primary key (event_id, consumer)).");
+                "Whether the sink creates the claims table if it is missing and nothing was ever written"
+                        + " under this consumer name. In PostgreSQL the table is (consumer text, event_id uuid or"
+                        + " text, processed_at timestamptz default now(), primary key (event_id, consumer)).");
     }
 }

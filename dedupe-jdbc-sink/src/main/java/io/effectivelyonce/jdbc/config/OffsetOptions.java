@@ -19,23 +19,24 @@ public final class OffsetOptions {
                 MODE,
                 List.of("table", "none"),
                 Importance.MEDIUM,
-                "table: each transaction also stores the offsets that it has reached. If a failover to a standby that was"
-                        + " behind loses transactions, the stored offsets are lower than before, so the task reads and"
-                        + " writes the lost events again. Offsets are committed to Kafka only after they are in the table."
-                        + " none: such a failover loses the events whose offsets were already committed.");
+                "Whether offsets are stored in the database. table: each transaction also stores the"
+                        + " offsets that it has reached. If a failover to a standby that was behind loses"
+                        + " transactions, the stored offsets are lower than before, so the task reads and writes"
+                        + " the lost events again. Offsets are committed to Kafka only after they are in the"
+                        + " table. none: such a failover loses the events whose offsets were already committed.");
         group.add(
                 TABLE,
                 ConfigDef.Type.STRING,
                 "processed_offsets",
                 TableName.VALIDATOR,
                 Importance.MEDIUM,
-                "Offsets table, with or without a schema. With PostgreSQL, unquoted names are converted to lower case. The role needs"
-                        + " INSERT, SELECT and UPDATE on it, and DELETE for resetting offsets.");
+                "The name of the offsets table, with or without a schema. With PostgreSQL, unquoted names are converted"
+                        + " to lower case. The role needs INSERT, SELECT and UPDATE on it, and DELETE for resetting offsets.");
         group.enabledFlag(
                 CREATE,
                 Importance.LOW,
-                "Whether the offsets table is created if it is missing: (consumer text, topic text, partition int,"
-                        + " next_offset bigint, updated_at timestamptz default now(), primary key (consumer, topic,"
-                        + " partition)).");
+                "Whether the offsets table is created if it is missing. In PostgreSQL the table"
+                        + " is (consumer text, topic text, partition int, next_offset bigint, updated_at"
+                        + " timestamptz default now(), primary key (consumer, topic, partition)).");
     }
 }

@@ -24,33 +24,35 @@ public final class RetentionOptions {
                 LAYOUT,
                 List.of("plain", "daily"),
                 Importance.MEDIUM,
-                "Layout of the claims table. plain: one table, from which old claims are deleted in batches; suitable for"
-                        + " some ten million claims. daily: a partition for each UTC day of event.time.from, created in"
-                        + " advance and dropped as a whole; only with PostgreSQL, where the role must own the table.");
+                "Layout of the claims table. plain: one table, from which old claims are deleted in batches; this suits up"
+                        + " to some ten million claims. daily: a partition for each UTC day of event.time.from, created in advance"
+                        + " and dropped as a whole. The daily layout needs PostgreSQL, and the role must own the table.");
         group.add(
                 TIME_FROM,
                 ConfigDef.Type.STRING,
                 "",
                 EventTimeExtractor.VALIDATOR,
                 Importance.MEDIUM,
-                "Time of the event: a selector, or uuidv7 for the time in the event id. A string needs an offset, as"
-                        + " in 2026-11-30T10:00:00Z; a number is in milliseconds since 1970, unless its schema is one"
-                        + " of Debezium's. It must be the same on every redelivery, so timestamp is refused. Required for"
-                        + " dedupe.table.layout=daily and dedupe.retention.ms; otherwise used only for metrics.");
+                "The selector of the event's time, such as value.occurredAt, or uuidv7 for the time in the"
+                        + " event id. A string needs a UTC offset, as in 2026-11-30T10:00:00Z. A number counts"
+                        + " milliseconds since 1970, unless its schema is one of Debezium's. The time must be the same"
+                        + " on every redelivery, so the selector timestamp is refused. This option is required for"
+                        + " dedupe.table.layout=daily and dedupe.retention.ms; otherwise it is used only for metrics.");
         group.add(
                 KEEP,
                 ConfigDef.Type.LONG,
                 -1L,
                 (ConfigDef.Validator) RetentionOptions::demandDays,
                 Importance.MEDIUM,
-                "Milliseconds for which claims are kept, counted from the time of the event; at least a day (86400000), at"
-                        + " most a hundred years; -1 keeps them forever. Must be longer than the retention of the topics, the"
-                        + " longest outage and the oldest replay. Claims are deleted by whole UTC days. A daily table contains"
-                        + " the claims of all its consumers, so the shortest retention applies to all of them.");
+                "How long claims are kept, in milliseconds from the time of the event: at least a day (86400000) and at"
+                        + " most a hundred years, or -1 to keep claims forever. The time must be longer than the retention of the"
+                        + " topics, the longest outage and the oldest replay. Claims are deleted by whole UTC days. With"
+                        + " dedupe.table.layout=daily, the shortest retention applies to all consumer names that share the table.");
         TooOldBehavior.define(
                 group,
-                "What happens to an event that has no claim and is older than the claims that are kept, or lies below the offset at which this"
-                        + " consumer began, as after a switch from another sink. An event that has a claim is always a duplicate.");
+                "What happens to an event without a claim that is too old. An event is too old if its time is before the"
+                        + " retention cutoff, or if its offset is below the offset at which this consumer name began to claim"
+                        + " events, as after a switch from another sink. An event that has a claim is always a duplicate.");
     }
 
     private static void demandDays(String key, Object value) {

@@ -46,16 +46,16 @@ public final class StatementOptions {
                 "",
                 (ConfigDef.Validator) StatementOptions::demandNames,
                 Importance.HIGH,
-                "Names of the statements. An event runs all statements that match it, in this order. Each statement has"
-                        + " statements.NAME.sql and, unless it runs once for every record, statements.NAME.when.in or"
-                        + " statements.NAME.for.each. Without statements, the options of table mode determine the row"
-                        + " that an event changes.");
+                "The names of the statements. All statements that match an event run for it, in this order. Each"
+                        + " statement has its SQL in statements.NAME.sql. A statement runs once for every record, unless"
+                        + " statements.NAME.when.in or statements.NAME.for.each is set. Without statements the sink uses table mode.");
         group.choice(
                 ON_UNMATCHED,
                 List.of("ignore", "reject", "fail"),
                 Importance.MEDIUM,
-                "What happens to a record that no statement matches, or in table mode to a tombstone without delete.enabled."
-                        + " ignore: it is counted as filtered, and not claimed.");
+                "What happens to a record that no statement matches or, in table mode, to a tombstone while"
+                        + " delete.enabled is false. ignore: the record is counted as filtered, and is not claimed."
+                        + " reject: errors.tolerance and the dead letter queue apply. fail: the task stops at the record.");
     }
 
     /** Adds the options of the statement with this name. */
@@ -77,24 +77,26 @@ public final class StatementOptions {
                 "header.eventType",
                 IN_RECORD,
                 Importance.MEDIUM,
-                "Selector of the value that is compared with when.in.");
+                "The selector of the event type that is compared with when.in, such as header.eventType or value.type.");
         group.list(
                 whenInOf(name),
                 Importance.HIGH,
-                "The kinds of record that the statement matches; empty for every record.");
+                "The types of event for which the statement runs, such as"
+                        + " OrderPlaced,OrderPaid. Without this option the statement runs for every record.");
         group.add(
                 forEachOf(name),
                 ConfigDef.Type.STRING,
                 "",
                 SelectorValidator.CONTENT,
                 Importance.MEDIUM,
-                "Selector of an array. The statement runs once for each element, in order; :item is the element.");
+                "The selector of an array, such as value.lines. The statement runs once for"
+                        + " each element, in order, and the parameter :item is the element.");
         group.list(
                 mayBeMissingOf(name),
                 Importance.MEDIUM,
-                "Parameters, with or without the colon, that are bound as NULL if the record lacks their field or header. *"
-                        + " for all. If the field or header of another parameter is missing, the record is invalid. A"
-                        + " field that exists and is null is always bound as NULL.");
+                "The parameters, with or without the colon, that are bound as NULL if the record lacks their"
+                        + " field or header; * stands for all parameters. If the field or header of any other parameter is"
+                        + " missing, the record is invalid. A field that exists and is null is always bound as NULL.");
         group.add(
                 rowsOf(name),
                 ConfigDef.Type.STRING,
@@ -118,11 +120,12 @@ public final class StatementOptions {
                         SelectorRoot.OFFSET,
                         SelectorRoot.TIMESTAMP),
                 Importance.MEDIUM,
-                "One or more selectors that identify the rows that an execution changes. Adjacent executions of this statement"
-                        + " in a transaction are sorted by them (numbers by value, anything else as text), so that several"
-                        + " tasks lock rows in the same order and don't deadlock. Executions with equal values stay in event"
-                        + " order. Use it only if executions with different values don't depend on each other. Executions"
-                        + " of other statements in between keep their position, unless " + BatchOptions.BATCH_ORDER
+                "One or more selectors, such as item.sku, that identify the rows that an execution of the statement"
+                        + " changes. Adjacent executions of this statement in a transaction are sorted by them (numbers by value,"
+                        + " anything else as text), so that several tasks lock rows in the same order and don't deadlock. Executions"
+                        + " with equal values stay in event order. Use this option only if executions with different values don't"
+                        + " depend on each other. Executions of other statements in between keep their position, unless "
+                        + BatchOptions.BATCH_ORDER
                         + " is statement.");
     }
 

@@ -71,9 +71,9 @@ public final class TableModeOptions {
                 INSERT_MODE,
                 TableConfig.InsertMode.INSERT,
                 Importance.HIGH,
-                "insert: the row must be new. upsert: the row is inserted or updated. update: the row must exist, and is updated."
-                        + " Only the fields that a record has are written: a column whose field is missing keeps its value,"
-                        + " and one whose field is null becomes null.");
+                "How a record changes its row. insert: the row must be new. upsert: the row is inserted or updated."
+                        + " update: the row must exist, and is updated. Only the fields that a record has are written: a"
+                        + " column whose field is missing keeps its value, and one whose field is null becomes null.");
         group.choice(
                 PK_MODE,
                 TableConfig.KeyMode.NONE,
@@ -84,10 +84,10 @@ public final class TableModeOptions {
         group.list(
                 PK_FIELDS,
                 Importance.HIGH,
-                "Fields of the key, and the columns for them. For kafka: three columns, by default __connect_topic,"
-                        + " __connect_partition and __connect_offset. For a record key without fields: its column. For"
-                        + " headers: their names. Empty: all fields. The table must have a unique index on exactly these"
-                        + " columns.");
+                "The fields of the key, which are also the names of its columns; empty for all fields. With"
+                        + " pk.mode=kafka, this names three columns, by default __connect_topic, __connect_partition and"
+                        + " __connect_offset. For a record key without fields it names the column of the key, and with"
+                        + " pk.mode=record_header it names the headers. The table must have a unique index on exactly these columns.");
         group.add(
                 TABLE_NAME_FORMAT,
                 ConfigDef.Type.STRING,
@@ -101,31 +101,36 @@ public final class TableModeOptions {
         group.list(
                 FIELDS_WHITELIST,
                 Importance.MEDIUM,
-                "Fields of the value that are written in addition to the key. Empty: all fields, each of which needs a column.");
+                "The fields of the value that are written in addition to the key. If this"
+                        + " is empty, all fields are written, and each field needs a column.");
         group.choice(
                 QUOTE,
                 List.of("always", "never", "ALWAYS", "NEVER"),
                 Importance.MEDIUM,
-                "always: names of tables and columns keep their case. never: they are converted to lower case, as PostgreSQL does"
-                        + " with unquoted names.");
+                "Whether names are quoted. always: names of tables and columns keep their case."
+                        + " never: they are converted to lower case, as PostgreSQL does with unquoted names.");
         group.flag(
                 AUTO_CREATE,
                 Importance.MEDIUM,
-                "Whether a missing table is created from the schema of the first record: key columns not null, all others"
-                        + " nullable. This runs in a separate transaction, and is safe with many tasks.");
+                "Whether a missing table is created from the schema of the first record. The"
+                        + " key columns are NOT NULL, and all other columns are nullable. The table is"
+                        + " created in a separate transaction, which is safe with many tasks.");
         group.flag(
                 AUTO_EVOLVE,
                 Importance.MEDIUM,
-                "Whether missing columns are added: for fields, the version and soft deletes. A column that follows another table"
-                        + " is widened if it would change or refuse a value. Columns are never dropped.");
+                "Whether missing columns are added for fields, for the version and for soft"
+                        + " deletes. In a copy of a table by change data capture, a column is also"
+                        + " widened if it would change or refuse a value. Columns are never dropped.");
         group.choice(
                 REPLICATION_ROLE,
                 List.of("origin", "replica"),
                 Importance.MEDIUM,
-                "origin: rows are written as by any client. replica: the tables are a copy, so their foreign keys, cascades and"
-                        + " triggers don't act again. If the role may not set PostgreSQL's session_replication_role, rows wait for"
-                        + " each other instead, and tables with cascades are refused. A row that waits long for a unique value is"
-                        + " removed until its change can be written. MySQL and MariaDB only switch off foreign keys.");
+                "Whether the tables' foreign keys and triggers act on the sink's writes. origin: they act as for any"
+                        + " client. replica: the tables are a copy, so their foreign keys, cascades and triggers don't act"
+                        + " again. If the role may not set PostgreSQL's session_replication_role, a change that violates a"
+                        + " foreign key waits for the row that it refers to instead, and tables with cascades are refused. If"
+                        + " the change of a row waits long for a unique value that another row still has, the outdated row is"
+                        + " deleted until its change can be written. MySQL and MariaDB only switch off foreign keys.");
         group.choice(
                 ON_MISSING_ROW,
                 List.of("reject", "fail", "ignore"),
@@ -135,24 +140,28 @@ public final class TableModeOptions {
         group.flag(
                 DELETE_ENABLED,
                 Importance.MEDIUM,
-                "Whether a tombstone deletes its row. Needs a key that a tombstone has: pk.mode record_key or record_header.");
+                "Whether a tombstone deletes its row. The tombstone must contain the"
+                        + " key of the row, so pk.mode must be record_key or record_header.");
         group.add(
                 DELETE_WHEN_FROM,
                 ConfigDef.Type.STRING,
                 "header.eventType",
                 StatementOptions.IN_RECORD,
                 Importance.LOW,
-                "Selector of the value that is compared with delete.when.in.");
+                "The selector of the value that is compared with"
+                        + " delete.when.in, such as header.eventType or value.__deleted.");
         group.list(
                 DELETE_WHEN_IN,
                 Importance.LOW,
-                "Kinds of record that delete their row in addition to tombstones, such as OrderDeleted, or true for a field __deleted.");
+                "The types of event that delete their row, in addition to tombstones, such as"
+                        + " OrderDeleted. For a field such as __deleted, list the value true.");
         group.choice(
                 DELETE_MODE,
                 List.of("hard", "soft"),
                 Importance.MEDIUM,
-                "hard: the row is deleted; with version.from, its version is kept in the guard table, so that no older event"
-                        + " restores it. soft: the row is kept, and a column marks it as deleted.");
+                "How rows are deleted. hard: the row is removed; with version.from, its version"
+                        + " is kept in the table that guard.table.name names, so that no older event"
+                        + " restores the row. soft: the row is kept, and a column marks it as deleted.");
         group.name(
                 DELETE_COLUMN,
                 "deleted",
@@ -164,14 +173,15 @@ public final class TableModeOptions {
                 "",
                 StatementOptions.IN_RECORD,
                 Importance.HIGH,
-                "Selector of the version, a whole number. If set, an event changes or deletes a row only if its version is higher"
-                        + " than the row's, regardless of the order in which events arrive. An event with a lower version is"
-                        + " counted as stale, and one with the same version as a duplicate. Requires version.column, and"
-                        + " insert.mode upsert or update.");
+                "The selector of the version, such as header.version. A version is a whole number. If set, an event"
+                        + " changes or deletes a row only if its version is higher than the row's, regardless of the order in"
+                        + " which events arrive. An event with a lower version is counted as stale, and one with the same"
+                        + " version as a duplicate. This option requires version.column, and insert.mode upsert or update.");
         group.text(
                 VERSION_COLUMN,
                 Importance.HIGH,
-                "Column of type bigint that stores the version of the row. Null is older than any version.");
+                "The column of type bigint that stores the version of the row. A"
+                        + " row whose version is null counts as older than any event.");
         group.add(
                 GUARD_TABLE,
                 ConfigDef.Type.STRING,
@@ -183,7 +193,8 @@ public final class TableModeOptions {
         group.enabledFlag(
                 GUARD_CREATE,
                 Importance.LOW,
-                "Whether the guard table is created if it is needed and missing, and the consumer has never written.");
+                "Whether the sink creates the table that guard.table.name names, if that table is"
+                        + " needed and missing, and nothing was ever written under this consumer name.");
     }
 
     /** Parses the options of table mode. */

@@ -23,17 +23,18 @@ public final class ValueOptions {
         group.flag(
                 DECODE,
                 Importance.LOW,
-                "Whether Debezium's types inside a struct, map or array are decoded when that is written as JSON. true: as in the"
-                        + " other sinks, where a date is \"2024-10-04\". false: as they are in the record, where that date is 20000.");
+                "Whether Debezium's types inside a struct, map or array are decoded when that is written"
+                        + " as JSON. true: they are decoded as in the other sinks, so that a date is \"2024-10-04\"."
+                        + " false: they stay as they are in the record, so that the same date is 20000.");
         group.add(
                 ERROR_LENGTH,
                 ConfigDef.Type.INT,
                 0,
                 ConfigDef.Range.between(0, 16_384),
                 Importance.MEDIUM,
-                "How many characters of the database's own message are added to the reason in a dead letter, such as the text"
-                        + " of a RAISE or a SIGNAL. They may quote values, so they are never logged, and are left out with"
-                        + " errors.log.enable=true.");
+                "How many characters of the database's own message are added to the reason in a dead"
+                        + " letter, such as the text of a RAISE or a SIGNAL. That message may quote values, so it is"
+                        + " never logged, and it is left out of the dead letter if errors.log.enable is true.");
     }
 
     static NamedValueEncoder encoder(OptionValues options) {

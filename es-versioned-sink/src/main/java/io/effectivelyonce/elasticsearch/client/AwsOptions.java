@@ -72,7 +72,8 @@ public final class AwsOptions {
         group.text(
                         ROLE,
                         Importance.LOW,
-                        "A role to assume with the credentials of aws.credentials.provider. Empty: they sign the requests themselves.")
+                        "The role to assume with the credentials from aws.credentials.provider."
+                                + " If this is empty, those credentials sign the requests directly.")
                 .name(
                         SESSION_NAME,
                         "effectively-once",
@@ -85,7 +86,8 @@ public final class AwsOptions {
                 .text(
                         STS_ENDPOINT,
                         Importance.LOW,
-                        "The address of the Security Token Service, such as a VPC endpoint. Empty: that of aws.region.");
+                        "The address of the Security Token Service, such as a VPC"
+                                + " endpoint. If this is empty, the endpoint of aws.region is used.");
     }
 
     static OptionValues parse(Map<String, String> props) {

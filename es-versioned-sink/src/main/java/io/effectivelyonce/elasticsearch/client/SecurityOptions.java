@@ -95,9 +95,10 @@ public final class SecurityOptions {
         group.text(
                         USERNAME,
                         Importance.MEDIUM,
-                        "The user for basic authentication. It needs the privileges write and view_index_metadata on the indices,"
-                                + " and create_index if the sink has to create them. With manage instead of write it can also record the"
-                                + " version source in indices that the sink didn't create, if write doesn't include that.")
+                        "The user for basic authentication. The user needs the privileges write and"
+                                + " view_index_metadata on the indices, and create_index if the sink has to create them."
+                                + " In an index that the sink didn't create, recording version.from in the mapping needs"
+                                + " the privilege manage on servers where write doesn't allow changes of the mapping.")
                 .password(
                         PASSWORD,
                         Importance.MEDIUM,
@@ -116,6 +117,6 @@ public final class SecurityOptions {
                         new HeaderValueValidator(),
                         Importance.LOW,
                         "A bearer token (of a service account, or of OpenSearch with JWT), instead of a user and password. If"
-                                + " the server refuses it, the sink asks the config provider for another.");
+                                + " the server refuses it, the sink reads the token from the config provider again.");
     }
 }

@@ -62,10 +62,11 @@ public final class BatchOptions {
                         12_000,
                         Range.atLeast(1),
                         Importance.LOW,
-                        "How many records without an outcome a task holds before it pauses its partitions: enough for all requests"
-                                + " in flight and the next one. More aren't faster, and cost time for garbage collection. It also pauses"
-                                + " them when the estimated memory of these records exceeds (2 * max.in.flight.requests + 1) *"
-                                + " bulk.size.bytes. Must be at least batch.size * max.in.flight.requests; the default is raised to that.");
+                        "How many records without an outcome a task holds before it pauses its partitions. The default is"
+                                + " enough for all requests in flight and the next request; a higher value isn't faster, and costs"
+                                + " time for garbage collection. The task also pauses when the estimated memory of these records"
+                                + " exceeds (2 * max.in.flight.requests + 1) * bulk.size.bytes. The value must be at least"
+                                + " batch.size * max.in.flight.requests, and the default is raised to that product if necessary.");
     }
 
     private static void retries(OptionGroup group) {
@@ -75,8 +76,9 @@ public final class BatchOptions {
                 -1L,
                 Range.atLeast(-1),
                 Importance.LOW,
-                "How long records wait for an index that takes no writes while others do, in milliseconds: one that is"
-                        + " blocked or closed, lacks a shard or can't be created. After that they are rejected, and errors.tolerance"
-                        + " decides. -1: forever. Once these records take half of max.buffered.records, their partitions are paused.");
+                "How long records wait for an index that accepts no writes while other indices do, in"
+                        + " milliseconds; -1 waits forever. Such an index is blocked or closed, lacks a shard, or can't"
+                        + " be created. After this time the records are rejected, and errors.tolerance applies. When"
+                        + " the waiting records fill half of max.buffered.records, their partitions are paused.");
     }
 }

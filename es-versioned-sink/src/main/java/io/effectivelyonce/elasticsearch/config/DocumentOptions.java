@@ -61,7 +61,9 @@ public final class DocumentOptions {
                         "",
                         ParsingValidator.of("pairs of topic:index", IndexNames::parse),
                         Importance.LOW,
-                        "The indices of single topics, as in orders:shop-orders,books:catalogue. Other topics follow index.name.format.")
+                        "The index for each of certain topics, as in"
+                                + " orders:shop-orders,books:catalogue. Topics that are not listed use"
+                                + " index.name.format.")
                 .add(
                         ID_FROM,
                         ConfigDef.Type.LIST,
@@ -74,12 +76,13 @@ public final class DocumentOptions {
                                 SelectorRoot.PARTITION,
                                 SelectorRoot.OFFSET),
                         Importance.HIGH,
-                        "Where the document id is: a selector such as key, key.id, header.aggregateId or value.sku; or several, as"
-                                + " in key.tenant,key.id, joined by '|' (a '|' or '\\' inside a part is escaped with '\\', so that different"
-                                + " parts never give the same id). If the key is an object, as Debezium's is, its fields are joined in the"
-                                + " same way, sorted by name. Each part must be text, a number that isn't floating point, a boolean or a time"
-                                + " (as the number that the source sends), and the id must have 1 to 512 bytes in UTF-8; otherwise the record is"
-                                + " invalid. Decimals are written without trailing zeros.")
+                        "The selector of the document id, such as key, key.id, header.aggregateId or value.sku. The"
+                                + " values of several selectors, as in key.tenant,key.id, are joined by '|' (a '|' or '\\'"
+                                + " inside a part is escaped with '\\', so that different parts never give the same id). If"
+                                + " the key is an object, as Debezium's is, its fields are joined in the same way, sorted by"
+                                + " name. Each part must be text, a number that isn't floating point, a boolean or a time (as"
+                                + " the number that the source sends), and the id must have 1 to 512 bytes in UTF-8; otherwise"
+                                + " the record is invalid. Decimals are written without trailing zeros.")
                 .flag(
                         KEY_IGNORE,
                         Importance.LOW,
@@ -95,9 +98,9 @@ public final class DocumentOptions {
                         List.of("iso", "numeric"),
                         Importance.LOW,
                         "How dates and times with a schema (Connect's and Debezium's) are written. iso: as text, such as"
-                                + " 2026-11-30 and 2026-11-30T10:00:00.000Z. numeric: as numbers, as Confluent's connector does:"
-                                + " a Date counts days, Time and Timestamp milliseconds, and Debezium's"
-                                + " types the unit in their names. A field that exists as a number gets numbers in either case. With"
+                                + " 2026-11-30 and 2026-11-30T10:00:00.000Z. numeric: as numbers, as Confluent's connector does: a"
+                                + " Date counts days, Time and Timestamp milliseconds, and Debezium's types the unit in their"
+                                + " names. A field that the index already maps as a number gets numbers in either case. With"
                                 + " numeric, new fields other than numbers with fractions are left to dynamic mapping.");
         UnavailableValue.define(
                 group,
@@ -109,9 +112,10 @@ public final class DocumentOptions {
                         "",
                         SelectorValidator.CONTENT,
                         Importance.LOW,
-                        "Where the routing value is, which determines the shard. Empty: the id determines it. A document's"
-                                + " routing value must never change, or a copy stays in the old shard. Deletes need it too, so"
-                                + " it can't be in the value if there are tombstones.")
+                        "The selector of the routing value, such as key.tenant, which determines the shard. If"
+                                + " this is empty, the document id determines the shard. A document's routing value must"
+                                + " never change, or a copy stays in the old shard. Deletes need the routing value too,"
+                                + " so it can't be in the record's value if the topic has tombstones.")
                 .text(
                         PIPELINE,
                         Importance.LOW,
@@ -124,10 +128,11 @@ public final class DocumentOptions {
                         ON_NULL,
                         ElasticsearchSinkConfig.NullValues.FAIL,
                         Importance.MEDIUM,
-                        "What to do with a record whose value is null. ignore: skip it (counted as filtered). delete: delete the"
-                                + " document with the record's version. fail: stop the task. The server remembers the version of a deleted"
-                                + " document only for a while (index.gc_deletes, 60 s by default; less after a restart, close or move of the"
-                                + " shard): an older version that arrives after that restores the document.")
+                        "What happens to a record whose value is null. A deleted document is protected only for a"
+                                + " while: the server remembers its version for index.gc_deletes (60 s by default, and less"
+                                + " after a restart, close or move of the shard), and an older version that arrives after that"
+                                + " time restores the document. ignore: the record is counted as filtered. delete: the document"
+                                + " is deleted with the version of the record. fail: the task stops at the record.")
                 .add(
                         DELETE_WHEN_FROM,
                         ConfigDef.Type.STRING,
@@ -168,12 +173,12 @@ public final class DocumentOptions {
                                 SelectorRoot.TIMESTAMP,
                                 SelectorRoot.OFFSET),
                         Importance.HIGH,
-                        "Where the document's version is: header.version, value.NAME, key.NAME, timestamp or offset. There is no"
-                                + " default because a wrong version silently freezes documents or restores old ones. A version is a whole"
-                                + " number from 0 to 9223372036854775806 that increases with every change of the document; numeric text is"
-                                + " accepted; a Connect timestamp counts in milliseconds. Use offset only for a topic whose number of"
-                                + " partitions never changes and whose key is the document id, and timestamp only if no two changes happen in"
-                                + " the same millisecond.")
+                        "The selector of the document's version: header.version, value.NAME, key.NAME, timestamp or offset."
+                                + " There is no default because a wrong version would silently keep documents from ever changing again,"
+                                + " or restore old states. A version is a whole number from 0 to 9223372036854775806 that increases"
+                                + " with every change of the document; numeric text is accepted; a Connect timestamp counts in"
+                                + " milliseconds. Use offset only for a topic whose number of partitions never changes and whose key is"
+                                + " the document id, and timestamp only if no two changes happen in the same millisecond.")
                 .text(
                         VERSION_HEADER,
                         Importance.LOW,
@@ -195,8 +200,9 @@ public final class DocumentOptions {
                         TooOldBehavior.OPTION,
                         List.of("fail", "skip", "reject"),
                         Importance.LOW,
-                        "What to do with a record of a recreated topic that the index refuses as a duplicate or as stale, if ids or versions are"
-                                + " made of offsets. fail: the task stops at it. skip: it is logged and counted in reused-offsets-total. reject:"
-                                + " errors.tolerance and the dead letter queue apply.");
+                        "What happens to a record of a recreated topic that the index refuses as a duplicate or as"
+                                + " stale. This applies only if ids or versions consist of offsets, which a recreated topic"
+                                + " uses again. fail: the task stops at the record. skip: the record is logged and counted in"
+                                + " reused-offsets-total. reject: errors.tolerance and the dead letter queue apply.");
     }
 }

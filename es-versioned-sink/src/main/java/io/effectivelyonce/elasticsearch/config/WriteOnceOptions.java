@@ -34,30 +34,32 @@ final class WriteOnceOptions {
                         METHOD,
                         List.of("insert", "create", "upsert"),
                         Importance.MEDIUM,
-                        "insert: a record replaces its document if its version is higher. create: the first record with an id is written, and"
-                                + " later ones are duplicates; there are no versions and no deletes. Only create writes to data streams and to aliases"
-                                + " that roll over. There a record that comes again after a rollover is written a second time."
-                                + " upsert: only with key.ignore=true, where each record has its own document, so that it is the same as insert.")
+                        "How documents are written. insert: a record replaces its document if its version is higher. create: the"
+                                + " first record with an id is written, and later records with that id are duplicates; there are no"
+                                + " versions and no deletes. Only create can write to data streams and to aliases that roll over, where a"
+                                + " record that is redelivered after a rollover is written a second time. upsert: this is accepted only"
+                                + " with key.ignore=true, where each record has its own document, and then works like insert.")
                 .add(
                         TYPE,
                         ConfigDef.Type.STRING,
                         "none",
                         null,
                         Importance.LOW,
-                        "Confluent's way to name a data stream, as TYPE-DATASET-NAMESPACE, instead of index.name.format: for instance logs.")
-                .text(DATASET, Importance.LOW, "The second part of the name that data.stream.type begins.")
+                        "The type of a data stream, such as logs. As in Confluent's connector, the data"
+                                + " stream is then named TYPE-DATASET-NAMESPACE, and index.name.format is not used.")
+                .text(DATASET, Importance.LOW, "The second part of the data stream's name, if data.stream.type is set.")
                 .add(
                         NAMESPACE,
                         ConfigDef.Type.STRING,
                         DEFAULT_NAMESPACE,
                         null,
                         Importance.LOW,
-                        "The third part of the name that data.stream.type begins.")
+                        "The third part of the data stream's name, if data.stream.type is set.")
                 .list(
                         TIMESTAMP_FIELD,
                         Importance.LOW,
-                        "A document for a data stream that lacks @timestamp gets it from the first of these fields that it has, or else from"
-                                + " the record's timestamp.");
+                        "The fields from which a document for a data stream gets its @timestamp, if it lacks one. The"
+                                + " first of these fields that the document has is used, or else the record's timestamp.");
     }
 
     static WriteTarget target(OptionValues values) {

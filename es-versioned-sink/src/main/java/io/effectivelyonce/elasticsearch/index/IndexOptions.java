@@ -39,8 +39,9 @@ public final class IndexOptions {
                 .enabledFlag(
                         CREATE,
                         Importance.MEDIUM,
-                        "Whether to create a missing index before its first write, with a marker for the version source. Index"
-                                + " templates apply. false leaves it to the server's automatic creation, or to you.")
+                        "Whether the sink creates a missing index before its first write. Index templates apply, and the"
+                                + " sink records version.from in the _meta of the mapping, so that it notices a later change of that"
+                                + " option. With false, you or the server's automatic index creation must create the index.")
                 .add(
                         SETTINGS,
                         ConfigDef.Type.STRING,
@@ -63,25 +64,26 @@ public final class IndexOptions {
                         Duration.ofHours(1).toMillis(),
                         Range.atLeast(-1),
                         Importance.LOW,
-                        "How long created indices keep the versions of deleted documents (index.gc_deletes), in milliseconds. A"
-                                + " stale write after that restores the document; a restart, close or move of a shard may drop the versions"
-                                + " earlier. Takes some memory for each document deleted within that time. If the connector deletes from an"
-                                + " existing index that keeps them for a shorter time, it logs a warning. -1 leaves the server's default (60"
-                                + " s).")
+                        "How long created indices keep the versions of deleted documents (index.gc_deletes), in"
+                                + " milliseconds. A stale write after that restores the document; a restart, close or move of"
+                                + " a shard may drop the versions earlier. The server needs some memory for each document"
+                                + " deleted within that time. If the connector deletes from an existing index that keeps them"
+                                + " for a shorter time, it logs a warning. -1 leaves the server's default (60 s).")
                 .flag(
                         SCHEMA_IGNORE,
                         Importance.LOW,
-                        "Whether to ignore the schema of the records for the mapping. false: fields that an index lacks are added"
-                                + " with the types of the record's schema, unless the mapping has rules for new fields. With index.mapping only"
-                                + " numbers with fractions are added. Records without a schema are left to dynamic mapping.")
+                        "Whether to ignore the schema of the records for the mapping. false: fields that an"
+                                + " index lacks are added with the types of the record's schema, unless the mapping has"
+                                + " rules for new fields. If index.mapping is set, only fields for numbers with"
+                                + " fractions are added. Records without a schema are left to dynamic mapping.")
                 .choice(
                         ON_OTHER_SOURCE,
                         List.of("fail", "accept"),
                         Importance.LOW,
-                        "What to do if the mapping of an index states (in _meta, under effectively-once) that its versions come from"
-                                + " a different source than version.from. fail: stop, because lower versions would freeze all documents. accept:"
-                                + " record the new source in the index. Use accept once, and only if every new version is higher than all"
-                                + " versions in the index.");
+                        "What happens if the mapping of an index states (in _meta, under effectively-once) that its versions"
+                                + " come from another selector than version.from. fail: the task stops, because with lower versions no"
+                                + " document would ever change again. accept: the sink records the new selector in the index. Use"
+                                + " accept only once, and only if every new version is higher than all versions in the index.");
     }
 
     /**

@@ -106,7 +106,11 @@ public final class CredentialOptions {
                         TOKEN_HEADERS,
                         Importance.LOW,
                         "Additional headers of the token request, such as X-Tenant:shop|Accept:application/json.")
-                .name(TOKEN_HEADER_SEPARATOR, "|", Importance.LOW, "The separator between those headers.")
+                .name(
+                        TOKEN_HEADER_SEPARATOR,
+                        "|",
+                        Importance.LOW,
+                        "The separator between the headers in oauth2.client.headers.")
                 .name(
                         TOKEN_PROPERTY,
                         "access_token",
@@ -126,9 +130,9 @@ public final class CredentialOptions {
         group.password(
                         WEBHOOK_SECRETS,
                         Importance.MEDIUM,
-                        "Secrets for signatures by Standard Webhooks (v1), each whsec_ and base64, separated by commas. While you"
-                                + " replace a secret, list the new one and the old one. The event id is the webhook-id, by which"
-                                + " receivers recognise a repeated request.")
+                        "Secrets for signatures by Standard Webhooks (v1), separated by commas. Each secret is"
+                                + " whsec_ followed by base64. While you replace a secret, list the new one and the old one."
+                                + " The event id is the webhook-id, by which receivers recognise a repeated request.")
                 .choice(
                         WEBHOOK_PREFIX,
                         List.of("webhook-", "svix-"),

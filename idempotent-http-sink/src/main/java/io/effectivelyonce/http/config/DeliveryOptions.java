@@ -44,9 +44,11 @@ public final class DeliveryOptions {
         group.text(
                         TABLE,
                         Importance.HIGH,
-                        "A table in PostgreSQL, MySQL or MariaDB, with or without a schema name, that records each request before it is sent, and its"
-                                + " result afterwards. Recommended also with idempotency keys, because receivers forget them: what the table"
-                                + " has as sent is never sent again, and after a crash it shows which requests have an unknown outcome. Empty: no table.")
+                        "The name of the delivery table in PostgreSQL, MySQL or MariaDB, with or without a schema;"
+                                + " empty for no table. The sink records each request there before it sends the request, and"
+                                + " records the result afterwards. A request that is recorded as sent is never sent again,"
+                                + " and after a crash the table shows which requests have an unknown outcome. The table is"
+                                + " recommended even with idempotency keys, because receivers forget those keys.")
                 .enabledFlag(
                         CREATE,
                         Importance.LOW,
@@ -54,9 +56,10 @@ public final class DeliveryOptions {
                 .text(
                         CONSUMER,
                         Importance.MEDIUM,
-                        "The name under which events are recorded in the delivery table. Default: the connector's name; with"
-                                + " redrive.dead.letters, that of the connector that first rejected the record. Set it if the"
-                                + " connector may be renamed: under a different name, records that are read again are sent again.")
+                        "The consumer name, under which events are recorded in the delivery table. The default"
+                                + " is the connector's name or, with redrive.dead.letters, the name of the connector"
+                                + " that first rejected the record. Set this option if the connector may be renamed:"
+                                + " under another consumer name, records that are read again are sent again.")
                 .add(
                         URL,
                         ConfigDef.Type.STRING,
@@ -65,7 +68,7 @@ public final class DeliveryOptions {
                         Importance.HIGH,
                         "The JDBC URL of the delivery table's database, as in jdbc:postgresql://host:5432/database or"
                                 + " jdbc:mysql://host:3306/database. Credentials in it are refused, because the REST API shows it.")
-                .text(USER, Importance.HIGH, "The role for the connection to that database.")
+                .text(USER, Importance.HIGH, "The role for the connection to the delivery table's database.")
                 .password(PASSWORD, Importance.HIGH, "The password of the role. Use a config provider for it.")
                 .add(
                         RETENTION,
@@ -73,19 +76,21 @@ public final class DeliveryOptions {
                         -1L,
                         (ConfigDef.Validator) DeliveryOptions::requireDay,
                         Importance.MEDIUM,
-                        "How long the results of requests are kept in the delivery table, in milliseconds: at least a day"
-                                + " (86400000), or -1 to keep them forever. It should be longer than the topics keep their records, because"
-                                + " behavior.on.too.old decides about older ones.")
+                        "How long the results of requests are kept in the delivery table, in milliseconds: at least a"
+                                + " day (86400000), or -1 to keep them forever. It should be longer than the topics keep their"
+                                + " records, because behavior.on.too.old applies to records that are older than this.")
                 .list(
                         RESPONSE_FIELDS,
                         Importance.MEDIUM,
-                        "What is kept of the response to a successful request, in the column response of the delivery table: fields of its JSON,"
-                                + " such as id or messages.0.id, and headers, such as header.X-Message-Id. Each is stored as text of up to 1024 characters.")
+                        "The parts of a successful response that are stored in the column response of the"
+                                + " delivery table: fields of the JSON body, such as id or messages.0.id, and headers,"
+                                + " such as header.X-Message-Id. Each part is stored as text of up to 1024 characters.")
                 .enabledFlag(
                         RESEND_REJECTED,
                         Importance.MEDIUM,
-                        "Whether a replay sends requests again that the delivery table has as rejected. With false they become dead letters again, and"
-                                + " only a re-drive sends them. Set false for payments: a card that was declined weeks ago may be accepted today.")
+                        "Whether a replay sends requests again that the delivery table records as rejected. With"
+                                + " false their records become dead letters again, and only a re-drive sends them. Set"
+                                + " false for payments: a card that was declined weeks ago may be accepted today.")
                 .choice(
                         ON_UNKNOWN,
                         List.of("", "resend", "skip", "fail", "reconcile"),
@@ -115,13 +120,14 @@ public final class DeliveryOptions {
                         "200-299",
                         StatusCodes.VALIDATOR,
                         Importance.LOW,
-                        "Statuses of that response that mean that the request was processed. 404 and 410 mean that it was not, and so do"
-                                + " these statuses if the body doesn't contain reconcile.delivered.text. After any other status the"
-                                + " receiver is asked again.")
+                        "The statuses with which reconcile.url says that a request was processed. If"
+                                + " reconcile.delivered.text is set and the body lacks that text, such a status means"
+                                + " that the request was not processed. The statuses 404 and 410 always mean that it"
+                                + " was not processed. After any other status the sink queries reconcile.url again.")
                 .text(
                         RECONCILE_TEXT,
                         Importance.LOW,
-                        "Text that the response contains only if the request was processed, as in \"reference\":\"${header.id}\". Empty:"
-                                + " only the status counts.");
+                        "Text that the response from reconcile.url contains only if the request was"
+                                + " processed, as in \"reference\":\"${header.id}\". Empty: only the status counts.");
     }
 }

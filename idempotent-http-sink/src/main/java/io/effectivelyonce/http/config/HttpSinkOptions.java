@@ -22,7 +22,7 @@ public final class HttpSinkOptions extends SinkOptions {
         TemplateOptions.define(new OptionGroup(options, "Templates"));
         IdempotencyOptions.define(new OptionGroup(options, "Idempotency keys"));
         DeliveryOptions.define(new OptionGroup(options, "Delivery table"));
-        RetryOptions.define(new OptionGroup(options, "Answers and retries"));
+        RetryOptions.define(new OptionGroup(options, "Responses and retries"));
         CredentialOptions.define(options);
         ClientOptions.define(options);
         ReceiverOptions.define(new OptionGroup(options, "Connection"));

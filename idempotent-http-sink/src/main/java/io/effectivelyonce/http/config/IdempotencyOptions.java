@@ -68,8 +68,9 @@ public final class IdempotencyOptions {
                         -1L,
                         Range.atLeast(-1),
                         Importance.MEDIUM,
-                        "The age beyond which a record is too old, in milliseconds by its timestamp; -1 sets no limit. With behavior.on.too.old=skip"
-                                + " nothing older is sent, except requests that the delivery table has already recorded.");
+                        "The age beyond which a record is too old, in milliseconds by its timestamp;"
+                                + " -1 sets no limit. With behavior.on.too.old=skip no older record is sent,"
+                                + " except requests that the delivery table has already recorded.");
         EventIdOptions.define(
                 group,
                 SelectorValidator.startingAt(
@@ -82,8 +83,9 @@ public final class IdempotencyOptions {
                 "The id is read only if an idempotency key, a signature or the delivery table needs it.");
         TooOldBehavior.defineWithoutDefault(
                 group,
-                "What to do with a record that has no row in the delivery table and is too old by its timestamp."
-                        + " If it is older than delivery.retention.ms or max.record.age.ms, the default is fail. If it is older than key.window.ms and no"
-                        + " delivery table reaches back to it, the default is apply, because it may never have been sent.");
+                "What to do with a record that has no row in the delivery table and is too old by its"
+                        + " timestamp. If it is older than delivery.retention.ms or max.record.age.ms, the default is"
+                        + " fail. If it is older than key.window.ms and there is no delivery table with rows as old as"
+                        + " the record, the default is apply, because the request may never have been sent.");
     }
 }

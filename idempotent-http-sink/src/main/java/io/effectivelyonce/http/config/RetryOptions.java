@@ -35,9 +35,11 @@ public final class RetryOptions {
                         "408,409,421,423,425,429,500,502-504,506-",
                         StatusCodes.VALIDATOR,
                         Importance.LOW,
-                        "Statuses after which the same request is sent again, as codes and ranges such as 404,408,500-. Those of an"
-                                + " outage (401, 403, 407, 408, 429, and a gateway's 502 to 504 and 520 to 530) or of a wrong address are repeated in any case while no other request succeeds. Any other status"
-                                + " rejects the record at its third refusal, unless the last five different records have all failed.")
+                        "The statuses after which the same request is sent again, as codes and ranges such as"
+                                + " 404,408,500-. While no other request succeeds, a request is also sent again after a status"
+                                + " that indicates an outage (401, 403, 407, 408, 429, and a gateway's 502 to 504 and 520 to 530)"
+                                + " or a wrong address, even if that status is not listed. With any other status the record is"
+                                + " rejected after its third failure, unless the last five different records have all failed.")
                 .add(
                         RULES,
                         ConfigDef.Type.STRING,
@@ -45,19 +47,21 @@ public final class RetryOptions {
                         ResponseRules.VALIDATOR,
                         Importance.MEDIUM,
                         "Rules for responses that the receiver uses in its own way, such as"
-                                + " reject:409:invalid_idempotent_request|success:404,410|retry:200:\"ok\":false. Each rule has a meaning, statuses,"
-                                + " and optionally text that the response contains; the first match counts. success: the request was accepted, now"
-                                + " or earlier. retry: it wasn't, and is sent again. reject: the record is invalid. wait: the record isn't the"
-                                + " problem, and all records wait. delay: only the records with this key wait, as for a rate limit of one"
-                                + " channel. unknown: it is unknown whether the request was processed.")
+                                + " reject:409:invalid_idempotent_request|success:404,410|retry:200:\"ok\":false. Each rule"
+                                + " has a meaning, statuses, and optionally text that the response contains; the first match"
+                                + " counts. success: the request was accepted, now or earlier. retry: the request was not"
+                                + " processed, and is sent again. reject: the record is invalid. wait: the receiver accepts no"
+                                + " request at the moment, so all records wait. delay: only the records with this key wait, as"
+                                + " for a rate limit of one channel. unknown: it is unknown whether the request was processed.")
                 .add(
                         ERROR_LENGTH,
                         ConfigDef.Type.INT,
                         0,
                         Range.between(0, 16_384),
                         Importance.MEDIUM,
-                        "How many characters of the response to a rejected request are added to the reason in its dead letter. They may quote the"
-                                + " record, so they are never logged, and are left out with errors.log.enable=true.")
+                        "How many characters of the response to a rejected request are added to the"
+                                + " reason in its dead letter. The response may quote the record, so it is never"
+                                + " logged, and it is left out of the dead letter if errors.log.enable is true.")
                 .add(
                         RETRY_AFTER_MAX,
                         ConfigDef.Type.LONG,
@@ -71,8 +75,10 @@ public final class RetryOptions {
                         -1L,
                         Range.atLeast(-1),
                         Importance.MEDIUM,
-                        "How long the receiver may respond to one record with errors before it is rejected, in milliseconds; -1 retries forever."
-                                + " The time doesn't run while the receiver is unreachable, asks for a pause, refuses the credentials or is answered for by its"
-                                + " gateway, unless other requests succeed meanwhile; nor while the last five different records have all failed.");
+                        "How long the receiver may respond to one record with errors before the record is"
+                                + " rejected, in milliseconds; -1 retries forever. Time during an outage doesn't count,"
+                                + " unless other requests succeed meanwhile. An outage means that the receiver is"
+                                + " unreachable, asks for a pause or refuses the credentials, or that a gateway responds in"
+                                + " its place. Time also doesn't count while the last five different records have all failed.");
     }
 }

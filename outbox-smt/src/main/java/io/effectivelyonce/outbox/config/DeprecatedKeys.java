@@ -25,22 +25,23 @@ public final class DeprecatedKeys {
                         null,
                         ChoiceValidator.of(BehaviorOptions.OnUpdate.class),
                         Importance.LOW,
-                        "Debezium 1.x: now " + BehaviorOptions.UPDATE + ".")
+                        "The name that table.op.invalid.behavior had in Debezium 1.x.")
                 .add(
                         EXPAND,
                         ConfigDef.Type.BOOLEAN,
                         null,
                         null,
                         Importance.LOW,
-                        "Debezium 1.x: now " + OutboxOptions.EXPAND + ".")
-                .name(PAYLOAD_ID, null, Importance.LOW, "Debezium 1.x: now " + OutboxOptions.EVENT_KEY + ".")
+                        "The name that table.expand.json.payload had in Debezium 1.x.")
+                .name(PAYLOAD_ID, null, Importance.LOW, "The name that table.field.event.key had in Debezium 1.x.")
                 .add(
                         ERROR_ON_MISSING,
                         ConfigDef.Type.BOOLEAN,
                         null,
                         null,
                         Importance.LOW,
-                        "Debezium 2.5 to 3.5: now " + OutboxOptions.MISSING + ", true for error and false for ignore.");
+                        "The form that table.field.additional.missing had in Debezium"
+                                + " 2.5 to 3.5: true means error, and false means ignore.");
     }
 
     /** The options under their current names. Refuses an option that has different values under two names. */

@@ -93,8 +93,8 @@ public final class OutboxOptions {
                         new ConfigDef.NonNullValidator(),
                         Importance.LOW,
                         "Column that becomes the record key, with its own type. A field of a JSON column, such as"
-                                + " payload.orderId, becomes a key of text; a row without that field is invalid. Empty gives"
-                                + " records without a key, which keep no order across partitions.")
+                                + " payload.orderId, becomes a key of text; a row without that field is invalid. If this is"
+                                + " empty, records have no key, so the events of an aggregate lose their order.")
                 .name(
                         EVENT_TYPE,
                         "type",
@@ -105,19 +105,18 @@ public final class OutboxOptions {
                         EVENT_TIMESTAMP,
                         null,
                         Importance.MEDIUM,
-                        "Column with the record's timestamp: a timestamp with or without time zone, or a number of"
-                                + " milliseconds. If unset or null, the time at which the connector processed the"
-                                + " change.")
+                        "Column with the record's timestamp: a timestamp with or without time zone, or"
+                                + " a number of milliseconds. If this option is unset or the column is null, the"
+                                + " record gets the time at which the connector processed the change.")
                 .add(
                         TIMESTAMP_MAX_AHEAD,
                         ConfigDef.Type.LONG,
                         UNLIMITED,
                         ConfigDef.Range.atLeast(-1),
                         Importance.LOW,
-                        "How far a timestamp may be ahead of the worker's clock, in milliseconds; -1 for no limit."
-                                + " Brokers refuse events that exceed message.timestamp.after.max.ms (one hour from"
-                                + " Kafka 4.0 on), which stops the task; with the same limit here the row is invalid"
-                                + " instead.")
+                        "How far a timestamp may be ahead of the worker's clock, in milliseconds; -1 for no limit. Brokers refuse"
+                                + " events that exceed message.timestamp.after.max.ms (one hour from Kafka 4.0 on), which stops the task;"
+                                + " if you set the same limit here, such a row is invalid instead and doesn't reach the broker.")
                 .name(
                         EVENT_SCHEMA_VERSION,
                         null,
@@ -243,7 +242,7 @@ public final class OutboxOptions {
                         Importance.LOW,
                         "The number of partitions of the events' topics, which must be the same for all of them."
                                 + " Changing it moves aggregates to other partitions. If a column contains the"
-                                + " partition, a row with a higher one is invalid. Otherwise the producer would wait"
+                                + " partition, a row with a partition beyond this number is invalid. Otherwise the producer would wait"
                                 + " for a partition that the topic doesn't have, and block all later events.")
                 .add(
                         MAX_BYTES,

@@ -86,43 +86,46 @@ public final class SourceOptions extends ConnectorOptions {
                 "published_at",
                 null,
                 Importance.HIGH,
-                "The column that marks a published row: a timestamp that is null before, or a boolean. A marked row is"
-                        + " never published. A table needs no such column if " + CONDITION
-                        + " is set; otherwise it can be empty only with " + RETENTION + "=0.");
+                "The column that marks a row as published: a timestamp that is null until the row is published, or a"
+                        + " boolean. A marked row is not published again. The table needs no such column if pending.condition is"
+                        + " set. Without pending.condition, this option may be empty only if published.retention.ms is 0.");
         group.add(
                 CONDITION,
                 ConfigDef.Type.STRING,
                 null,
                 ParsingValidator.of("a condition in SQL", SqlFragment::parse),
                 Importance.HIGH,
-                "Which rows are to be published, such as status = 'pending' and attempts < 5. They must also have no mark in "
-                        + PUBLISHED + ", if the table has that column. Other rows are left alone.");
+                "An SQL condition that selects the rows to publish, such as status = 'pending' and"
+                        + " attempts < 5. If the table has the column that published.column names, a row must"
+                        + " also be unmarked there. The source neither publishes nor changes other rows.");
         group.add(
                 ASSIGNMENTS,
                 ConfigDef.Type.STRING,
                 null,
                 ParsingValidator.of("what follows SET in an UPDATE", SqlFragment::parse),
                 Importance.HIGH,
-                "How a published row is marked, such as status = 'sent', updated_at = now(). " + PUBLISHED
-                        + " is set as well, if the table has it. The session's time zone is UTC.");
+                "The SQL assignments that mark a row as published, such as status ="
+                        + " 'sent', updated_at = now(). The column that published.column names is"
+                        + " set as well, if the table has it. The session's time zone is UTC.");
         group.add(
                 DUE,
                 ConfigDef.Type.STRING,
                 null,
                 null,
                 Importance.MEDIUM,
-                "A timestamp before which a row isn't published; null means at once. Later rows overtake a row that isn't"
-                        + " due, also those of its aggregate. A timestamp without time zone is read as UTC.");
+                "The column with a timestamp before which a row isn't published; a row with null"
+                        + " is published at once. Later rows overtake a row that isn't due yet, even rows"
+                        + " of the same aggregate. A timestamp without time zone is read as UTC.");
         group.add(
                 RETENTION,
                 ConfigDef.Type.LONG,
                 -1L,
                 ConfigDef.Range.between(-1, HUNDRED_YEARS),
                 Importance.MEDIUM,
-                "How long a published row stays after the time in its mark, in milliseconds. A row is deleted only if it is proven"
-                        + " to be published, for example by a constant status in " + ASSIGNMENTS
-                        + "; validation names the rows that"
-                        + " stay. -1 keeps rows forever, and 0 deletes a row instead of marking it.");
+                "How long a row stays in the table after the time at which it was published, in milliseconds;"
+                        + " -1 keeps rows forever, and 0 deletes a row instead of marking it. The source deletes a row"
+                        + " only if it is certain that the row was published, for example because published.assignments"
+                        + " sets a constant status. Validation reports the rows that will not be deleted.");
     }
 
     private static void definePolling(OptionGroup group) {
@@ -139,15 +142,17 @@ public final class SourceOptions extends ConnectorOptions {
                 4096,
                 ConfigDef.Range.between(1, 20_000),
                 Importance.LOW,
-                "The most rows in a batch. Without exactly-once support, a crash repeats at most one batch.");
+                "The maximum number of rows in a batch. Without exactly-once"
+                        + " support, at most one batch is published again after a crash.");
         group.add(
                 BATCH_BYTES,
                 ConfigDef.Type.INT,
                 1_000_000,
                 ConfigDef.Range.atLeast(1),
                 Importance.LOW,
-                "The most bytes in the rows of a batch. A larger row stops the task, which names it and leaves it"
-                        + " unmarked. The default is just below the largest record that Kafka takes by default.");
+                "The maximum size of the rows of a batch, in bytes. A single larger row"
+                        + " stops the task, which names the row and leaves it unmarked. The default"
+                        + " is just below the largest record that Kafka accepts by default.");
     }
 
     Map<String, String> driverProperties(Map<String, String> props) {

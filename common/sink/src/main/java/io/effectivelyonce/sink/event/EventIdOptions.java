@@ -30,9 +30,9 @@ public final class EventIdOptions {
                 DEFAULT_FROM,
                 selectors,
                 Importance.HIGH,
-                "The selector of the event id, or several selectors whose values together form the"
-                        + " id. If ids are unique only within a topic, add topic. For topics without ids, use"
-                        + " topic,partition,offset, provided that the topic is never recreated. "
+                "The selector of the event id, such as header.id or value.eventId, or several selectors whose"
+                        + " values together form the id. If ids are unique only within a topic, add topic. For topics"
+                        + " without ids, use topic,partition,offset, provided that the topic is never recreated. "
                         + use);
         group.choice(
                 TYPE,

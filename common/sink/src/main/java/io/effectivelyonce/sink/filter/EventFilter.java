@@ -46,7 +46,7 @@ public final class EventFilter<E> implements RecordConverter<E> {
                         SelectorValidator.startingAt(
                                 SelectorRoot.KEY, SelectorRoot.VALUE, SelectorRoot.HEADER, SelectorRoot.TOPIC),
                         Importance.LOW,
-                        "Selector of the value that is compared with when.in.");
+                        "The selector of the event type that is compared with when.in, such as header.eventType or value.type.");
     }
 
     /**

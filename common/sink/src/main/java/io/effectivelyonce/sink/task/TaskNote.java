@@ -86,8 +86,9 @@ public record TaskNote(State state, WaitCause cause, Instant since, Instant writ
         group.enabledFlag(
                 OPTION,
                 ConfigDef.Importance.LOW,
-                "Whether a task notes why it waits, its rate and lost records in the metadata of its committed offsets, in at"
-                        + " most 256 bytes. The command effectively-once status reads these notes.");
+                "Whether a task writes a status note of at most 256 bytes into the metadata of its committed"
+                        + " offsets. The note says why the task waits, how fast it commits, and which records Kafka"
+                        + " removed before the task read them. The CLI reads these notes for effectively-once status.");
     }
 
     /** Parses the metadata of a committed offset. Returns empty if the metadata is not a note in this format. */
