@@ -93,7 +93,7 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, boolean 
                     + " --bootstrap-server $KAFKA find-hanging --topic "
                     + hanging.heldBack().partition().topic()
                     + ". Aborting what it lists can lose confirmed events: first read \"A transaction that hangs\""
-                    + " in the manual's page on the worker";
+                    + " on the manual's page Troubleshooting";
             return new Health(Health.State.STUCK, why, remedy, hanging.since());
         });
     }
