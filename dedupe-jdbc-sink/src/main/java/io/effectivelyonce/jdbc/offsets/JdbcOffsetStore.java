@@ -16,6 +16,7 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
 
 /**
  * Keeps the offsets to store in the database. The task's thread updates them, and the writer thread stores them with each transaction.
@@ -183,74 +184,72 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
         return records.stream().collect(Collectors.groupingBy(PendingRecord::assignment));
     }
 
-    /** Whether the table still contains all committed offsets. If not, the transaction must not be committed. */
+    /** Returns whether the table still contains all committed offsets. If it doesn't, the transaction must not be committed. */
     synchronized boolean verify(OffsetUpdates updates) {
         boolean intact = true;
+        // Every row is checked, so that all partitions that have lost commits are rewound together.
         for (OffsetUpdate update : updates.all()) {
-            StoredPartition<E> partition = partitions.get(update.assignment());
-            // the offset of a revoked partition can no longer be checked, and could cover a loss
-            if (partition == null || partition.isRewinding()) {
-                intact = false;
-            } else {
-                OptionalLong target = rewindTarget(partition, update, updates);
-                target.ifPresent(offset -> {
-                    partition.rewind();
-                    rewinds.put(partition.assignment(), offset);
-                });
-                intact &= target.isEmpty()
-                        && (!update.isMarker()
-                                || partition.raises(
-                                        update, updates.before(update).orElse(-1)));
-            }
+            intact &= verifyRow(update, updates);
         }
         return intact;
     }
 
-    private OptionalLong rewindTarget(StoredPartition<E> partition, OffsetUpdate update, OffsetUpdates updates) {
+    private boolean verifyRow(OffsetUpdate update, OffsetUpdates updates) {
+        StoredPartition<E> partition = partitions.get(update.assignment());
+        // The offset of a revoked or rewinding partition can't be checked, so storing it could hide a loss.
+        if (partition == null || partition.isRewinding()) {
+            return false;
+        }
         OptionalLong before = updates.before(update);
-        if (update.confirmed().isEmpty()) {
-            return update.isMarker()
-                    ? OptionalLong.empty()
-                    : lostCommits.atBegin(partition.assignment(), partition.begin(), before);
+        TopicPartition name = partition.assignment().partition();
+        OptionalLong rewindTo = switch (partition.compare(update, before)) {
+            case AS_EXPECTED -> OptionalLong.empty();
+            case FIRST_READ -> lostCommits.atBegin(partition.assignment(), partition.begin(), before);
+            case BELOW_CONFIRMED ->
+                lostCommits.lost(name, partition.reached(), partition.provenOffset(updates.before(name)));
+            case RAISED_BY_OTHER_TASK ->
+                lostCommits.inDoubt(name, partition.reached(), partition.provenOffset(updates.before(name)));
+        };
+        if (rewindTo.isPresent()) {
+            partition.rewind();
+            rewinds.put(partition.assignment(), rewindTo.getAsLong());
+            return false;
         }
-        boolean lost = before.orElse(-1) < update.confirmed().getAsLong();
-        if (!lost && !(update.isMarker() && partition.isOverwritten(update, before.getAsLong()))) {
-            return OptionalLong.empty();
+        if (!update.isMarker()) {
+            return true;
         }
-        // A marker doesn't show how much was lost. Without a row, nothing is known about commits before this task,
-        // and during a replay the row is ahead.
-        OptionalLong known =
-                partition.alwaysInRow() ? updates.before(partition.assignment().partition()) : OptionalLong.empty();
-        long confirmed = partition.confirmed().orElse(partition.begin());
-        long to = Math.min(known.orElse(partition.begin()), confirmed);
-        return lost
-                ? lostCommits.lost(partition.assignment().partition(), confirmed, to)
-                : lostCommits.inDoubt(partition.assignment().partition(), confirmed, to);
+        // The clock of an earlier owner may have been ahead. This transaction then fails, and the next one writes a
+        // higher marker.
+        partition.noteMarker(before.orElse(-1));
+        return update.next().orElse(Long.MAX_VALUE) > before.orElse(-1);
     }
 
     /**
-     * Whether the table would show the loss of this transaction. It wouldn't if the row of a partition has a higher offset than new
+     * Returns whether the table would show the loss of this transaction. It wouldn't if the row of a partition has a higher offset than new
      * events, as after a topic was recreated. Then the transaction must not be committed, and the next one writes a marker.
      *
-     * @param fresh supplies the new events; called only if a row is above the offset that was confirmed to this task
+     * @param fresh supplies the new events; it is called only if a row is above the offset that was confirmed to this task
      */
     synchronized boolean showsLoss(OffsetUpdates updates, Supplier<? extends List<? extends PendingRecord<?>>> fresh) {
         boolean shows = true;
         for (OffsetUpdate update : updates.all()) {
             StoredPartition<E> partition = partitions.get(update.assignment());
-            long row = updates.before(update).orElse(-1);
-            if (partition != null
-                    && !update.isMarker()
-                    && row > update.confirmed().orElse(partition.begin())
-                    && (row >= update.next().orElse(row) || !updates.isFinal())
-                    && partition.isAboveKnown(row)
-                    && fresh.get().stream()
-                            .anyMatch(one -> one.assignment() == update.assignment() && one.offset() < row)) {
-                partition.setRowAbove(row);
+            if (partition == null || update.isMarker()) {
+                continue;
+            }
+            long stored = updates.before(update).orElse(-1);
+            boolean unprotected = partition.isAheadWithoutMarker(update, stored) && !updates.surelyRaises(update);
+            if (unprotected && hasEventBelow(fresh.get(), update.assignment(), stored)) {
+                partition.useMarkerUpTo(stored);
                 shows = false;
             }
         }
         return shows;
+    }
+
+    private static boolean hasEventBelow(
+            List<? extends PendingRecord<?>> events, PartitionAssignment assignment, long offset) {
+        return events.stream().anyMatch(event -> event.assignment() == assignment && event.offset() < offset);
     }
 
     /** Forgets records, in offset order, that were committed or that will be read again together with an earlier one. */

@@ -98,8 +98,11 @@ public final class OffsetUpdates {
         mayStopEarly = true;
     }
 
-    boolean isFinal() {
-        return !mayStopEarly;
+    /** Returns whether the transaction is certain to write a higher value than the row had. */
+    boolean surelyRaises(OffsetUpdate update) {
+        return !mayStopEarly
+                && update.next().isPresent()
+                && update.next().getAsLong() > before(update).orElse(-1);
     }
 
     /** Lowers the offsets to those that were written by a loop that did not reach these records. */

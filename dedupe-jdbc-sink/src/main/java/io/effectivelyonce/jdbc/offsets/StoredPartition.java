@@ -18,6 +18,18 @@ import java.util.TreeMap;
 final class StoredPartition<E> {
     private static final String OWN_ROW = "";
 
+    /** What the value in a row of the offsets table says about lost commits. */
+    enum RowCheck {
+        /** The row gives no sign of a loss. */
+        AS_EXPECTED,
+        /** This task has not written the partition's row yet, so the row can only be compared with the offset committed to Kafka. */
+        FIRST_READ,
+        /** The row is missing or lower than the server has confirmed, so commits were lost. */
+        BELOW_CONFIRMED,
+        /** Another task has raised the marker, which would hide a loss. */
+        RAISED_BY_OTHER_TASK
+    }
+
     private final PartitionAssignment assignment;
     private final InstantSource clock;
 
@@ -40,7 +52,7 @@ final class StoredPartition<E> {
     private long highestMarker;
 
     /** The offset in the row when an event below it was new; -1 if there was none. */
-    private long rowAbove = -1;
+    private long markerUpTo = -1;
 
     private boolean rewinding;
 
@@ -86,10 +98,10 @@ final class StoredPartition<E> {
     List<OffsetUpdate> write(List<PendingRecord<E>> records) {
         OptionalLong safe = OptionalLong.of(safeAfter(records));
         Map<String, OffsetUpdate> rows = checks();
-        if (safe.getAsLong() > rowAbove) {
+        if (safe.getAsLong() > markerUpTo) {
             rows.put(OWN_ROW, row(OWN_ROW, safe, safe));
         }
-        if (rowAbove >= 0) {
+        if (markerUpTo >= 0) {
             rows.put(OffsetUpdate.MARKER, raised(OffsetUpdate.MARKER, safe));
         } else if (!records.isEmpty() && records.get(records.size() - 1).offset() >= safe.getAsLong()) {
             rows.put(OffsetUpdate.markerOf(0), raised(OffsetUpdate.markerOf(0), safe));
@@ -121,16 +133,41 @@ final class StoredPartition<E> {
         return row(marker, OptionalLong.of(highestMarker), safe);
     }
 
-    /** Whether the update raises its marker from this value. The clock of an earlier owner may have been ahead; the next update then does. */
-    boolean raises(OffsetUpdate marker, long before) {
-        highestMarker = Math.max(highestMarker, before);
-        return marker.next().orElse(Long.MAX_VALUE) > before;
+    /** Makes the next marker higher than a value that was found in a marker's row. */
+    void noteMarker(long found) {
+        highestMarker = Math.max(highestMarker, found);
     }
 
-    /** Whether another task has raised the marker to this value since this one did. */
-    boolean isOverwritten(OffsetUpdate marker, long value) {
-        return value > inRows.get(marker.suffix())
-                && !unconfirmed.getOrDefault(marker.suffix(), Set.of()).contains(value);
+    /** Compares the value that a transaction has found in a row with the value that the server last confirmed to this task. */
+    RowCheck compare(OffsetUpdate update, OptionalLong found) {
+        if (update.confirmed().isEmpty()) {
+            return update.isMarker() ? RowCheck.AS_EXPECTED : RowCheck.FIRST_READ;
+        }
+        if (found.orElse(-1) < update.confirmed().getAsLong()) {
+            return RowCheck.BELOW_CONFIRMED;
+        }
+        return update.isMarker() && isFromOtherTask(update.suffix(), found.getAsLong())
+                ? RowCheck.RAISED_BY_OTHER_TASK
+                : RowCheck.AS_EXPECTED;
+    }
+
+    private boolean isFromOtherTask(String marker, long value) {
+        return value > inRows.get(marker)
+                && !unconfirmed.getOrDefault(marker, Set.of()).contains(value);
+    }
+
+    /** Returns the offset at which the task would continue if nothing was lost. */
+    long reached() {
+        return confirmed().orElse(begin);
+    }
+
+    /**
+     * Returns the offset below which the table proves that no record was lost. A marker doesn't show how much was lost, so only the
+     * partition's own row counts. If that row is missing, or is ahead as in a replay, the task must go back to where it began.
+     */
+    long provenOffset(OptionalLong inOwnRow) {
+        boolean rowHasFollowed = markerUpTo < 0;
+        return Math.min(rowHasFollowed ? inOwnRow.orElse(begin) : begin, reached());
     }
 
     private OffsetUpdate row(String suffix, OptionalLong next, OptionalLong safe) {
@@ -141,19 +178,14 @@ final class StoredPartition<E> {
         return number < 0 ? OptionalLong.empty() : OptionalLong.of(number);
     }
 
-    /** Called when an event is new although the partition's row has this higher offset. */
-    void setRowAbove(long row) {
-        rowAbove = row;
+    /** Returns whether the partition's row holds an offset that this task has not written, and that no marker makes up for yet. */
+    boolean isAheadWithoutMarker(OffsetUpdate update, long stored) {
+        return stored > update.confirmed().orElse(begin) && stored > markerUpTo;
     }
 
-    /** Whether the offset is higher than the one given to {@link #setRowAbove}. */
-    boolean isAboveKnown(long row) {
-        return row > rowAbove;
-    }
-
-    /** Whether the row of the partition has had every offset that was confirmed to this task. */
-    boolean alwaysInRow() {
-        return rowAbove < 0;
+    /** Makes all later transactions raise a marker, and leave the partition's row alone until they pass this offset. */
+    void useMarkerUpTo(long stored) {
+        markerUpTo = stored;
     }
 
     /** Called after the update was committed. */

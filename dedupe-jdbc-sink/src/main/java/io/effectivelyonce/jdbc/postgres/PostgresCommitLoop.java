@@ -203,7 +203,7 @@ final class PostgresCommitLoop implements CommitLoop {
      * gets the sink's timeout until then, and the block resets it.
      */
     private String sql(Map<LoopStatement, Integer> labels) {
-        Map<String, String> ofOffsets = begin.localSettings();
+        Map<String, String> ofOffsets = begin.settings().byName();
         Map<String, String> ofEvents = new LinkedHashMap<>(ofOffsets);
         ofEvents.keySet().removeAll(List.of(TIMEOUT, "idle_in_transaction_session_timeout"));
         ofEvents.put("synchronous_commit", "off");

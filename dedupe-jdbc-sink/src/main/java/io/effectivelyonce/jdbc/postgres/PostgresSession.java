@@ -91,7 +91,7 @@ final class PostgresSession extends JdbcSession {
         });
         this.beginStatement = new BeginStatement(connection, config, settings);
         this.loop = offsets.map(table -> new PostgresCommitLoop(connection, config, beginStatement, statements));
-        ConnectionFactory.waitFor(connection, beginStatement.statementLimit(), others.current());
+        ConnectionFactory.waitFor(connection, beginStatement.settings().statementLimit(), others.current());
         connection.setAutoCommit(false);
     }
 
@@ -176,7 +176,7 @@ final class PostgresSession extends JdbcSession {
 
     @Override
     protected void beginLookUp() throws SQLException {
-        Sql.run(connection, beginStatement.settings());
+        Sql.run(connection, beginStatement.settings().sql());
     }
 
     @Override

@@ -51,11 +51,6 @@ public final class MySqlClaimsTable extends ClaimsTable {
     }
 
     @Override
-    protected List<TableName> parts() {
-        return keep.isPresent() ? List.of(name, horizon) : List.of(name);
-    }
-
-    @Override
     protected List<String> definitions() {
         String claims = definition(name, columns, "event_id", "consumer");
         return keep.isPresent() ? List.of(claims, definition(horizon, HORIZON, "consumer")) : List.of(claims);
@@ -124,8 +119,7 @@ public final class MySqlClaimsTable extends ClaimsTable {
             return Optional.empty();
         }
         String query = "SELECT forgotten_before FROM " + horizon.sql() + " WHERE consumer = ?";
-        return Sql.query(connection, query, row -> LocalDate.parse(row.getString(1)), config.consumer()).stream()
-                .findFirst();
+        return Sql.text(connection, query, config.consumer()).map(LocalDate::parse);
     }
 
     @Override

@@ -14,44 +14,22 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Consumer;
 
 /**
  * Begins a transaction: applies the settings, stores offsets, claims events and reads the retention cutoff. Everything is sent as one
  * message, because a transaction pooler could pass separate messages to different server connections.
  */
 public final class BeginStatement implements TransactionStart {
-    /**
-     * READ COMMITTED, whatever the database's default is. At a higher level, a claim that waited for the same one of another transaction
-     * would fail instead of finding it.
-     */
-    private static final String ISOLATION = "SET TRANSACTION ISOLATION LEVEL READ COMMITTED";
-
-    /**
-     * Returns each setting with its value, and with the value to which it has to be changed, if any. The timeouts end a transaction that hangs,
-     * because its locks block the task that took over its partitions. A stricter timeout of the role or the server is kept. An existing
-     * statement timeout is never lowered, because a statement that needs longer would never succeed. Without synchronous_commit, a crash
-     * of the server could lose a transaction whose offsets were already committed to Kafka.
-     */
-    private static final String SETTINGS = """
-            SELECT name, setting, CASE
-                WHEN name = 'synchronous_commit' THEN CASE setting WHEN 'off' THEN 'on' END
-                WHEN setting = '0' OR name <> 'statement_timeout' AND setting::bigint > most THEN most::text END
-            FROM (VALUES ('lock_timeout', 10000), ('statement_timeout', 60000), ('idle_in_transaction_session_timeout', 60000),
-                         ('synchronous_commit', NULL)) AS limits (name, most) JOIN pg_settings USING (name)
-            ORDER BY name""";
-
     /**
      * Checks deferrable constraints after each statement. If they were checked at commit, an event could be accepted only because of a later
      * one in its batch, or make the whole batch fail. An event that violates a constraint temporarily fails in a batch. It is then written
@@ -60,89 +38,44 @@ public final class BeginStatement implements TransactionStart {
     private static final String CONSTRAINTS_IMMEDIATE = "; SET CONSTRAINTS ALL IMMEDIATE";
 
     private final Connection connection;
+    private final TransactionSettings settings;
     private final Optional<ClaimsConfig> claims;
+    private final Optional<PostgresClaimsTable> claimsTable;
     private final Optional<DailyPartitions> partitions;
     private final Optional<PostgresOffsetsTable> offsetsTable;
-
-    private Duration statementLimit = Duration.ZERO;
-    private final Map<String, String> settings = new LinkedHashMap<>();
-    private final String begin;
-    private final Form forSeveral;
-    private final Form forSingle;
-    private final PreparedStatement forReading;
+    private final Map<String, PreparedStatement> prepared;
+    private final boolean writes;
 
     public BeginStatement(Connection connection, JdbcSinkConfig config, Map<String, String> moreSettings)
             throws SQLException {
         this.connection = connection;
+        this.settings = new TransactionSettings(connection, config.timeZone(), moreSettings);
         this.claims = config.claims();
+        this.claimsTable = claims.map(PostgresClaimsTable::new);
         this.partitions = claims.filter(ClaimsConfig::daily).map(one -> new DailyPartitions(one.table()));
         this.offsetsTable = config.offsets().map(PostgresOffsetsTable::new);
-        settings.put("jit", "off");
-        // notices aren't read while statements are sent, and a server that can't send them stops reading
-        settings.put("client_min_messages", "error");
-        settings.put("TimeZone", config.timeZone());
-        Sql.forEach(connection, SETTINGS, this::addLimit);
-        settings.putAll(moreSettings);
-        this.begin = settings.entrySet().stream()
-                .map(setting -> "; SET LOCAL " + setting.getKey() + " = '" + setting.getValue() + "'")
-                .collect(Collectors.joining("", ISOLATION, ""));
-        String move = offsetsTable.map(table -> "; " + table.update()).orElse("");
-        this.forSeveral = form(begin + CONSTRAINTS_IMMEDIATE + move);
-        this.forSingle = form(begin + move);
-        this.forReading = prepared(begin
-                + move
-                + claims.map(one -> "; " + new PostgresClaimsTable(one).lookUpWithCutoff())
-                        .orElse(""));
+        this.prepared = new HashMap<>();
+        this.writes = true;
     }
 
-    /** How long a statement may take before the server ends it. */
-    public Duration statementLimit() {
-        return statementLimit;
+    private BeginStatement(BeginStatement writing) {
+        this.connection = writing.connection;
+        this.settings = writing.settings;
+        this.claims = writing.claims;
+        this.claimsTable = writing.claimsTable;
+        this.partitions = writing.partitions;
+        this.offsetsTable = writing.offsetsTable;
+        this.prepared = writing.prepared;
+        this.writes = false;
     }
 
-    /** The statements with the settings of each transaction. */
-    public String settings() {
-        return begin;
+    /** Returns an instance that only reads offsets and claims. For that instance, an id that has no claim counts as new. */
+    public TransactionStart withoutWrites() {
+        return new BeginStatement(this);
     }
 
-    /** The same by their names, without the isolation level. */
-    public Map<String, String> localSettings() {
-        return Collections.unmodifiableMap(settings);
-    }
-
-    private void addLimit(ResultSet row) throws SQLException {
-        String name = row.getString(1);
-        Optional.ofNullable(row.getString(3)).ifPresent(value -> settings.put(name, value));
-        if (name.equals("statement_timeout")) {
-            statementLimit = Duration.ofMillis(Long.parseLong(settings.getOrDefault(name, row.getString(2))));
-        }
-    }
-
-    /**
-     * The message in its two forms.
-     *
-     * @param careful without claims, or with claims that leave existing ones alone
-     * @param optimistic with claims that fail if one is not new
-     */
-    private record Form(PreparedStatement careful, Optional<PreparedStatement> optimistic) {}
-
-    private Form form(String settings) throws SQLException {
-        Optional<PostgresClaimsTable> table = claims.map(PostgresClaimsTable::new);
-        return new Form(
-                prepared(table.map(one -> settings + "; " + one.claim()).orElse(settings)),
-                table.isPresent()
-                        ? Optional.of(prepared(settings + "; " + table.get().claimAll()))
-                        : Optional.empty());
-    }
-
-    private PreparedStatement prepared(String sql) throws SQLException {
-        PreparedStatement message = connection.prepareStatement(sql);
-        message.setFetchSize(ConnectionFactory.ALL_ROWS);
-        return message;
-    }
-
-    private Form of(boolean alone) {
-        return alone ? forSingle : forSeveral;
+    public TransactionSettings settings() {
+        return settings;
     }
 
     @Override
@@ -167,12 +100,8 @@ public final class BeginStatement implements TransactionStart {
 
     @Override
     public void begin(Optional<OffsetUpdates> offsets, boolean alone) throws DatabaseException {
-        beginWith(of(alone).careful(), offsets);
-    }
-
-    private void beginWith(PreparedStatement message, Optional<OffsetUpdates> offsets) throws DatabaseException {
         try {
-            send(message, offsets, List.of());
+            send(offsets, alone, "", List.of());
         } catch (SQLException e) {
             throw SqlStateClassifier.beforeAnyRecord(DatabaseKind.POSTGRES, "beginning the transaction", e);
         }
@@ -181,17 +110,27 @@ public final class BeginStatement implements TransactionStart {
     /**
      * Sends the message, and reads the previous content of the offsets table.
      *
-     * @param ofClaims the arguments that follow those of the offsets
+     * @param claimsSql the statements that follow the one for the offsets, or an empty text
      */
-    private MultiStatementResult send(PreparedStatement message, Optional<OffsetUpdates> offsets, List<Object> ofClaims)
+    private MultiStatementResult send(
+            Optional<OffsetUpdates> offsets, boolean alone, String claimsSql, List<Object> claimsArguments)
             throws SQLException {
+        String sql = settings.sql()
+                + (writes && !alone ? CONSTRAINTS_IMMEDIATE : "")
+                + offsetsTable.map(table -> "; " + table.update()).orElse("")
+                + (claimsSql.isEmpty() ? "" : "; " + claimsSql);
+        if (!prepared.containsKey(sql)) {
+            PreparedStatement message = connection.prepareStatement(sql);
+            message.setFetchSize(ConnectionFactory.ALL_ROWS);
+            prepared.put(sql, message);
+        }
         List<Object> arguments = new ArrayList<>();
         if (offsets.isPresent()) {
-            arguments.addAll(offsetsTable.orElseThrow().arguments(connection, offsets.get(), message != forReading));
+            arguments.addAll(offsetsTable.orElseThrow().arguments(connection, offsets.get(), writes));
         }
-        arguments.addAll(ofClaims);
-        Sql.bind(message, arguments.toArray());
-        MultiStatementResult results = new MultiStatementResult(message);
+        arguments.addAll(claimsArguments);
+        Sql.bind(prepared.get(sql), arguments.toArray());
+        MultiStatementResult results = new MultiStatementResult(prepared.get(sql));
         if (offsets.isPresent()) {
             results.rows(offsets.get()::read);
         }
@@ -201,11 +140,15 @@ public final class BeginStatement implements TransactionStart {
     @Override
     public ClaimedIds claim(Optional<OffsetUpdates> offsets, Map<EventId, Optional<LocalDate>> ids, boolean alone)
             throws SQLException {
-        MultiStatementResult results = send(of(alone).careful(), offsets, withCutoffQuery(ids));
-        Set<EventId> fresh = new HashSet<>();
+        PostgresClaimsTable table = claimsTable.orElseThrow();
+        MultiStatementResult results =
+                send(offsets, alone, writes ? table.claim() : table.lookUpWithCutoff(), withCutoffQuery(ids));
+        // The claim returns the ids that are new, and the lookup returns the ids that are not.
+        Set<EventId> fresh = writes ? new HashSet<>() : new HashSet<>(ids.keySet());
+        Consumer<EventId> returned = writes ? fresh::add : fresh::remove;
         results.rows(rows -> {
             while (rows.next()) {
-                fresh.add(id(rows));
+                returned.accept(id(rows));
             }
         });
         return new ClaimedIds(Optional.of(fresh), cutoff(results));
@@ -214,7 +157,11 @@ public final class BeginStatement implements TransactionStart {
     @Override
     public Optional<ClaimedIds> insertAll(
             Optional<OffsetUpdates> offsets, Map<EventId, Optional<LocalDate>> ids, boolean alone) throws SQLException {
-        MultiStatementResult results = send(of(alone).optimistic().orElseThrow(), offsets, withCutoffQuery(ids));
+        if (!writes) {
+            return Optional.of(claim(offsets, ids, alone));
+        }
+        MultiStatementResult results =
+                send(offsets, alone, claimsTable.orElseThrow().claimAll(), withCutoffQuery(ids));
         int claimed = results.counts();
         Optional<LocalDate> cutoff = cutoff(results);
         return claimed == ids.size() ? Optional.of(new ClaimedIds(Optional.empty(), cutoff)) : Optional.empty();
@@ -222,7 +169,7 @@ public final class BeginStatement implements TransactionStart {
 
     @Override
     public Set<EventId> findClaimed(Map<EventId, Optional<LocalDate>> ids) throws SQLException {
-        String lookUp = new PostgresClaimsTable(claims.orElseThrow()).lookUp();
+        String lookUp = claimsTable.orElseThrow().lookUp();
         return new HashSet<>(
                 Sql.query(connection, lookUp, this::id, arguments(ids).toArray()));
     }
@@ -264,52 +211,5 @@ public final class BeginStatement implements TransactionStart {
         List<Object> arguments = arguments(ids);
         claims.filter(config -> config.retention().isPresent()).ifPresent(config -> arguments.add(config.consumer()));
         return arguments;
-    }
-
-    /** Begins transactions that write neither offsets nor claims. An id that has no claim counts as new. */
-    public TransactionStart withoutWrites() {
-        return new Reading();
-    }
-
-    private final class Reading implements TransactionStart {
-        @Override
-        public void begin(Optional<OffsetUpdates> offsets, boolean alone) throws DatabaseException {
-            beginWith(forReading, offsets);
-        }
-
-        @Override
-        public ClaimedIds claim(Optional<OffsetUpdates> offsets, Map<EventId, Optional<LocalDate>> ids, boolean alone)
-                throws SQLException {
-            MultiStatementResult results = send(forReading, offsets, withCutoffQuery(ids));
-            Set<EventId> fresh = new HashSet<>(ids.keySet());
-            results.rows(rows -> {
-                while (rows.next()) {
-                    fresh.remove(id(rows));
-                }
-            });
-            return new ClaimedIds(Optional.of(fresh), cutoff(results));
-        }
-
-        @Override
-        public Optional<ClaimedIds> insertAll(
-                Optional<OffsetUpdates> offsets, Map<EventId, Optional<LocalDate>> ids, boolean alone)
-                throws SQLException {
-            return Optional.of(claim(offsets, ids, alone));
-        }
-
-        @Override
-        public Set<EventId> findClaimed(Map<EventId, Optional<LocalDate>> ids) throws SQLException {
-            return BeginStatement.this.findClaimed(ids);
-        }
-
-        @Override
-        public void createPartitions(Collection<LocalDate> days) throws DatabaseException {
-            BeginStatement.this.createPartitions(days);
-        }
-
-        @Override
-        public void rollback() throws SQLException {
-            connection.rollback();
-        }
     }
 }

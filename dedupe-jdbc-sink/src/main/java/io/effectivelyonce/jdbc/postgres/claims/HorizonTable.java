@@ -8,6 +8,7 @@ import io.effectivelyonce.jdbc.config.RetentionConfig;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.Optional;
 
 /**
@@ -85,8 +86,15 @@ final class HorizonTable {
         Sql.execute(connection, insert, key(), keep.toMillis());
     }
 
-    /** The name under which the day is stored. */
-    String key() {
+    /** Returns the cutoff of the claims that this connector may delete, which is the day that it has stored itself. */
+    Optional<LocalDate> ownCutoff(Connection connection) throws SQLException {
+        String query = "SELECT forgotten_before::text FROM " + table.sql() + " WHERE consumer = ?";
+        return retention.keep().isEmpty()
+                ? Optional.empty()
+                : Sql.text(connection, query, key()).map(LocalDate::parse);
+    }
+
+    private String key() {
         return retention.daily() ? ALL_CONSUMERS : consumer;
     }
 }

@@ -66,7 +66,7 @@ final class PostgresClaimsCleaner implements ClaimsCleaner {
         if (!lock.tryRun(connection, () -> horizon.advance(connection))) {
             return false;
         }
-        cutoff = cutoff(connection);
+        cutoff = horizon.ownCutoff(connection);
         if (cutoff.isEmpty() || cutoff.equals(cleanedBefore)) {
             return true;
         }
@@ -91,23 +91,14 @@ final class PostgresClaimsCleaner implements ClaimsCleaner {
     }
 
     private void prepareDays(Connection connection) throws SQLException {
-        LocalDate today = date(connection, "SELECT (now() AT TIME ZONE 'UTC')::date::text")
+        LocalDate today = Sql.text(connection, "SELECT (now() AT TIME ZONE 'UTC')::date::text")
+                .map(LocalDate::parse)
                 .orElseThrow();
         days.createMissing(
                 connection,
                 Stream.iterate(today, day -> day.plusDays(1))
                         .limit(DAYS_AHEAD + 1L)
                         .toList());
-    }
-
-    /** The cutoff for the claims that this configuration may delete: the day stored under its own name. */
-    private Optional<LocalDate> cutoff(Connection connection) throws SQLException {
-        return retention.keep().isEmpty()
-                ? Optional.empty()
-                : date(
-                        connection,
-                        "SELECT forgotten_before::text FROM " + horizon.table().sql() + " WHERE consumer = ?",
-                        horizon.key());
     }
 
     private boolean dropDays(Connection connection, LocalDate before) throws SQLException {
@@ -159,9 +150,5 @@ final class PostgresClaimsCleaner implements ClaimsCleaner {
             last = row.getString(1);
             more = row.getLong(2) >= CLAIMS_AT_ONCE;
         }
-    }
-
-    static Optional<LocalDate> date(Connection connection, String sql, Object... parameters) throws SQLException {
-        return Sql.text(connection, sql, parameters).map(LocalDate::parse);
     }
 }

@@ -134,7 +134,8 @@ public final class PostgresClaimsTable extends ClaimsTable {
     protected Optional<LocalDate> cutoff(Connection connection) throws SQLException {
         return horizon.isEmpty()
                 ? Optional.empty()
-                : PostgresClaimsCleaner.date(connection, horizon.get().cutoffQuery(), config.consumer());
+                : Sql.text(connection, horizon.get().cutoffQuery(), config.consumer())
+                        .map(LocalDate::parse);
     }
 
     @Override
