@@ -4,17 +4,19 @@ import io.effectivelyonce.sink.event.EventId;
 import java.util.Optional;
 import java.util.Set;
 
-/** Which ids of a transaction were claimed. {@link #isNew} is called once for each event, in order. */
+/** Says which event ids of a transaction were newly claimed. The caller must call {@link #isNew} once for each event, in order. */
 public final class ClaimResult {
-    /** For transactions without claims. */
+    /** This is the result for a transaction that claims nothing. */
     public static final ClaimResult NOTHING = new ClaimResult(Optional.of(Set.of()), Set.of());
 
     private final Optional<Set<EventId>> fresh;
     private final Set<EventId> expired;
 
     /**
-     * @param fresh the new ids, which were claimed; empty if all are new and each belongs to one event
-     * @param expired ids that are too old and have no claim: whether they are new is unknown
+     * Creates a result.
+     *
+     * @param fresh the new ids, which were claimed; empty if all ids are new and each belongs to one event
+     * @param expired the ids that are too old and have no claim, so that it is unknown whether they are new
      */
     ClaimResult(Optional<Set<EventId>> fresh, Set<EventId> expired) {
         this.fresh = fresh;
@@ -25,12 +27,12 @@ public final class ClaimResult {
         return expired.contains(id);
     }
 
-    /** Whether the id was claimed for the current event. Of several events with a new id, only the first one gets true. */
+    /** Returns whether the id was newly claimed for the current event. If several events have the same new id, only the first gets true. */
     public boolean isNew(EventId id) {
         return fresh.isEmpty() || fresh.get().remove(id);
     }
 
-    /** How many ids were claimed without an event that called {@link #isNew} for them. */
+    /** Returns how many ids the server reported as claimed although no event has passed them to {@link #isNew}. */
     public int unmatched() {
         return fresh.map(Set::size).orElse(0);
     }

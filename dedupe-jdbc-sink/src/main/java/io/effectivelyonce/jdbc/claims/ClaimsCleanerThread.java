@@ -15,13 +15,16 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Deletes expired claims every hour on its own connection. A failure never stops the task; claims are then kept longer. */
+/** Deletes expired claims every hour on its own connection. A failure never stops the task, and only means that claims are kept longer. */
 public final class ClaimsCleanerThread implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClaimsCleanerThread.class);
 
     private static final Duration PERIOD = Duration.ofHours(1);
 
-    /** Soon enough for the next day's partition, and rare enough not to disturb a session that holds a lock for long. */
+    /**
+     * A failed cleanup is retried soon enough to create the next day's partition, and rarely enough not to disturb a session that holds a
+     * lock for long.
+     */
     private static final Duration RETRY = Duration.ofMinutes(1);
 
     private final DatabaseKind kind;
@@ -45,12 +48,12 @@ public final class ClaimsCleanerThread implements AutoCloseable {
         return cleanerThread;
     }
 
-    /** The retention cutoff when it was last read: claims of earlier days may be gone. */
+    /** Returns the retention cutoff as it was last read. Claims of earlier days may be gone. */
     public Optional<LocalDate> cutoff() {
         return cleaner.cutoff();
     }
 
-    /** The day of the oldest partition when it was last read; empty without partitions. */
+    /** Returns the day of the claims table's oldest partition as it was last read, or nothing if the table has no partitions. */
     public Optional<LocalDate> oldestDay() {
         return cleaner.oldestDay();
     }
@@ -74,7 +77,7 @@ public final class ClaimsCleanerThread implements AutoCloseable {
         } catch (SQLException e) {
             String problem = SqlStateClassifier.ofStatement(kind, "Cleaning up old claims", e)
                     .getMessage();
-            // it is normal that the claims table is locked for a moment
+            // A lock timeout is not logged, because it is normal for the claims table to be locked for a moment.
             if (!problem.equals(lastProblem) && SqlStateClassifier.causeOf(kind, e) != FailureCause.LOCK_TIMEOUT) {
                 LOG.warn(
                         "{}. It is retried every {} seconds; until then old claims are"
@@ -92,7 +95,7 @@ public final class ClaimsCleanerThread implements AutoCloseable {
         return !TimedWait.until(this, () -> closed, pause);
     }
 
-    /** Doesn't wait for a transaction in progress: it is short, and safe to lose. */
+    /** Stops the thread without waiting for a cleanup in progress, whose transactions are short and safe to lose. */
     @Override
     public synchronized void close() {
         closed = true;

@@ -11,15 +11,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The SQL that keeps the ids of a table that the sink can't use as it is. That is the table of a consumer that a team has written itself,
- * usually just a key of event ids; or a claims table of UUIDs, once a connector's ids are texts.
+ * Builds the SQL script with which an operator converts an unsuitable table into a claims table and keeps its event ids. The table is
+ * either the dedupe table of a hand-written consumer, or a claims table of UUIDs whose connector now has text ids.
  */
 public abstract class ClaimsMigration {
 
     /**
-     * A column of the team's table.
+     * A column of the table that is to be converted.
      *
-     * @param identifies whether it is a unique key by itself, and no serial number
+     * @param identifies whether the column is a unique key by itself, and not a serial number
      */
     public record Column(String name, String type, boolean identifies) {}
 
@@ -31,23 +31,23 @@ public abstract class ClaimsMigration {
 
     protected abstract List<Column> columns(Connection connection) throws SQLException;
 
-    /** The statements, of which no prefix may leave an empty claims table behind. */
+    /** Returns the script. If the script stops after any statement, it must not leave an empty claims table behind. */
     protected abstract String sql(Column id, String definition);
 
-    /** The text of the UUID in this column, in lower case with dashes; empty if the column has another type. */
+    /** Returns the SQL that turns this UUID column into text in lower case with dashes, or nothing if the column has another type. */
     protected abstract Optional<String> uuidAsText(Column id);
 
     protected abstract String consumerLiteral();
 
     /**
-     * The remedy for such a table; empty for any other. A team's table with several consumers isn't taken, because the ids of the
-     * others would make the sink skip events.
+     * Returns the advice with the script if the table can be converted. A hand-written table with several consumers is not converted,
+     * because the ids of the other consumers would make the sink skip events.
      *
      * @param definition the statements that create the sink's tables
      */
     Optional<String> remedy(Connection connection, String definition) throws SQLException {
         List<Column> columns = columns(connection);
-        // the partitions of days would need the time of each event
+        // No script is offered for daily partitions, because they would need the time of each old event.
         if (config.daily()) {
             return Optional.empty();
         }
@@ -70,7 +70,10 @@ public abstract class ClaimsMigration {
                         + sql(id, definition));
     }
 
-    /** Other connectors may need the UUIDs, so their table stays. Claims keep their times, by which decisions refer to them. */
+    /**
+     * The claims are copied to a new table, because other connectors may still need the table of UUIDs. Claims keep their times, because
+     * operators' decisions refer to a claim by its time.
+     */
     private String forTextIds(String ids, String definition) {
         TableName from = config.table();
         TableName to = from.with("_text");
@@ -95,7 +98,10 @@ public abstract class ClaimsMigration {
         return config.table().with("_old");
     }
 
-    /** With a retention the claims get today's date, so that they are kept for all of it. */
+    /**
+     * Returns the statement that copies the ids. With a retention the claims get today's date, so that they are kept for the whole
+     * retention period.
+     */
     protected String copy(TableName from, TableName to, String ids) {
         boolean hasDay = config.retention().isPresent();
         return "INSERT INTO " + to.sql() + " (consumer, event_id" + (hasDay ? ", event_day" : "")

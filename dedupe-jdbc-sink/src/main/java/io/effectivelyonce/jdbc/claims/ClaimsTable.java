@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The table of claims, whose key is the event id with the consumer. If claims expire, a second table has the retention cutoff. */
+/** The table in which the sink claims events, keyed by event id and consumer. If claims expire, a second table holds the retention cutoff. */
 public abstract class ClaimsTable extends OwnTable {
     protected final ClaimsConfig config;
 
@@ -31,17 +31,17 @@ public abstract class ClaimsTable extends OwnTable {
         return config.retention().isEmpty() ? List.of(name) : List.of(name, horizonOf(name));
     }
 
-    /** The name of the table for the retention cutoff. */
+    /** Returns the name of the table that holds the retention cutoff of this claims table. */
     public static TableName horizonOf(TableName claims) {
         return claims.with("_horizon");
     }
 
-    /** Why the table may lose claims or treat two events as one, as a predicate that follows its name. */
+    /** Returns why the table might lose claims or treat two events as one. The text is worded to follow the table's name. */
     protected abstract Optional<String> layoutProblem(Connection connection) throws SQLException;
 
     protected abstract ClaimsMigration migration();
 
-    /** Why the role can't write claims, or delete those that have expired. */
+    /** Returns an error message if the role may not write claims or delete expired ones. */
     protected Optional<String> privilegeProblem(Connection connection) throws SQLException {
         return config.retention()
                         .filter(how -> !how.daily() && how.keep().isPresent())
@@ -50,17 +50,17 @@ public abstract class ClaimsTable extends OwnTable {
                 : privilegeProblem(connection, name, "INSERT", "SELECT");
     }
 
-    /** The day before which claims may have been deleted. */
+    /** Returns the retention cutoff, which is the day before which claims may have been deleted. */
     protected abstract Optional<LocalDate> cutoff(Connection connection) throws SQLException;
 
-    /** Those of the ids that are claimed, each with the time if the table has it. */
+    /** Returns the ids that already have a claim, each with the time of its claim if the table stores that. */
     protected abstract Map<EventId, Optional<Instant>> find(Connection connection, List<EventId> ids)
             throws SQLException;
 
-    /** Deletes a claim that was made before this time. Returns the number of deleted rows. */
+    /** Deletes the id's claim if it was made before this time. Returns the number of deleted rows. */
     protected abstract int forget(Connection connection, EventId id, Instant before) throws SQLException;
 
-    /** Empty if claims have no day. */
+    /** Returns the cleaner of expired claims, or nothing if claims are kept forever. */
     public abstract Optional<ClaimsCleaner> cleaner();
 
     @Override
@@ -70,7 +70,10 @@ public abstract class ClaimsTable extends OwnTable {
                 + " table under this name; only if no event can be redelivered, create it with: " + definition();
     }
 
-    /** Why the consumer needs the retention that it once had: only with one does a task read the cutoff. */
+    /**
+     * Returns an error message if claims of this consumer were once deleted but no retention is configured now. Without a retention a task
+     * doesn't read the cutoff, and would apply old events again.
+     */
     public Optional<String> retentionProblem(Connection connection) throws SQLException {
         TableName horizon = horizonOf(config.table());
         if (config.retention().isPresent() || !database.exists(connection, horizon)) {
@@ -86,7 +89,8 @@ public abstract class ClaimsTable extends OwnTable {
                             + " their events again. Set a long retention instead; only if none of them can be"
                             + " redelivered, delete that row, unless its consumer is empty and so protects others too");
         } catch (SQLException e) {
-            // a role that may not read the table shares it with others, and has never had a retention itself
+            // A role that may not read the cutoff table has never had a retention itself. The table belongs to other
+            // connectors that share the claims table.
             if (SqlStateClassifier.ofStatement(database.kind(), "reading the cutoff", e)
                             .reason()
                     == FailureCause.NO_PRIVILEGE) {

@@ -20,29 +20,29 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Claims the events of a transaction, in one of two ways with the same result. The careful way leaves existing claims alone and
- * returns the new ids. The optimistic way assumes that every event is new, which is much less work for the server. If one isn't,
- * nothing is claimed and the careful way follows.
+ * Claims the events of a transaction, in one of two ways that have the same result. The careful way leaves existing claims alone and
+ * returns the new ids. The optimistic way assumes that every event is new, which is much less work for the server. If one event is a
+ * duplicate, the optimistic way claims nothing and the careful way follows.
  *
- * <p>Duplicates come in series, after a start, a rebalance or a replay, so after one of them the next transactions are careful. A
- * series of duplicates thus costs one failed statement, which is one line of level ERROR in the server's log.
+ * <p>Duplicates come in series, after a start, a rebalance or a replay, so after a duplicate the next transactions are careful. A series of
+ * duplicates thus costs one failed statement, which is one line of level ERROR in the server's log.
  *
- * <p>Events that are too old are looked up instead of claimed, unless they are configured to be applied. The cutoff is
- * read after the claims. If it has moved past one of the events in the meantime, the transaction is rolled back and repeated.
+ * <p>Events from before the retention cutoff are looked up instead of claimed, unless the configuration says to apply them. The cutoff is
+ * read after the claims. If the cutoff has meanwhile moved past one of the events, the transaction is rolled back and repeated.
  */
 public final class EventClaimer {
 
-    /** A series of duplicates ends after this many transactions without one. */
+    /** A series of duplicates counts as ended after this many transactions without a duplicate. */
     private static final int RUN_OF_DUPLICATES = 20;
 
     private final DatabaseKind kind;
     private final Optional<RetentionConfig> retention;
     private final boolean claimsTooOld;
 
-    /** The number of transactions that still have to be careful. The first one of a task is likely to contain duplicates. */
+    /** This many transactions still have to allow for existing claims. A task's first transaction is likely to contain duplicates. */
     private int carefulFor = 1;
 
-    /** The retention cutoff, as far as this task knows: claims of earlier days may be gone. */
+    /** This is the latest retention cutoff that this task has read. Claims of earlier days may be gone. */
     private LocalDate cutoff = LocalDate.MIN;
 
     public EventClaimer(DatabaseKind kind, Optional<RetentionConfig> retention, TooOldBehavior tooOld) {
@@ -51,12 +51,15 @@ public final class EventClaimer {
         this.retention = retention;
     }
 
-    /** Whether claims contain the day of their event. */
+    /** Returns whether claims contain the day of their event. */
     public boolean dated() {
         return retention.isPresent();
     }
 
-    /** The day to use for an id that occurs with two: the first, unless it is before the retention cutoff. */
+    /**
+     * Returns the day under which to claim an id that two events have with different days. That is the first day, unless it is before the
+     * retention cutoff.
+     */
     public Optional<LocalDate> dayOfSameId(Optional<LocalDate> first, Optional<LocalDate> second) {
         return first.filter(this::isBeforeCutoff).isPresent() ? second : first;
     }
@@ -64,9 +67,9 @@ public final class EventClaimer {
     /**
      * Begins a transaction, stores offsets if there is an offsets table, and claims these ids.
      *
-     * @param ids sorted, so that all tasks lock claims in the same order; each with the day of its event if claims have a day. Ids
+     * @param ids the ids, sorted so that all tasks lock claims in the same order, each with the day of its event if claims have a day. Ids
      *     from before the retention cutoff are removed from the map
-     * @param beforeClaims those of the ids whose records lie before the first claim of their partition; they are removed too
+     * @param beforeClaims the ids whose records lie before the first claim of their partition; they are removed too
      * @param events how many events the ids belong to
      * @throws DatabaseException a conflict, if the retention cutoff has moved past one of the events
      */
@@ -118,7 +121,7 @@ public final class EventClaimer {
                 expired);
     }
 
-    /** Moves the ids from before the retention cutoff to {@code old}, and collects the days of the others. */
+    /** Moves the ids from before the retention cutoff to {@code old}, and collects the days of the remaining ids. */
     private void removeOld(
             Map<EventId, Optional<LocalDate>> ids, Map<EventId, Optional<LocalDate>> old, Set<LocalDate> days) {
         Iterator<Map.Entry<EventId, Optional<LocalDate>>> iterator =
@@ -139,7 +142,7 @@ public final class EventClaimer {
         return !claimsTooOld && cutoff.isAfter(day);
     }
 
-    /** Why an event of this day is too old; empty if its day is not before the retention cutoff. */
+    /** Returns an explanation for the user if an event of this day is before the retention cutoff, and otherwise nothing. */
     public Optional<String> whyTooOld(LocalDate day) {
         return whyTooOld(day, cutoff);
     }
@@ -166,7 +169,7 @@ public final class EventClaimer {
         }
         TransactionStart.ClaimedIds result = begin.claim(offsets, ids, alone);
         if (ids.isEmpty()) {
-            // a transaction with only offsets doesn't show whether duplicates follow
+            // A transaction that only stores offsets doesn't show whether more duplicates will follow.
             return result;
         }
         boolean allNew =
@@ -175,7 +178,7 @@ public final class EventClaimer {
         return result;
     }
 
-    /** Claims all ids as new. If one isn't, rolls back the transaction and returns empty. */
+    /** Claims all ids on the assumption that they are new. If one is a duplicate, rolls the transaction back and returns nothing. */
     private Optional<TransactionStart.ClaimedIds> allNew(
             TransactionStart begin,
             Optional<OffsetUpdates> offsets,

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.sink.SinkRecord;
 
-/** The claims of a consumer, as an operator reads and changes them. */
+/** Lets the CLI read, add and remove the claims of one consumer. */
 public final class StoredClaims implements DedupeTable {
 
     private final JdbcSinkConfig config;
@@ -31,7 +31,10 @@ public final class StoredClaims implements DedupeTable {
     private final OnDemandConnection.Work<TransactionStart> transactions;
     private boolean exists;
 
-    /** The configuration has claims, and stores no offsets. The offsets table shows whether a missing claims table was lost. */
+    /**
+     * The configuration must have claims, and must not store offsets. The offsets table is only read, to tell a claims table that was lost
+     * from one that was never created.
+     */
     public StoredClaims(
             JdbcSinkConfig config,
             OnDemandConnection database,
@@ -51,7 +54,7 @@ public final class StoredClaims implements DedupeTable {
         return claims.consumer();
     }
 
-    /** A task creates the table with its first transaction. */
+    /** The claims table may not exist yet, because a task creates it with its first transaction. */
     private boolean exists() {
         exists = exists
                 || database.run(
@@ -105,7 +108,7 @@ public final class StoredClaims implements DedupeTable {
                         "removing the claim", connection -> table.forget(connection, event, appliedBefore)));
     }
 
-    /** The day before which claims may have been deleted. */
+    /** Returns the retention cutoff, which is the day before which claims may have been deleted. */
     public LocalDate cutoff() {
         return claims.retention()
                 .filter(kept -> exists())
@@ -113,7 +116,7 @@ public final class StoredClaims implements DedupeTable {
                 .orElse(LocalDate.MIN);
     }
 
-    /** An id that the table can't store has no claim. */
+    /** An id that doesn't fit the table's id type is left out, because such an id can't have a claim. */
     private Stream<EventId> valid(String id) {
         try {
             return Stream.of(claims.type().parse(id));

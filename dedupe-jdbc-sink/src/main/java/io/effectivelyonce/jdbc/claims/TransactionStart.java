@@ -11,36 +11,36 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Begins the transactions of one connection: stores offsets, claims events, and then reads the retention cutoff.
+ * Begins the transactions of one connection. Each beginning stores offsets, claims events, and then reads the retention cutoff.
  *
- * <p>In all methods, {@code offsets} is empty if there is no offsets table, and {@code alone} says that the transaction is for a single event.
- * The ids are sorted, each with the day of its event if claims have a day.
+ * <p>In all methods, {@code offsets} is empty if there is no offsets table, and {@code alone} says that the transaction is for a single
+ * event. The ids are sorted, and each has the day of its event if claims have a day.
  */
 public interface TransactionStart {
     /**
-     * The result of a claim.
+     * The result of claiming a transaction's events.
      *
      * @param fresh the ids that are new; empty if all are
-     * @param cutoff the retention cutoff: claims of earlier days may be gone
+     * @param cutoff the retention cutoff; claims of earlier days may be gone
      */
     record ClaimedIds(Optional<Set<EventId>> fresh, Optional<LocalDate> cutoff) {}
 
     /** Begins a transaction without claims. */
     void begin(Optional<OffsetUpdates> offsets, boolean alone) throws DatabaseException;
 
-    /** Begins a transaction and claims the new ids. The events of the others were applied before. */
+    /** Begins a transaction and claims the new ids. An id that already has a claim belongs to an event that was applied before. */
     ClaimedIds claim(Optional<OffsetUpdates> offsets, Map<EventId, Optional<LocalDate>> ids, boolean alone)
             throws SQLException, DatabaseException;
 
     /**
-     * Begins a transaction and claims all ids. Fails with a duplicate key if one is claimed already.
+     * Begins a transaction and claims all ids. Fails with a duplicate key error if an id already has a claim.
      *
-     * @return empty if the server inserted a different number of claims
+     * @return nothing if the server inserted a different number of claims
      */
     Optional<ClaimedIds> insertAll(
             Optional<OffsetUpdates> offsets, Map<EventId, Optional<LocalDate>> ids, boolean alone) throws SQLException;
 
-    /** Returns those of the ids that are claimed. */
+    /** Returns the ids that already have a claim. */
     Set<EventId> findClaimed(Map<EventId, Optional<LocalDate>> ids) throws SQLException;
 
     /** Creates the missing partitions for these days, if the claims table is partitioned. Must be called between transactions. */

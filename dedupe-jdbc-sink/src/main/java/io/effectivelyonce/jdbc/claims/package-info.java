@@ -1,2 +1,2 @@
-/** The claims table: claiming event ids, how long claims are kept, and removing old ones. */
+/** Claims event ids in the claims table so that each event is applied once, and deletes claims when they expire. */
 package io.effectivelyonce.jdbc.claims;

@@ -16,13 +16,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** When AUTO_INCREMENT has reached the end of its type, MySQL reports a duplicate key for every new row. That is no fault of the records. */
+/**
+ * Detects that an AUTO_INCREMENT column has run out of numbers. MySQL then reports a duplicate key for every new row, which is not the
+ * fault of the records.
+ */
 final class AutoIncrement {
     private static final Map<String, Integer> BITS = Map.of("tinyint", 8, "smallint", 16, "mediumint", 24, "int", 32);
 
     private AutoIncrement() {}
 
-    /** Whether that may be so in a table that an event writes. */
+    /** Returns whether a table that the event writes has an AUTO_INCREMENT column that has run out of numbers. */
     static boolean isUsedUp(Connection connection, Optional<RowChange> row, List<StatementRun> runs)
             throws SQLException {
         Set<TableName> tables = new HashSet<>();
@@ -41,11 +44,12 @@ final class AutoIncrement {
         return false;
     }
 
-    /** The catalog shows the next number also to a user who may only insert. */
+    /** The next number is read from the catalog, which shows it even to a user who may only insert. */
     private static boolean hasReachedLastNumber(Connection connection, TableName table, MySqlType type)
             throws SQLException {
         int bits = BITS.get(type.name()) - (type.isUnsigned() ? 0 : 1);
-        // MySQL would show a number that it has cached for up to a day; MariaDB skips the comment
+        // Without this setting MySQL shows a number that it has cached for up to a day. MariaDB ignores the versioned
+        // comment.
         Sql.run(connection, "/*!80003 SET information_schema_stats_expiry = 0 */");
         String query = "SELECT 1 FROM information_schema.tables" + MySqlCatalog.OF_TABLE
                 + " AND auto_increment + @@auto_increment_increment >= " + (1L << bits);

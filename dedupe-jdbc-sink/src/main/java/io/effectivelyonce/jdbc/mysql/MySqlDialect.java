@@ -32,7 +32,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Optional;
 
-/** MySQL and MariaDB. */
+/** The JDBC sink's dialect for MySQL and MariaDB. */
 public final class MySqlDialect implements Dialect {
     private final JdbcSinkConfig config;
     private final RunningStatements running = new RunningStatements();

@@ -23,7 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** A connection to MySQL or MariaDB. It got its isolation level, strict mode and time limits when it was opened. */
+/** A writer's connection to MySQL or MariaDB. The isolation level, strict mode and time limits were set when the connection was opened. */
 final class MySqlSession extends JdbcSession {
     private static final Duration IDLE = Duration.ofSeconds(1);
     private static final int PING_SECONDS = 10;
@@ -58,7 +58,8 @@ final class MySqlSession extends JdbcSession {
 
         this.others = others;
         this.thread = ServerThread.of(connection);
-        // MySQL notes that now() loses its time in a date column, with the code of a misread value
+        // Notes are turned off, because MySQL's harmless note about storing now() in a date column has the error code
+        // of an invalid value.
         Sql.run(connection, "SET sql_notes = 0");
         connection.setAutoCommit(false);
     }
@@ -106,7 +107,10 @@ final class MySqlSession extends JdbcSession {
         transactions.rollback();
     }
 
-    /** MySQL's limit for idle transactions closes idle connections too. That is no outage. */
+    /**
+     * Pings a connection that has been idle, because MySQL's timeout for idle transactions also closes idle connections. That must not
+     * count as an outage.
+     */
     @Override
     public boolean closed() {
         try {

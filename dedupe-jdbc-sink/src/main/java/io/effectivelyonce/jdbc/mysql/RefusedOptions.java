@@ -13,11 +13,11 @@ import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The options that have no safe equivalent in MySQL and MariaDB. */
+/** Finds the configured options that the sink can't support safely on MySQL and MariaDB. */
 final class RefusedOptions {
     private RefusedOptions() {}
 
-    /** The problems with their remedies, by option. */
+    /** Returns an error message with its remedy for each unsupported option, by the option's name. */
     static Map<String, String> problems(JdbcSinkConfig config) {
         Map<String, String> problems = new LinkedHashMap<>();
         if (config.claims().filter(ClaimsConfig::daily).isPresent()) {

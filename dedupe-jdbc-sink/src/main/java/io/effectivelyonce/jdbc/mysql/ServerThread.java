@@ -7,31 +7,32 @@ import java.sql.SQLException;
 import java.util.Optional;
 
 /**
- * The server's thread for a connection. It goes on with its statement after the connection has broken, and keeps its locks.
+ * The server thread that serves a connection. After the connection has broken, the thread goes on with its statement and keeps its locks.
  *
- * @param client the address and port of the connection, which tells it from one that has its id after a restart or on another server
+ * @param client the connection's address and port, which distinguish the thread from one that has the same id after a restart or on another
+ *     server
  */
 record ServerThread(long id, String client) {
-    /** Empty if the thread couldn't be recognised later. */
+    /** Returns the connection's thread, or nothing if the server shows no client port by which to recognise the thread later. */
     static Optional<ServerThread> of(Connection connection) throws SQLException {
         long id = Long.parseLong(Sql.text(connection, "SELECT CONNECTION_ID()").orElseThrow());
         return client(connection, id).map(client -> new ServerThread(id, client));
     }
 
-    /** Every user sees its own threads, and may end them. */
+    /** Reading the process list needs no privilege, because every user may see and kill its own threads. */
     private static Optional<String> client(Connection connection, long id) throws SQLException {
         return Sql.text(
                 connection, "SELECT host FROM information_schema.processlist WHERE host LIKE '%:%' AND id = " + id);
     }
 
-    /** Ends the thread through another connection, if it still exists. */
+    /** Kills the thread through another connection, if the thread still exists. */
     void kill(ConnectionFactory others) {
         try (Connection other = others.open()) {
             if (client(other, id).equals(Optional.of(client))) {
                 Sql.run(other, "KILL " + id);
             }
         } catch (SQLException e) {
-            // the server's own time limits end it
+            // The thread can't be killed now, but the server's own time limits will end it.
         }
     }
 }

@@ -1,2 +1,2 @@
-/** The dialect of MySQL and MariaDB. */
+/** Contains the JDBC sink's dialect and session for MySQL and MariaDB. */
 package io.effectivelyonce.jdbc.mysql;

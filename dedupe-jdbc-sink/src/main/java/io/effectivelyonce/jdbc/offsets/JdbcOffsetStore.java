@@ -19,19 +19,20 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Keeps the offsets to store in the database. The task's thread updates them, and the writer thread stores them with each transaction.
+ * Tracks the offsets that are to be stored in the database. The task's thread updates the offsets, and the writer thread stores them with
+ * each transaction. The class is thread-safe.
  *
- * <p>Each transaction writes the offsets that are safe once it is committed, and reads the previous ones in the same round trip. If a
- * previous offset is lower than the one that the server has confirmed to this task, commits were lost. This is noticed even if the
- * connection didn't break, because a pooler may have switched to another server. Thread-safe.
+ * <p>Each transaction writes the offsets that are safe once it is committed, and reads the previous offsets in the same round trip. If a
+ * previous offset is lower than the one that the server has confirmed to this task, commits were lost. The check runs even if the
+ * connection didn't break, because a pooler may have switched to another server.
  *
  * @param <E> the type into which records are converted
  */
 public final class JdbcOffsetStore<E> implements OffsetStore<E> {
-    /** The shortest time between two transactions that write only offsets, such as those of filtered records. */
+    /** Transactions that write only offsets, such as those of filtered records, are at least this far apart. */
     private static final Duration BETWEEN_WRITES = Duration.ofMillis(200);
 
-    /** How often the rows of idle partitions are checked: a failover may have lost commits. */
+    /** The stored offsets of idle partitions are checked at this interval, because a failover may have lost commits. */
     private static final Duration BETWEEN_CHECKS = Duration.ofSeconds(30);
 
     private static final Duration NOTHING_TO_DO = Duration.ofHours(1);
@@ -44,7 +45,11 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
     private long lastWrite;
     private long lastCheck;
 
-    /** @param wakeWriter runs when offsets have advanced without records whose transaction would store them */
+    /**
+     * Creates an empty store.
+     *
+     * @param wakeWriter runs when offsets have advanced, but there are no records whose transaction would store them
+     */
     public JdbcOffsetStore(Scheduler clock, Runnable wakeWriter) {
         this.clock = clock;
         this.wakeWriter = wakeWriter;
@@ -68,7 +73,7 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
                 .update(reached));
         StoredPartition<E> partition = null;
         for (PendingRecord<E> record : records) {
-            // adjacent records are mostly from the same partition
+            // The lookup is skipped for most records, because adjacent records usually come from the same partition.
             if (partition == null || partition.assignment() != record.assignment()) {
                 partition = partitions.get(record.assignment());
             }
@@ -95,20 +100,20 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
         return taken;
     }
 
-    /** Whether the partition is about to be read again because commits were lost. */
+    /** Returns whether the partition is about to be read again because commits were lost. */
     public synchronized boolean isRewinding(PartitionAssignment assignment) {
         StoredPartition<E> partition = partitions.get(assignment);
         return partition != null && partition.isRewinding();
     }
 
-    /** Whether there are offsets to store. */
+    /** Returns whether there are offsets to store. */
     public synchronized boolean hasUpdates() {
         removeRevoked();
         return partitions.values().stream()
                 .anyMatch(partition -> !partition.isRewinding() && partition.hasUpdate(List.of()));
     }
 
-    /** The time until a transaction that writes only offsets is due, unless events arrive earlier. */
+    /** Returns the time until the writer has to start a transaction only to store or check offsets, unless events arrive earlier. */
     public synchronized Duration due() {
         if (hasUpdates()) {
             return until(lastWrite, BETWEEN_WRITES);
@@ -120,17 +125,20 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
         return Duration.ofNanos(Math.max(0, last + pause.toNanos() - clock.nanoTime()));
     }
 
-    /** Makes the next transaction check the rows of all partitions, because it may reach another server than the last one. */
+    /**
+     * Makes the next transaction check the stored offsets of all partitions, because that transaction may reach a different server than the
+     * last one.
+     */
     public synchronized void checkAllNext() {
         lastCheck = clock.nanoTime() - BETWEEN_CHECKS.toNanos();
     }
 
-    /** Gives up the check that is due, because the server is out of reach. */
+    /** Postpones the periodic check of stored offsets, because the server can't be reached. */
     public synchronized void postponeCheck() {
         lastCheck = clock.nanoTime();
     }
 
-    /** The offsets that a transaction with these records writes and checks. */
+    /** Returns the rows of the offsets table that a transaction with these records must write and check. */
     public synchronized OffsetUpdates updatesFor(List<PendingRecord<E>> records) {
         removeRevoked();
         boolean all = until(lastCheck, BETWEEN_CHECKS).isZero();
@@ -156,12 +164,12 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
         return new OffsetUpdates(this, updates);
     }
 
-    /** The offsets that a transaction with these records checks if it won't be committed. */
+    /** Returns the rows of the offsets table that a trial transaction with these records must check. Such a transaction is never committed. */
     public synchronized OffsetUpdates checksFor(List<PendingRecord<E>> records) {
         return forPartitionsOf(records, StoredPartition::check);
     }
 
-    /** The markers that a transaction with these records raises while another writer stores the offsets. */
+    /** Returns the marker rows that a transaction with these records must raise if another writer stores the offsets. */
     public synchronized OffsetUpdates markersFor(List<PendingRecord<E>> records, int writer) {
         return forPartitionsOf(records, partition -> partition.mark(OffsetUpdate.markerOf(writer)));
     }
@@ -171,7 +179,8 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
         List<OffsetUpdate> updates = new ArrayList<>();
         for (PartitionAssignment assignment : byPartition(records).keySet()) {
             StoredPartition<E> partition = partitions.get(assignment);
-            // also if another writer has just found a loss, so that verify() refuses the transaction
+            // A rewinding partition is included, so that verify() refuses the transaction if another writer has just
+            // found a loss.
             if (partition != null) {
                 updates.addAll(rows.apply(partition));
             }
@@ -184,7 +193,7 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
         return records.stream().collect(Collectors.groupingBy(PendingRecord::assignment));
     }
 
-    /** Returns whether the table still contains all committed offsets. If it doesn't, the transaction must not be committed. */
+    /** Returns whether the offsets table still contains all committed offsets. If it doesn't, the transaction must not be committed. */
     synchronized boolean verify(OffsetUpdates updates) {
         boolean intact = true;
         // Every row is checked, so that all partitions that have lost commits are rewound together.
@@ -225,8 +234,9 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
     }
 
     /**
-     * Returns whether the table would show the loss of this transaction. It wouldn't if the row of a partition has a higher offset than new
-     * events, as after a topic was recreated. Then the transaction must not be committed, and the next one writes a marker.
+     * Returns whether the offsets table would reveal it if a failover lost this transaction. The table wouldn't if a partition's row
+     * already has a higher offset than new events, as after a topic was recreated. The transaction must then not be committed, and the next
+     * one writes a marker.
      *
      * @param fresh supplies the new events; it is called only if a row is above the offset that was confirmed to this task
      */
@@ -252,7 +262,10 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
         return events.stream().anyMatch(event -> event.assignment() == assignment && event.offset() < offset);
     }
 
-    /** Forgets records, in offset order, that were committed or that will be read again together with an earlier one. */
+    /**
+     * Stops tracking records that were committed, or that will be read again from Kafka together with an earlier record. The list must be
+     * in offset order.
+     */
     public synchronized void remove(List<PendingRecord<E>> records) {
         byPartition(records).forEach((assignment, ofPartition) -> {
             if (partitions.containsKey(assignment)) {
@@ -261,7 +274,7 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
         });
     }
 
-    /** Called after the transaction with these records was committed. */
+    /** Notes that the transaction with these offsets and records was committed. */
     public synchronized void committed(OffsetUpdates updates, List<PendingRecord<E>> records) {
         remove(records);
         updates.newPartitions().forEach(LostCommitDetector::begunWithoutRow);

@@ -9,28 +9,33 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides from which offset to read again if the database may have lost commits, and logs a loss.
+ * Decides from which offset to read again if the database may have lost commits, and logs each loss.
  *
- * <p>If a task begins at a higher offset than the one in its partition's row, it can't know whether there are records in between:
- * transaction markers, compaction and retention leave gaps in the topic, and transforms drop records. So it reads again from the offset
- * in the row. If that returns records from before the offset where it began, commits were lost. Otherwise none were, and nothing is
- * logged. It does so only once for the same row, because a gap would make it read again forever.
+ * <p>If a task begins at a higher offset than the one stored for its partition, the task can't know whether there are records in between:
+ * transaction markers, compaction and retention leave gaps in a topic, and transforms drop records. So the task reads again from the stored
+ * offset. If Kafka then returns records from before the task's first offset, commits were lost. Otherwise none were, and no warning is
+ * logged. The task goes back only once for the same stored offset, because a gap would otherwise make it read again forever.
  */
 final class LostCommitDetector {
     private static final Logger LOG = LoggerFactory.getLogger(LostCommitDetector.class);
 
-    /** Two connectors that share a consumer would otherwise send each other back forever. */
+    /**
+     * A task goes back to the same offset at most this often because of another task's marker. Two connectors that share a consumer would
+     * otherwise rewind each other forever.
+     */
     private static final int MOST_DOUBTS = 5;
 
     /**
+     * The last rewind of a partition.
+     *
      * @param to the offset that the task went back to
-     * @param from the offset at which it would have continued
-     * @param logged whether the result has been logged
+     * @param from the offset at which the task would have continued
+     * @param logged whether the outcome of the rewind has been logged
      * @param returned whether the task was sent back to {@code from}, because Kafka had continued at a later offset
      */
     private record Rewind(long to, long from, boolean logged, boolean returned) {}
 
-    /** How often the task has gone back to an offset because of another task. */
+    /** Counts how often the task has gone back to one offset because another task had raised a marker. */
     private record Doubt(long to, int times) {}
 
     private final Map<TopicPartition, Rewind> rewinds = new HashMap<>();
@@ -43,7 +48,10 @@ final class LostCommitDetector {
         return OptionalLong.of(to);
     }
 
-    /** Handles a marker that another task has raised, which would hide a loss. Returns the offset from which to read again, if any. */
+    /**
+     * Handles a marker that another task has raised, which could hide a loss of commits. Returns the offset from which to read again, if
+     * any.
+     */
     OptionalLong inDoubt(TopicPartition partition, long confirmed, long to) {
         Doubt doubt = doubts.merge(
                 partition, new Doubt(to, 1), (last, next) -> last.to() == to ? new Doubt(to, last.times() + 1) : next);
@@ -59,7 +67,10 @@ final class LostCommitDetector {
         return OptionalLong.of(to);
     }
 
-    /** Handles the first check of a partition that begins at {@code begin}. Returns the offset from which to read again, if any. */
+    /**
+     * Compares the stored offset with the offset {@code begin} at which the task has begun to read. Returns the offset from which to read
+     * again, if any.
+     */
     OptionalLong atBegin(PartitionAssignment assignment, long begin, OptionalLong now) {
         TopicPartition partition = assignment.partition();
         Rewind rewind = assignment.rewoundTo().isPresent() ? rewinds.get(partition) : null;
@@ -81,7 +92,8 @@ final class LostCommitDetector {
 
     private OptionalLong afterRewind(TopicPartition partition, Rewind rewind, long begin) {
         if (begin > rewind.from() && !rewind.returned()) {
-            // the topic no longer contains the offset, and auto.offset.reset=latest continues at its end
+            // The topic no longer contains the offset, so a consumer with auto.offset.reset=latest has continued at the
+            // topic's end.
             LOG.warn(
                     "{}: offset {} is no longer in the topic, so Kafka continued at {}. Continuing at {} instead. Earlier records"
                             + " that the database has lost can't be recovered.",
@@ -109,7 +121,10 @@ final class LostCommitDetector {
                 to);
     }
 
-    /** Nothing tells the loss of all of a partition's commits from a sink that takes over, and only the operator knows which it was. */
+    /**
+     * Logs that a partition had no stored offset. The sink can't tell a loss of all commits from a takeover of another sink's position, so
+     * the operator has to judge.
+     */
     static void begunWithoutRow(TopicPartition partition, long begin) {
         if (begin > 0) {
             LOG.info(
@@ -120,7 +135,7 @@ final class LostCommitDetector {
         }
     }
 
-    /** Called after new offsets of the partition were committed. */
+    /** Forgets the partition's last rewind, because new offsets have been committed since. */
     void advanced(TopicPartition partition) {
         rewinds.remove(partition);
     }

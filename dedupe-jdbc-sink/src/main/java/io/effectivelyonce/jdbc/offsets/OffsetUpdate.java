@@ -5,17 +5,18 @@ import java.util.OptionalLong;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * A row of the offsets table that a transaction writes, or only checks.
+ * One row of the offsets table that a transaction writes, or only checks.
  *
- * <p>Usually it is the row of the partition. If that row already has a higher offset than the new events, as after a topic was recreated,
- * it can't show that commits were lost. Then a second row contains a marker that increases with each transaction. A writer
- * raises a marker of its own when the offset doesn't cover its records: an earlier one has no outcome yet, or another writer stores it.
+ * <p>Usually the row holds a partition's offset. If that row already has a higher offset than the new events, as after a topic was
+ * recreated, it can't show that commits were lost. A second row then holds a marker, which is a number that increases with each
+ * transaction. A writer also raises a marker of its own when the stored offset doesn't cover its records, because an earlier record has no
+ * outcome yet or another writer stores the offset.
  *
- * @param begin the offset at which the assignment began
- * @param next the value to write: the offset that is safe once the transaction is committed, or the marker; empty to only check the row
+ * @param begin the offset at which the task began to read the partition
+ * @param next the offset or marker to write; empty if the row is only checked
  * @param confirmed the last value of the row that the server has confirmed to this task; empty if there is none
  * @param safe the offset that is safe once the transaction is committed; empty if this row doesn't confirm one
- * @param suffix what follows the topic's name in the row of a marker; empty for the row of the partition
+ * @param suffix the text after the topic's name in the row of a marker; empty for the row of the partition's offset
  */
 record OffsetUpdate(
         PartitionAssignment assignment,
@@ -25,18 +26,22 @@ record OffsetUpdate(
         OptionalLong safe,
         String suffix) {
 
-    /** Follows the topic's name in the row with the marker. No topic can have such a name. */
+    /** This suffix follows the topic's name in the marker row of a replayed partition. No real topic can have such a name. */
     static final String MARKER = " (read again)";
 
-    /** A regular expression for the suffixes of all markers. */
+    /** This regular expression matches the suffixes of all marker rows. */
     static final String ANY_MARKER = " [(](read again|writer [0-9]+|loop [0-9]+)[)]";
 
-    /** @param writer its index, from 0 */
+    /**
+     * Returns the suffix of a writer's own marker row.
+     *
+     * @param writer the writer's index, from 0
+     */
     static String markerOf(int writer) {
         return " (writer " + (writer + 1) + ")";
     }
 
-    /** The same update if the partition's offset may not rise above this one. A marker is raised regardless. */
+    /** Returns a copy of this update whose offset does not exceed the given one. The value of a marker is not limited. */
     OffsetUpdate atMost(long offset) {
         return new OffsetUpdate(
                 assignment, begin, isMarker() ? next : lowered(next, offset), confirmed, lowered(safe, offset), suffix);
@@ -50,7 +55,7 @@ record OffsetUpdate(
         return !suffix.isEmpty();
     }
 
-    /** The topic and partition under which the row is stored. */
+    /** Returns the topic and partition under which the row is stored. */
     TopicPartition row() {
         TopicPartition partition = assignment.partition();
         return isMarker() ? new TopicPartition(partition.topic() + suffix, partition.partition()) : partition;

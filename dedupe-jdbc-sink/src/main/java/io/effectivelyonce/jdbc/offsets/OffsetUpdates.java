@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
 
-/** The offsets that a transaction writes and checks, and the table's previous offsets. */
+/** The rows of the offsets table that one transaction writes and checks, together with the values that those rows had before. */
 public final class OffsetUpdates {
 
     private final JdbcOffsetStore<?> store;
@@ -25,9 +25,9 @@ public final class OffsetUpdates {
     private Map<TopicPartition, Row> previous = Map.of();
 
     /**
-     * A previous row of the table.
+     * The content of a row before the transaction.
      *
-     * @param updated when it was written, in seconds since 1970
+     * @param updated the time at which the row was written, in seconds since 1970
      */
     public record Row(long next, long updated) {}
 
@@ -36,7 +36,10 @@ public final class OffsetUpdates {
         this.updates = updates;
     }
 
-    /** The rows by name, each with the value to write; empty if it is only checked. All tasks get them in the same order. */
+    /**
+     * Returns the value to write for each row, which is empty if the row is only checked. The rows are sorted, so that all tasks lock them
+     * in the same order.
+     */
     public Map<TopicPartition, OptionalLong> rows() {
         Map<TopicPartition, OptionalLong> rows =
                 new TreeMap<>(Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition));
@@ -44,7 +47,7 @@ public final class OffsetUpdates {
         return rows;
     }
 
-    /** Reads the table's previous rows: topic, partition, offset, and the time in seconds since 1970. */
+    /** Reads the previous content of the rows from a result with topic, partition, offset, and the time in seconds since 1970. */
     public void read(ResultSet rows) throws SQLException {
         Map<TopicPartition, Row> found = new HashMap<>();
         while (rows.next()) {
@@ -53,32 +56,33 @@ public final class OffsetUpdates {
         setPrevious(found);
     }
 
-    /** Takes the table's previous rows, by their names. */
+    /** Sets the content that the rows had before the transaction. */
     public void setPrevious(Map<TopicPartition, Row> rows) {
         previous = rows;
     }
 
-    /** Whether the table still contains all committed offsets. If not, the transaction must not be committed. */
+    /** Returns whether the offsets table still contains all committed offsets. If it doesn't, the transaction must not be committed. */
     public boolean verify() {
         return store.verify(this);
     }
 
     /**
-     * Whether the table would show the loss of this transaction. If not, it must not be committed.
+     * Returns whether the offsets table would reveal it if a failover lost this transaction. If it wouldn't, the transaction must not be
+     * committed.
      *
-     * @param fresh supplies the new events; called only if they matter
+     * @param fresh supplies the new events; it is called only if a stored offset is ahead of this task
      */
     public boolean showLoss(Supplier<? extends List<? extends PendingRecord<?>>> fresh) {
         return store.showsLoss(this, fresh);
     }
 
-    /** A row gets this offset at most, unless the server's loop has committed that many events. */
+    /** An upper limit for a stored offset, which applies unless the server-side commit loop has committed at least {@code commits} events. */
     public record Bound(TopicPartition row, long offset, int commits) {}
 
     /**
-     * What the rows get, however far the server's loop gets: no partition's offset passes a record that the loop has not reached.
+     * Returns the limits that keep each stored offset from passing a record that the server-side commit loop has not reached.
      *
-     * @param commits for each record, how many events the loop must commit to reach it
+     * @param commits for each record, how many events the loop must commit to reach that record
      */
     public List<Bound> bounds(List<? extends PendingRecord<?>> records, int[] commits) {
         Map<TopicPartition, OptionalLong> rows = rows();
@@ -93,19 +97,19 @@ public final class OffsetUpdates {
         return bounds;
     }
 
-    /** Says that the rows may get lower offsets than planned, which matters to {@link #showLoss}. */
+    /** Notes that the server-side commit loop may stop early and store lower offsets than planned, which {@link #showLoss} must allow for. */
     public void mayStopEarly() {
         mayStopEarly = true;
     }
 
-    /** Returns whether the transaction is certain to write a higher value than the row had. */
+    /** Returns whether the transaction is certain to write a higher value than the row had before. */
     boolean surelyRaises(OffsetUpdate update) {
         return !mayStopEarly
                 && update.next().isPresent()
                 && update.next().getAsLong() > before(update).orElse(-1);
     }
 
-    /** Lowers the offsets to those that were written by a loop that did not reach these records. */
+    /** Lowers the planned offsets to those that the server-side commit loop has stored when it stopped before these records. */
     public void stopBefore(List<? extends PendingRecord<?>> unreached) {
         Map<PartitionAssignment, Long> firsts = new HashMap<>();
         unreached.forEach(record -> firsts.merge(record.assignment(), record.offset(), Math::min));
@@ -114,7 +118,7 @@ public final class OffsetUpdates {
                 .toList();
     }
 
-    /** The row in which the server's loop stores how far it has got in a partition, for a sink without claims. */
+    /** Returns the name of the row in which the server-side commit loop stores its progress in a partition, for a sink without claims. */
     public static TopicPartition progressRow(TopicPartition partition, int writer) {
         return new TopicPartition(partition.topic() + " (loop " + (writer + 1) + ")", partition.partition());
     }
@@ -132,7 +136,7 @@ public final class OffsetUpdates {
         return row == null ? OptionalLong.empty() : OptionalLong.of(row.next());
     }
 
-    /** The partitions whose row this transaction has made, each with the offset at which the task began to read it. */
+    /** Returns the partitions whose row this transaction has created, each with the offset at which the task began to read the partition. */
     Map<TopicPartition, Long> newPartitions() {
         Map<TopicPartition, Long> begins = new HashMap<>();
         for (OffsetUpdate update : updates) {
@@ -145,7 +149,7 @@ public final class OffsetUpdates {
         return begins;
     }
 
-    /** A time by which the table was past this record's offset; empty if it wasn't before this transaction. */
+    /** Returns the time of the previously stored offset if that offset was already past this record, and otherwise nothing. */
     public Optional<Instant> passedBy(PendingRecord<?> record) {
         Row row = previous.get(record.assignment().partition());
         return row != null && row.updated() > 0 && record.offset() < row.next()

@@ -15,9 +15,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 
-/** The offsets table has a row for each consumer, topic and partition. All records below its {@code next_offset} were applied, rejected or filtered. */
+/**
+ * The database table that stores an offset for each consumer, topic and partition. All records below a row's {@code next_offset} were
+ * applied, rejected or filtered.
+ */
 public abstract class OffsetsTable extends OwnTable {
-    /** A regular expression for what follows the topic's name in the row of a marker. */
+    /** This regular expression matches the suffix that follows the topic's name in a marker row. */
     protected static final String ANY_MARKER = OffsetUpdate.ANY_MARKER;
 
     protected final OffsetsConfig config;
@@ -32,23 +35,26 @@ public abstract class OffsetsTable extends OwnTable {
         this.config = config;
     }
 
-    /** The offset and the time of a row that is written once: see {@link PartitionStarts}. */
+    /** The offset and the time in one of the write-once rows that {@link PartitionStarts} describes. */
     public record Start(long offset, long millis) {}
 
-    /** The columns with their types. */
+    /** Returns the table's columns, each as its name followed by its type. */
     protected abstract List<String> columns();
 
-    /** Inserts a row unless it exists. Its name is the topic's, followed by the kind. */
+    /** Inserts a write-once row unless it exists. The row's topic column holds the topic's name followed by the suffix {@code kind}. */
     protected abstract void store(Connection connection, TopicPartition partition, String kind, Start start)
             throws SQLException;
 
-    /** The query for topic, partition, offset and milliseconds of such rows. It takes the consumer and a pattern for LIKE. */
+    /**
+     * Returns the query for topic, partition, offset and milliseconds of the write-once rows. Its parameters are the consumer and a LIKE
+     * pattern for the topic column.
+     */
     protected abstract String selectStarts();
 
-    /** The statement that sets an offset. It takes consumer, topic, partition and offset. */
+    /** Returns the statement that sets an offset. Its parameters are consumer, topic, partition and offset. */
     protected abstract String set();
 
-    /** The statement that removes an offset and its markers. It takes consumer, topic and partition. */
+    /** Returns the statement that removes an offset and its markers. Its parameters are consumer, topic and partition. */
     protected abstract String remove();
 
     @Override
@@ -57,7 +63,10 @@ public abstract class OffsetsTable extends OwnTable {
                 + " Restore it under this name, or restart the task to create a new one";
     }
 
-    /** Lost commits can't be detected if a crash or a failover loses the rows, or if a rule or trigger changes them. */
+    /**
+     * Refuses a table whose rows a crash or a failover would lose, or that a rule or trigger changes, because such a table can't show lost
+     * commits.
+     */
     @Override
     protected Optional<String> defect(Connection connection) throws SQLException {
         return Check.first(
@@ -68,19 +77,19 @@ public abstract class OffsetsTable extends OwnTable {
                 () -> privilegeProblem(connection, name, "INSERT", "SELECT", "UPDATE"));
     }
 
-    /** The sum of the consumer's offsets and markers. */
+    /** Returns the sum of the consumer's stored offsets and markers, which changes whenever a task of that consumer makes progress. */
     public String sum(Connection connection) throws SQLException {
         String sum =
                 "SELECT coalesce(sum(next_offset), 0) FROM " + config.table().sql() + " WHERE consumer = ?";
         return Sql.text(connection, sum, config.consumer()).orElseThrow();
     }
 
-    /** Whether the offsets table shows that the consumer has written before; it doesn't without such a table. */
+    /** Returns a test for whether the offsets table shows that the consumer has written before. Without an offsets table the test is false. */
     public static Traces traces(Connection connection, Optional<OffsetsTable> table) {
         return () -> table.isPresent() && table.get().knowsConsumer(connection);
     }
 
-    /** Whether the table contains an offset of this consumer. */
+    /** Returns whether the table contains an offset of this consumer. */
     private boolean knowsConsumer(Connection connection) throws SQLException {
         String any = "SELECT 1 FROM " + config.table().sql() + " WHERE consumer = ? AND topic NOT LIKE '% (%' LIMIT 1";
         return exists(connection)
@@ -88,8 +97,8 @@ public abstract class OffsetsTable extends OwnTable {
     }
 
     /**
-     * Sets the offsets that an operator requested, which may be lower than before; null removes one. Everything is in one transaction,
-     * which the caller ends. Does nothing if the table doesn't exist.
+     * Stores the offsets that an operator has requested, which may be lower than before. A null value removes an offset. All changes are
+     * made in one transaction, which the caller ends. Does nothing if the table doesn't exist.
      */
     public void alter(Connection connection, Map<TopicPartition, Long> offsets) throws SQLException {
         if (!exists(connection)) {
@@ -118,8 +127,8 @@ public abstract class OffsetsTable extends OwnTable {
     }
 
     /**
-     * An offset that is set for a new partition is where its claims begin: see {@link PartitionStarts}. A partition whose offset is removed
-     * must not look new afterwards, so its claims begin at 0 unless something else is stored.
+     * If an operator sets the first offset of a partition, the partition's claims begin at that offset (see {@link PartitionStarts}). A
+     * partition whose offset is removed must not look new afterwards, so its claims begin at 0 unless another beginning is stored.
      */
     private void storeClaimsBegin(Connection connection, TopicPartition partition, Long offset) throws SQLException {
 
@@ -133,7 +142,7 @@ public abstract class OffsetsTable extends OwnTable {
         }
     }
 
-    /** The rows that say where the consumer began, on this connection. */
+    /** Returns access through this connection to the rows that record where the consumer began in each partition. */
     public PartitionStarts.Rows starts(Connection connection) {
         return new PartitionStarts.Rows() {
             @Override
@@ -148,7 +157,7 @@ public abstract class OffsetsTable extends OwnTable {
         };
     }
 
-    /** The rows whose names match a pattern for LIKE, by topic and partition. */
+    /** Returns the consumer's rows whose topic column matches a LIKE pattern, by topic and partition. */
     private Map<TopicPartition, Start> read(Connection connection, String pattern) throws SQLException {
         Map<TopicPartition, Start> starts = new HashMap<>();
         Sql.RowUser add = row -> starts.put(

@@ -21,7 +21,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Where a consumer began in each partition. Two kinds of rows in the offsets table say so, under names that no topic can have. They are
+ * Records where a consumer began in each partition. The offsets table has two kinds of rows for that, under names that no topic can have. They are
  * written once and survive a reset of offsets:
  *
  * <ul>
@@ -30,16 +30,16 @@ import org.apache.kafka.connect.sink.SinkRecord;
  *   <li>{@code TOPIC (first record)}: the offset and the timestamp of one record, by which a recreated topic is recognised.
  * </ul>
  *
- * <p>Only the first transaction with records of an assignment reads them. Each writer has its own instance.
+ * <p>Only the first transaction with records of an assignment reads these rows. Each writer has its own instance.
  */
 public final class PartitionStarts {
     static final String CLAIMS_BEGIN = " (claims begin)";
     private static final String FIRST_RECORD = " (first record)";
 
-    /** Generous, because a record that is wrongly taken for a later one is applied twice. */
+    /** The allowance for differing clocks is generous, because an old record that is mistaken for one of a recreated topic is applied twice. */
     private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
 
-    /** Kafka accepts later timestamps than a database does. */
+    /** Later timestamps are not stored, because Kafka accepts times that a database doesn't. */
     private static final long LATEST = Instant.parse("9999-01-01T00:00:00Z").toEpochMilli();
 
     private final boolean storesFirstRecords;
@@ -49,7 +49,7 @@ public final class PartitionStarts {
     private Map<TopicPartition, Start> claimsBegin = Map.of();
     private Map<TopicPartition, Start> firstRecords = Map.of();
 
-    /** These rows in a database. A kind is what follows the topic's name. */
+    /** Reads and writes the write-once rows in a database. The argument {@code kind} is the suffix that follows the topic's name. */
     public interface Rows {
         /** Inserts a row unless it exists. */
         void store(TopicPartition partition, String kind, Start start) throws SQLException;
@@ -61,14 +61,14 @@ public final class PartitionStarts {
         this.storesFirstRecords = storesFirstRecords;
     }
 
-    /** Reads where the claims begin, and stores nothing. */
+    /** Returns an instance that has read where the claims begin in each partition, and that writes nothing. */
     public static PartitionStarts stored(Connection connection, OffsetsTable table) throws SQLException {
         PartitionStarts starts = new PartitionStarts(false);
         starts.claimsBegin = table.starts(connection).read(CLAIMS_BEGIN);
         return starts;
     }
 
-    /** Stores where the claims begin, for the partitions whose first offset this transaction has written. */
+    /** Stores the offset at which the claims begin, for each partition whose first offset this transaction has written. */
     public void storeClaimsBegin(Rows rows, OffsetUpdates offsets, long millis) throws SQLException {
         for (Map.Entry<TopicPartition, Long> begin : offsets.newPartitions().entrySet()) {
             if (begin.getValue() > 0) {
@@ -77,10 +77,13 @@ public final class PartitionStarts {
         }
     }
 
-    /** Reads the rows if one of the records is the first of its assignment. Returns whether it did. */
+    /**
+     * Reads the rows from the database if one of the records is the first since its partition was assigned. Returns whether the rows were
+     * read.
+     */
     public boolean refresh(Rows rows, List<? extends PendingRecord<?>> records) throws SQLException {
         uncommitted.clear();
-        // sorted, so that all writers lock the rows in the same order
+        // The partitions are sorted, so that all writers lock the rows in the same order.
         SortedMap<String, PendingRecord<?>> firsts = new TreeMap<>();
         PartitionAssignment last = null;
         for (PendingRecord<?> record : records) {
@@ -109,29 +112,32 @@ public final class PartitionStarts {
         return true;
     }
 
-    /** To be called when the transaction of the last {@link #refresh} is committed. */
+    /** Must be called when the transaction of the last {@link #refresh} has been committed. */
     public void committed() {
         if (known.addAll(uncommitted)) {
             known.removeIf(assignment -> !assignment.isActive());
         }
     }
 
-    /** Whether this writer is the first to write the record's partition, for a consumer that has read other topics. */
+    /** Returns whether the record's partition is new to a consumer that has read other topics before. */
     public boolean isAdded(PendingRecord<?> record) {
         return addedPartitions.contains(record.assignment().partition());
     }
 
-    /** The topics that the consumer has read, if first records are stored. */
+    /** Returns the topics that the consumer has read. The result is empty unless the first record of each partition is stored. */
     public Stream<String> topics() {
         return firstRecords.keySet().stream().map(TopicPartition::topic).distinct();
     }
 
-    /** Whether the claims of some partition may not cover all its records. */
+    /** Returns whether the claims of some partition begin after offset 0, so that earlier records may have been applied without a claim. */
     public boolean hasLateClaims() {
         return !claimsBegin.isEmpty();
     }
 
-    /** The offset at which the claims begin, if the record lies before it. One that was made later belongs to a recreated topic. */
+    /**
+     * Returns the offset at which the partition's claims begin if the record lies before that offset. A record that was created after the
+     * claims began belongs to a recreated topic, and gives no result.
+     */
     public OptionalLong claimsBeginAfter(SinkRecord record) {
         Start begin = claimsBegin.get(new TopicPartition(record.originalTopic(), record.originalKafkaPartition()));
         boolean before = begin != null
@@ -140,11 +146,14 @@ public final class PartitionStarts {
         return before ? OptionalLong.of(begin.offset()) : OptionalLong.empty();
     }
 
-    /** Stops the task if the record has the offset of its partition's first record, and is another one. */
+    /**
+     * Fails the task if the record has the offset of its partition's stored first record but another timestamp, which means that the topic
+     * was recreated.
+     */
     public void checkFirstRecord(PendingRecord<?> record, ReusedOffsetDetector reused) {
         Start first = firstRecords.get(record.assignment().partition());
         Long timestamp = record.record().timestamp();
-        // a table that was made by hand may round times to seconds
+        // Half a second is tolerated, because a table that was created by hand may round times to seconds.
         if (first != null
                 && first.offset() == record.offset()
                 && timestamp != null

@@ -14,44 +14,44 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The progress of one partition, and how much of it the database has confirmed. */
+/** Tracks one partition's progress, and how much of that progress the database has confirmed. */
 final class StoredPartition<E> {
     private static final String OWN_ROW = "";
 
-    /** What the value in a row of the offsets table says about lost commits. */
+    /** Says what the value in a row of the offsets table shows about lost commits. */
     enum RowCheck {
-        /** The row gives no sign of a loss. */
+        /** The row gives no sign that commits were lost. */
         AS_EXPECTED,
         /** This task has not written the partition's row yet, so the row can only be compared with the offset committed to Kafka. */
         FIRST_READ,
         /** The row is missing or lower than the server has confirmed, so commits were lost. */
         BELOW_CONFIRMED,
-        /** Another task has raised the marker, which would hide a loss. */
+        /** Another task has raised the marker, which could hide a loss of commits. */
         RAISED_BY_OTHER_TASK
     }
 
     private final PartitionAssignment assignment;
     private final InstantSource clock;
 
-    /** Records that are not committed, in offset order. An invalid one stays until the task reports its outcome. */
+    /** These records are not committed yet, and are kept in offset order. An invalid record stays until the task reports its outcome. */
     private final ArrayDeque<PendingRecord<E>> pending = new ArrayDeque<>();
 
     private long begin;
-    /** The upper limit of the safe offset, even when no records are pending. */
+    /** The safe offset never exceeds this value, even when no records are pending. */
     private long bound;
 
     private long confirmed = -1;
 
-    /** The last value of each row that was confirmed to this task, by its suffix; -1 for none. */
+    /** This map has the last value that the server confirmed to this task for each row, by the row's suffix, or -1 if there is none. */
     private final Map<String, Long> inRows = new TreeMap<>(Map.of(OWN_ROW, -1L));
 
-    /** For each marker, the values that this task has tried to write since the last one that was confirmed. */
+    /** For each marker, this map has the values that this task has tried to write since the last confirmed value. */
     private final Map<String, Set<Long>> unconfirmed = new HashMap<>();
 
-    /** The highest value that this task has given to a marker or seen in one. */
+    /** This is the highest value that this task has written to a marker or found in one. */
     private long highestMarker;
 
-    /** The offset in the row when an event below it was new; -1 if there was none. */
+    /** If an event was new although the stored offset was already past it, this is that stored offset. Otherwise it is -1. */
     private long markerUpTo = -1;
 
     private boolean rewinding;
@@ -75,7 +75,7 @@ final class StoredPartition<E> {
         }
     }
 
-    /** The offset below which all records are processed once these, in offset order, are committed. */
+    /** Returns the offset below which all records are processed once the given records are committed. The list must be in offset order. */
     long safeAfter(List<PendingRecord<E>> records) {
         Iterator<PendingRecord<E>> done = records.iterator();
         for (PendingRecord<E> record : pending) {
@@ -86,14 +86,14 @@ final class StoredPartition<E> {
         return bound;
     }
 
-    /** Whether a transaction with these records has to raise the offset or a marker. */
+    /** Returns whether a transaction with these records has to raise the offset or a marker. */
     boolean hasUpdate(List<PendingRecord<E>> records) {
         return !records.isEmpty() || safeAfter(records) > confirmed;
     }
 
     /**
-     * The rows that a transaction with these records writes: the partition's if its offset increases, and the marker if needed. It checks
-     * the other markers, so that no offset is stored which covers a lost commit.
+     * Returns the rows for a transaction with these records: the partition's row if its offset increases, and a marker if one is needed.
+     * The other markers are only checked, so that no offset is stored that covers a lost commit.
      */
     List<OffsetUpdate> write(List<PendingRecord<E>> records) {
         OptionalLong safe = OptionalLong.of(safeAfter(records));
@@ -109,14 +109,14 @@ final class StoredPartition<E> {
         return List.copyOf(rows.values());
     }
 
-    /** The rows of a transaction that raises only this marker. */
+    /** Returns the rows for a transaction that raises this marker and only checks the partition's other rows. */
     List<OffsetUpdate> mark(String marker) {
         Map<String, OffsetUpdate> rows = checks();
         rows.put(marker, raised(marker, OptionalLong.empty()));
         return List.copyOf(rows.values());
     }
 
-    /** The rows that a transaction checks if it writes nothing for this partition. */
+    /** Returns the rows that a transaction checks if it writes nothing for this partition. */
     List<OffsetUpdate> check() {
         return List.copyOf(checks().values());
     }
@@ -156,14 +156,14 @@ final class StoredPartition<E> {
                 && !unconfirmed.getOrDefault(marker, Set.of()).contains(value);
     }
 
-    /** Returns the offset at which the task would continue if nothing was lost. */
+    /** Returns the offset at which the task would continue if no commit was lost. */
     long reached() {
         return confirmed().orElse(begin);
     }
 
     /**
      * Returns the offset below which the table proves that no record was lost. A marker doesn't show how much was lost, so only the
-     * partition's own row counts. If that row is missing, or is ahead as in a replay, the task must go back to where it began.
+     * partition's own row counts. If that row is missing, or is ahead as in a replay, the task must go back to its first offset.
      */
     long provenOffset(OptionalLong inOwnRow) {
         boolean rowHasFollowed = markerUpTo < 0;
@@ -178,24 +178,24 @@ final class StoredPartition<E> {
         return number < 0 ? OptionalLong.empty() : OptionalLong.of(number);
     }
 
-    /** Returns whether the partition's row holds an offset that this task has not written, and that no marker makes up for yet. */
+    /** Returns whether the stored offset is ahead of this task's progress, while no marker is in use for that offset yet. */
     boolean isAheadWithoutMarker(OffsetUpdate update, long stored) {
         return stored > update.confirmed().orElse(begin) && stored > markerUpTo;
     }
 
-    /** Makes all later transactions raise a marker, and leave the partition's row alone until they pass this offset. */
+    /** Makes all later transactions raise a marker, and leave the partition's row alone until they pass this stored offset. */
     void useMarkerUpTo(long stored) {
         markerUpTo = stored;
     }
 
-    /** Called after the update was committed. */
+    /** Notes that the transaction with this update was committed. */
     void committed(OffsetUpdate update) {
         confirmed = Math.max(confirmed, update.safe().orElse(-1));
         unconfirmed.remove(update.suffix());
         inRows.merge(update.suffix(), update.next().orElse(-1), Math::max);
     }
 
-    /** Removes committed records, which are in offset order and usually the first ones. */
+    /** Stops tracking committed records. The list is in offset order, and usually holds the oldest pending records. */
     void removeCommitted(List<PendingRecord<E>> records) {
         ArrayDeque<PendingRecord<E>> passed = new ArrayDeque<>();
         for (PendingRecord<E> record : records) {
@@ -211,7 +211,7 @@ final class StoredPartition<E> {
         }
     }
 
-    /** The offset that the database has confirmed; empty before the first time. */
+    /** Returns the last offset that the database has confirmed, or nothing before the first commit. */
     OptionalLong confirmed() {
         return confirmed < 0 ? OptionalLong.empty() : OptionalLong.of(confirmed);
     }

@@ -8,12 +8,12 @@ import io.effectivelyonce.sql.Token;
 import java.util.Arrays;
 
 /**
- * The source of a named parameter's value. A bare {@code :name} is a field of the record value, unless the name is
- * one of the words that selectors start with; {@code :event.id} is the event id as it is claimed.
+ * Says where the value of a named parameter comes from. A bare {@code :name} is a field of the record value, unless the name is the root of
+ * a selector, such as {@code key} or {@code topic}.
  */
 public sealed interface NamedParameter {
 
-    /** The event id as it is claimed. */
+    /** The parameter {@code :event.id}, whose value is the event id in the form that the claims table stores. */
     record ClaimedId() implements NamedParameter {
         @Override
         public String toString() {
@@ -21,7 +21,7 @@ public sealed interface NamedParameter {
         }
     }
 
-    /** A selector in the record, or in the current element of {@code for.each}. */
+    /** A parameter whose value a selector picks from the record, or from the current element of {@code for.each}. */
     record Place(Selector selector) implements NamedParameter {
         @Override
         public String toString() {
@@ -29,20 +29,20 @@ public sealed interface NamedParameter {
         }
     }
 
-    /** Whether the value is the record's timestamp. */
+    /** Returns whether the parameter stands for the Kafka record's timestamp. */
     default boolean isTimestamp() {
         return this instanceof Place place && place.selector().root() == SelectorRoot.TIMESTAMP;
     }
 
-    /** Whether the value comes from the record value. */
+    /** Returns whether the parameter is read from the record's value, and not from its key, headers or metadata. */
     default boolean isInValue() {
         return this instanceof Place place && place.selector().root() == SelectorRoot.VALUE;
     }
 
     /**
-     * Parses the text after the colon.
+     * Parses a parameter's name, which is the text after the colon.
      *
-     * @throws IllegalArgumentException if it isn't a valid selector
+     * @throws IllegalArgumentException if the name isn't a valid selector
      */
     static NamedParameter parse(String text) {
         if (text.equals("event.id")) {

@@ -1,6 +1,6 @@
 package io.effectivelyonce.jdbc.sql;
 
-/** Executions of a statement can't be combined in some way. The message is the reason, as the part of a sentence after "because". */
+/** Thrown if several executions of a statement can't be combined into one. The message gives the reason, worded to follow "because". */
 public final class NotCombinableException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -8,7 +8,7 @@ public final class NotCombinableException extends Exception {
         super(reason, null, false, false);
     }
 
-    /** Throws if the obstacle exists. */
+    /** Throws this exception with the reason if the condition is true. */
     public static void refuseIf(boolean obstacle, String reason) throws NotCombinableException {
         if (obstacle) {
             throw new NotCombinableException(reason);

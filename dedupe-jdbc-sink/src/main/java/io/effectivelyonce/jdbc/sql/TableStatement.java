@@ -8,14 +8,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A statement that names one table and has no subquery: an INSERT of one row of VALUES, an UPDATE or a DELETE.
+ * A parsed statement that names one table and has no subquery: an INSERT of one row of VALUES, an UPDATE or a DELETE.
  *
  * @param all the whole statement
- * @param table the table as written in the statement
+ * @param table the table's name as it is written in the statement
  * @param alias the name by which expressions refer to the existing row
  * @param insert the parts of an INSERT; empty for other statements
- * @param assignments what an UPDATE or a DO UPDATE sets, by column
- * @param condition the WHERE of an UPDATE, a DO UPDATE or a DELETE
+ * @param assignments the expression that an UPDATE or a DO UPDATE assigns to each column
+ * @param condition the WHERE clause of an UPDATE, a DO UPDATE or a DELETE
  */
 public record TableStatement(
         Expression all,
@@ -25,12 +25,12 @@ public record TableStatement(
         Map<String, Expression> assignments,
         Expression condition) {
     /**
-     * The parts of an INSERT.
+     * The parts of an INSERT statement.
      *
      * @param head everything before VALUES
-     * @param columns empty if the statement names none
+     * @param columns the listed columns; empty if the statement lists none
      * @param onConflict everything after the values
-     * @param conflictColumns the columns after ON CONFLICT; empty if it has none, or more than their names
+     * @param conflictColumns the columns after ON CONFLICT; empty if there are none, or if the list contains an expression
      */
     public record Insert(
             Expression head,
@@ -39,7 +39,7 @@ public record TableStatement(
             Expression onConflict,
             List<String> conflictColumns) {}
 
-    /** {@code column = column + amount}, or with a minus. */
+    /** An assignment of the form {@code column = column + amount} or {@code column = column - amount}. */
     public record Increment(Expression amount, boolean subtracts) {}
 
     /** Parses a statement that the server has accepted. */
@@ -47,7 +47,7 @@ public record TableStatement(
         return new TableStatementParser(sql).statement();
     }
 
-    /** The parsed statement; empty if it has another form. */
+    /** Parses a statement, or returns nothing if the statement is not a simple INSERT, UPDATE or DELETE. */
     public static Optional<TableStatement> find(ParsedSql sql) {
         try {
             return Optional.of(of(sql));
@@ -64,7 +64,7 @@ public record TableStatement(
         return insert.isPresent() && !assignments.isEmpty();
     }
 
-    /** Everything that the server evaluates. */
+    /** Returns the inserted values, the assigned values and the WHERE condition, which are all the expressions that the server evaluates. */
     public List<Expression> expressions() {
         List<Expression> expressions = new ArrayList<>(assignments.values());
         insert.ifPresent(row -> expressions.addAll(row.values()));
@@ -72,7 +72,7 @@ public record TableStatement(
         return expressions;
     }
 
-    /** The columns that equal a parameter in every row that fulfils the condition, each with the parameter's index. */
+    /** Returns the columns that the WHERE clause requires to equal a parameter, each with that parameter's index. */
     public Map<String, Integer> equalities() {
         Map<String, Integer> parameters = new HashMap<>();
         if (!condition.contains("OR", "BETWEEN")) {
@@ -89,7 +89,7 @@ public record TableStatement(
         return parameters;
     }
 
-    /** The assignment to a column, if it adds or subtracts a parameter, an integer or the value that was to be inserted. */
+    /** Returns the column's assignment as an increment if it adds or subtracts a parameter, an integer or {@code EXCLUDED.column}. */
     public Optional<Increment> increment(String column) {
         Expression value = assignments.get(column);
         int sign = value.find("+", "-");

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Divides a statement into its clauses, and refuses everything that it doesn't know. */
+/** Splits a simple INSERT, UPDATE or DELETE into its clauses, and refuses every other form of statement. */
 final class TableStatementParser {
     private static final String OTHER_FORM = "it is no plain INSERT of one row of VALUES, UPDATE or DELETE";
 
@@ -25,7 +25,7 @@ final class TableStatementParser {
 
     TableStatement statement() throws NotCombinableException {
         refuseIf(!all.has(0, "INSERT", "REPLACE", "UPDATE", "DELETE"), OTHER_FORM);
-        // there, VALUES is a function
+        // After ON DUPLICATE KEY UPDATE, VALUES(column) is a function and not a subquery.
         boolean updatesDuplicates = all.has(all.find("ON") + 1, "DUPLICATE");
         for (int i = 0; i < all.size(); i++) {
             refuseIf(
@@ -50,7 +50,11 @@ final class TableStatementParser {
         return finish(Optional.empty(), assignments("SET"));
     }
 
-    /** @param next the keywords that may follow, and are no alias */
+    /**
+     * Reads the table's name and alias.
+     *
+     * @param next the keywords that may follow the name, and must not be taken for an alias
+     */
     private void target(String... next) throws NotCombinableException {
         refuseIf(rest.has(0, "ONLY"), OTHER_FORM);
         Token last = name();
@@ -113,7 +117,7 @@ final class TableStatementParser {
         return new TableStatement(all, table, alias, insert, assignments, condition);
     }
 
-    /** The names; empty if one of the items is more than a name. */
+    /** Returns the names in a list, or an empty list if any item is more than a single name. */
     private static List<String> plainNames(List<Expression> items) {
         return items.stream().allMatch(item -> item.size() == 1)
                 ? items.stream().map(item -> item.tokens().get(0).name()).toList()

@@ -27,7 +27,7 @@ import java.util.UUID;
 final class ClaimRows {
     private static final HexFormat HEX = HexFormat.of();
 
-    /** For a longer list, a server may scan the table or build a temporary one. */
+    /** For a longer IN list, the server may scan the table or build a temporary table. */
     static final int IDS_AT_ONCE = 900;
 
     private final Connection connection;
@@ -42,7 +42,7 @@ final class ClaimRows {
         this.consumer = literal(config.consumer());
     }
 
-    /** Inserts claims in this order. It never uses IGNORE, which would make any failure look like a duplicate. */
+    /** Inserts claims in the order of the map. INSERT IGNORE is never used, because it would make any failure look like a duplicate. */
     void insert(Map<EventId, Optional<LocalDate>> ids) throws SQLException {
         String head = "INSERT INTO " + config.table().sql() + " (consumer, event_id"
                 + (config.retention().isPresent() ? ", event_day" : "") + ") VALUES ";
@@ -57,7 +57,7 @@ final class ClaimRows {
         }
     }
 
-    /** Those of the ids that are claimed, each with its time. It takes no locks. */
+    /** Returns the ids that already have a claim, each with the time of its claim. The query takes no locks. */
     Map<EventId, Optional<Instant>> find(Collection<EventId> ids) throws SQLException {
         Map<EventId, Optional<Instant>> found = new HashMap<>();
         for (String from : fromIds(ids)) {
@@ -70,7 +70,7 @@ final class ClaimRows {
         return found;
     }
 
-    /** The next ids whose claims fulfil a condition, in order. It takes no locks. */
+    /** Returns the next page of ids whose claims fulfil a condition, in ascending order. The query takes no locks. */
     List<EventId> next(Optional<EventId> after, String condition) throws SQLException {
         return Sql.query(
                 connection,
@@ -80,7 +80,7 @@ final class ClaimRows {
                 this::id);
     }
 
-    /** Deletes those of the claims that fulfil a condition, and locks no others. */
+    /** Deletes the claims of these ids that fulfil a condition, without locking any other claim. */
     int delete(List<EventId> ids, String condition, Object... arguments) throws SQLException {
         int deleted = 0;
         for (String from : fromIds(ids)) {

@@ -1,15 +1,18 @@
 package io.effectivelyonce.jdbc.mysql.claims;
 
-/** The sink's own times, which are in UTC, as microseconds since 1970. Drivers would apply the worker's time zone to their own types. */
+/**
+ * Builds the SQL that exchanges the timestamps of the sink's own tables as microseconds since 1970 in UTC. With JDBC's time types, the
+ * drivers would apply the worker's time zone.
+ */
 final class Micros {
     static final String TYPE = "datetime(6) DEFAULT CURRENT_TIMESTAMP(6)";
 
-    /** The SQL for the time in a parameter. */
+    /** This SQL turns a parameter with microseconds into a timestamp. */
     static final String PARAMETER = "TIMESTAMP '1970-01-01 00:00:00' + INTERVAL ? MICROSECOND";
 
     private Micros() {}
 
-    /** The SQL that reads a column. */
+    /** Returns the SQL that reads a timestamp column as microseconds. */
     static String of(String column) {
         return "timestampdiff(MICROSECOND, '1970-01-01', " + column + ")";
     }

@@ -9,7 +9,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 
-/** Deletes old claims by their keys, which it selects first. A DELETE by day would wait for every claim in progress. */
+/** Deletes expired claims by their primary keys, which it selects first. A DELETE by day would wait for every uncommitted claim. */
 final class MySqlClaimsCleaner implements ClaimsCleaner {
     private final MySqlClaimsTable table;
     private final NamedLock lock;
@@ -31,7 +31,7 @@ final class MySqlClaimsCleaner implements ClaimsCleaner {
         return cutoff.equals(cleanedBefore) || lock.tryRun(connection, () -> deleteExpired(connection));
     }
 
-    /** Each DELETE is a transaction of its own. */
+    /** Each DELETE commits by itself, so that it holds its locks only briefly. */
     private void deleteExpired(Connection connection) throws SQLException {
 
         ClaimRows rows = table.rows(connection);

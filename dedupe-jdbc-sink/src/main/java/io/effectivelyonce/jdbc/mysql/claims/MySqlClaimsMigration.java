@@ -13,7 +13,10 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 
-/** The server commits each statement, so the new table gets its name only when it has all claims. */
+/**
+ * Builds MySQL's script for migrating a table of event ids. MySQL commits each DDL statement, so the new table gets its final name only
+ * when it has all claims.
+ */
 final class MySqlClaimsMigration extends ClaimsMigration {
 
     MySqlClaimsMigration(ClaimsConfig config) {

@@ -25,9 +25,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The claims table in MySQL, and the table of retention cutoffs. */
+/** Defines and queries the claims table and the table of retention cutoffs in MySQL. */
 public final class MySqlClaimsTable extends ClaimsTable {
-    /** In bytes. */
+    /** This is the maximum length of a consumer's name, in bytes. */
     public static final int LONGEST_CONSUMER = 255;
 
     static final String CONSUMER = "consumer varbinary(" + LONGEST_CONSUMER + ")";
@@ -56,7 +56,10 @@ public final class MySqlClaimsTable extends ClaimsTable {
         return keep.isPresent() ? List.of(claims, definition(horizon, HORIZON, "consumer")) : List.of(claims);
     }
 
-    /** Names and ids are binary, because a collation would treat different ones as equal. */
+    /**
+     * Returns the CREATE TABLE for one of the sink's own tables. Consumer names and ids are binary columns, because a collation would treat
+     * different values as equal.
+     */
     static String definition(TableName table, List<String> columns, String... key) {
         return "CREATE TABLE IF NOT EXISTS " + table.sql()
                 + columns.stream()
@@ -90,13 +93,16 @@ public final class MySqlClaimsTable extends ClaimsTable {
                 () -> layoutProblem(connection, part, expected, key));
     }
 
-    /** Stores the cutoff before any event is claimed, so that a first run over old events doesn't get it half way through. */
+    /**
+     * Stores the retention cutoff before any event is claimed. Otherwise a first run over old events would apply some of them, and then
+     * find the rest too old.
+     */
     @Override
     protected void complete(Connection connection) throws SQLException {
         storeCutoff(connection, "forgotten_before");
     }
 
-    /** Moves the cutoff forward as time passes. It never moves back, because the claims are already deleted. */
+    /** Moves the retention cutoff forward as time passes. The cutoff never moves back, because the claims before it are already deleted. */
     void advanceCutoff(Connection connection) throws SQLException {
         storeCutoff(connection, "greatest(forgotten_before, VALUES(forgotten_before))");
     }

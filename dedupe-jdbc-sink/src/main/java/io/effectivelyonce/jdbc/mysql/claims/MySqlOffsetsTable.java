@@ -17,7 +17,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 
-/** The offsets table in MySQL. */
+/** Defines, reads and writes the offsets table in MySQL. */
 public final class MySqlOffsetsTable extends OffsetsTable {
     private static final String TOPIC = "convert(topic USING utf8mb4)";
 
@@ -25,7 +25,10 @@ public final class MySqlOffsetsTable extends OffsetsTable {
         super(config, new MySqlDatabase());
     }
 
-    /** Reads the previous offsets, and writes the new ones. None is lowered, because a task that has lost its partition may still be writing. */
+    /**
+     * Reads the previous offsets, and writes the new ones. No offset is lowered, because a task that has lost its partition may still be
+     * writing.
+     */
     void update(Connection connection, OffsetUpdates offsets) throws SQLException {
         Map<TopicPartition, OptionalLong> rows = offsets.rows();
         if (!rows.isEmpty()) {
@@ -35,7 +38,8 @@ public final class MySqlOffsetsTable extends OffsetsTable {
         rows.forEach((row, next) -> next.ifPresent(
                 offset -> Collections.addAll(values, config.consumer(), row.topic(), row.partition(), offset)));
         if (!values.isEmpty()) {
-            // the time comes first, because an assignment sees the earlier ones
+            // The column updated_at is assigned first, because in MySQL an assignment sees the results of earlier
+            // assignments.
             Sql.execute(
                     connection,
                     upsert(values.size() / 4)
@@ -69,7 +73,7 @@ public final class MySqlOffsetsTable extends OffsetsTable {
         return List.of(MySqlClaimsTable.definition(name, columns(), "consumer", "topic", "partition"));
     }
 
-    /** A topic has up to 249 characters, and a marker adds its suffix. */
+    /** The column topic has room for a topic name of 249 characters and the suffix of a marker row. */
     @Override
     protected List<String> columns() {
         return List.of(

@@ -20,7 +20,7 @@ import java.util.Set;
  * an id since it was looked up, the INSERT fails, and the transaction is repeated.
  */
 public final class MySqlTransactionStart implements TransactionStart {
-    /** After this many failed claims in a row, the table itself may be the cause. A new session checks it. */
+    /** After this many failed claims in a row, the claims table itself may be the cause, so a new session is opened, which checks the table. */
     private static final int MOST_ATTEMPTS = 50;
 
     private final Connection connection;

@@ -13,8 +13,9 @@ import org.apache.kafka.connect.errors.ConnectException;
 /**
  * Begins and ends the transactions of one connection, whose auto-commit is off.
  *
- * <p>A procedure can commit or roll back, also by DDL, which would separate the claims from their effects. So with CALL, transactions are XA
- * transactions, in which the server refuses that. They are committed in one phase, and none outlives its connection.
+ * <p>A procedure can commit or roll back, also through DDL, which would separate the claims from their effects. So if a statement is a
+ * CALL, the sink uses XA transactions, in which the server refuses a commit or rollback by the procedure. These transactions are committed
+ * in one phase, so none outlives its connection.
  */
 public final class Transactions {
     private static final String NO_ROLLBACK = " (warning 1196): a view, trigger or procedure writes to a table"
@@ -39,13 +40,15 @@ public final class Transactions {
     }
 
     /**
-     * Commits.
+     * Commits the transaction.
      *
-     * @throws ConnectException after the commit, so that the changes have their claims, if a rollback would have left some of them
+     * @throws ConnectException if the transaction has changed a table that can't roll back; it is thrown after the commit, so that those
+     *     changes have their claims
      */
     public void commit() throws SQLException {
-        // This undoes nothing, but warns like any rollback. It can't be left out, because the catalog hides triggers
-        // from most users. MariaDB also warns of temporary tables here, and only a full rollback would tell them apart.
+        // Rolling back to a new savepoint undoes nothing, but the server warns if a table without transactions was
+        // changed. The catalog can't replace this test, because it hides triggers from most users. MariaDB also warns
+        // of temporary tables here, and only a full rollback would tell the two cases apart.
         Sql.run(connection, "SAVEPOINT effectively_once");
         boolean irreversible = leavesChanges("ROLLBACK TO SAVEPOINT effectively_once");
         if (xid.isEmpty()) {
@@ -62,9 +65,9 @@ public final class Transactions {
     }
 
     /**
-     * Rolls back. It must follow every error, because most errors undo only their own statement.
+     * Rolls the transaction back. This must follow every error, because most errors undo only their own statement.
      *
-     * @throws ConnectException if changes have stayed, since each further attempt would repeat them
+     * @throws ConnectException if some changes could not be undone, because each further attempt would repeat them
      */
     public void rollback() throws SQLException {
         xid.ifPresent(this::endFailed);
@@ -88,7 +91,7 @@ public final class Transactions {
         try {
             Sql.execute(connection, "XA END " + name);
         } catch (SQLException e) {
-            // after a deadlock the server accepts only the rollback
+            // After a deadlock the server refuses XA END, and accepts only the XA ROLLBACK that follows.
         }
     }
 }

@@ -1,2 +1,2 @@
-/** Claims and stored offsets in MySQL and MariaDB. */
+/** Stores claims and offsets in MySQL and MariaDB. */
 package io.effectivelyonce.jdbc.mysql.claims;

@@ -22,12 +22,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What the catalog shows of a table that decides how its writes may be combined.
+ * The facts from the catalog that decide whether writes to a table may be combined or reordered.
  *
- * @param type as in {@code information_schema.TABLES}
+ * @param type the table's type as in {@code information_schema.TABLES}
  * @param showsTriggers whether the user has the grant TRIGGER, without which the list of triggers may be incomplete
- * @param definition the lines of its CREATE TABLE in lower case; empty for a view, and for a user with grants on columns only
- * @param version read before the rest, so that a later change of the table can't go unnoticed
+ * @param definition the lines of SHOW CREATE TABLE in lower case; empty for a view, and for a user with grants on columns only
+ * @param version a text that changes when the table is altered; it is read first, so that no later change can go unnoticed
  */
 public record CatalogTable(
         TableName name,
@@ -37,20 +37,23 @@ public record CatalogTable(
         List<String> definition,
         String version) {
 
-    /** A clock with fractions of a second. One in whole seconds can't tell a batch from events that follow each other quickly. */
+    /**
+     * Matches a call such as {@code now(6)}, which returns fractions of a second. Whole seconds don't matter, because events that are
+     * written one by one also share a second.
+     */
     static final Pattern CLOCK =
             Pattern.compile("(?i)\\b(now|sysdate|curtime|(current_|local|utc_)time(stamp)?)\\(0*[1-6]");
 
     private static final Pattern COLUMN = Pattern.compile("  `((?:[^`]|``)+)` ");
     private static final Pattern QUOTED = Pattern.compile("`[^`]*+`|'(?:[^'\\\\]|\\\\.)*+'");
 
-    /** In the definition of a column, a check follows the default. */
+    /** Matches the default in a column's definition, which ends at the column's CHECK constraint if there is one. */
     private static final Pattern DEFAULT = Pattern.compile(" default (.*?)(?: check \\(|$)", Pattern.DOTALL);
 
     private static final Pattern CALL_OR_VARIABLE = Pattern.compile("\\w++(?=\\()|@");
     private static final Pattern PARENT = Pattern.compile("references (?:`(?:[^`]|``)+`\\.)?`((?:[^`]|``)+)`");
 
-    /** Empty if there is no such table, as for the name of a subquery. */
+    /** Reads a table's entry. Returns nothing if there is no such table, as for the name of a common table expression. */
     public static Optional<CatalogTable> read(Connection connection, TableName name, MySqlGrants grants)
             throws SQLException {
         Optional<String> type =
@@ -69,11 +72,11 @@ public record CatalogTable(
                 version));
     }
 
-    /** What makes a write to the table notice a batch, whatever the statement is. */
+    /** Returns the reasons, such as triggers, for which no write to this table may be combined with the writes of other events. */
     public Stream<BatchRestriction> sharedStates() {
         List<BatchRestriction> found = new ArrayList<>();
         if (type.equals("SYSTEM VERSIONED")) {
-            // MariaDB may keep only one version of a row for each transaction
+            // MariaDB may keep only one version of a row for each transaction.
             found.add(new BatchRestriction(Need.OWN_TRANSACTION, "table " + name + " is system-versioned"));
         }
         triggers.forEach(trigger -> found.add(ownStatements("table " + name + " has the trigger " + trigger)));
@@ -87,7 +90,7 @@ public record CatalogTable(
         return found.stream();
     }
 
-    /** A default is judged like a statement. The server prints each use of a sequence as a call. */
+    /** A column default is harmless if it calls only batch-safe functions. That also excludes sequences, which the server prints as calls. */
     private static boolean hasHarmlessDefault(String line) {
         return DEFAULT.matcher(QUOTED.matcher(line).replaceAll("''"))
                 .results()
@@ -95,24 +98,24 @@ public record CatalogTable(
                 .allMatch(word -> HarmlessFunctions.contains(word.group()));
     }
 
-    /** Whether the catalog proves that a write does nothing but change the table's rows and follow its foreign keys. */
+    /** Returns whether the catalog proves that a write does nothing but change the table's rows and follow its foreign keys. */
     boolean isPlain() {
         return showsTriggers
                 && !definition.isEmpty()
                 && sharedStates().findAny().isEmpty();
     }
 
-    /** The columns that the server fills from the {@link #CLOCK}. */
+    /** Returns the columns that the server fills with the current time in fractions of a second. */
     Set<String> timedColumns() {
         return new TreeSet<>(columns(line -> CLOCK.matcher(line).find()));
     }
 
-    /** The columns that an INSERT without a list of columns fills, in order. */
+    /** Returns the columns that an INSERT without a list of columns fills, in order. */
     List<String> visibleColumns() {
         return columns(line -> !line.matches(".* invisible( .*|,)?"));
     }
 
-    /** Whether the server may give the column another value when the row is updated. */
+    /** Returns whether the server may change the column by itself when the row is updated, by ON UPDATE or because it is generated. */
     boolean changesOnUpdate(String column) {
         return columns(line -> line.contains(" on update ") || line.contains(" generated always "))
                 .contains(column);
@@ -127,7 +130,10 @@ public record CatalogTable(
                 .toList();
     }
 
-    /** The rows of one statement get one time, so a unique key with that time would take them for one row. */
+    /**
+     * Returns a restriction if a unique key or a generated column uses one of these timestamp columns. All rows of one statement get the
+     * same time, so such a key would treat them as one row.
+     */
     Optional<BatchRestriction> keyedTime(Set<String> timedColumns) {
         return timedColumns.stream()
                 .filter(column -> linesThatUse(column).anyMatch(line -> !isPlainIndex(line) && !isCheck(line)))
@@ -135,7 +141,7 @@ public record CatalogTable(
                 .map(column -> ownStatements("a key or a generated column of " + name + " has the time in " + column));
     }
 
-    /** The keys, constraints, partitions and definitions of columns that read this column, without the names of those columns. */
+    /** Returns the lines of the table's definition that refer to this column: keys, constraints, partitioning and the expressions of columns. */
     Stream<String> linesThatUse(String column) {
         return definition.stream()
                 .skip(1)
@@ -156,12 +162,12 @@ public record CatalogTable(
         return line.contains(" check (") && !line.contains(" generated always ");
     }
 
-    /** The table's name without its database and in lower case, so that two names that may mean one table are equal. */
+    /** Returns the table's name in lower case and without its database, so that two names that may mean the same table are equal. */
     String simpleName() {
         return name.parts().get(name.parts().size() - 1).toLowerCase(Locale.ROOT);
     }
 
-    /** The {@link #simpleName} of each table to which it has a foreign key. */
+    /** Returns the {@link #simpleName} of each table that this table references by a foreign key. */
     Set<String> parents() {
         return definition.stream()
                 .flatMap(line -> PARENT.matcher(line).results())

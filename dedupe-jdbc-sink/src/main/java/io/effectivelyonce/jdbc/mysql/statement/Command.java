@@ -3,8 +3,9 @@ package io.effectivelyonce.jdbc.mysql.statement;
 import java.util.function.IntConsumer;
 
 /**
- * SQL with its values: one execution of a statement, or several as the rows of one INSERT or as one summed UPDATE.
+ * A statement with its values written in. It stands for one execution, or for several that became one multi-row INSERT or one summed
+ * UPDATE.
  *
- * @param rows checks the number of rows that it has affected
+ * @param rows checks the number of rows that the statement has affected
  */
 record Command(MySqlStatement statement, String sql, IntConsumer rows) {}

@@ -14,12 +14,12 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 
-/** What an operand must be, going by the other operands and by what is expected of their result. */
+/** Derives the type that an operand must have from the other operands and from the type that is expected of the result. */
 final class ExpressionTypes {
     private static final MySqlType BIGINT = MySqlType.of("bigint");
     static final MySqlParameter COUNT = new MySqlParameter(BIGINT, Use.PASSED);
 
-    /** A product of fractions may well be whole. */
+    /** A factor may have a fraction even if the product goes into an integer column, because the product may still be whole. */
     static final MySqlParameter FACTOR = new MySqlParameter(DECIMAL, Use.DIRECT);
 
     private final StatementCatalog catalog;
@@ -30,7 +30,7 @@ final class ExpressionTypes {
         this.probe = probe;
     }
 
-    /** The values of a row or of a subquery; any other expression is its only one. */
+    /** Returns the values of a row constructor or the items of a subquery. Any other expression counts as a row of one value. */
     static List<Expression> columns(Expression row) {
         return MySqlSyntax.call(row)
                 .filter(call -> call.name().isEmpty() || call.name().equals("row"))
@@ -50,7 +50,10 @@ final class ExpressionTypes {
                 .orElse(MySqlParameter.UNKNOWN);
     }
 
-    /** For the operands of a test of equality. If no column or known function gives a type, the server is asked for that of an operand. */
+    /**
+     * Returns the type for the operands of an equality test. If no column or known function gives a type, the server is asked for the type
+     * of an operand.
+     */
     MySqlParameter equal(List<Expression> operands) throws SQLException {
         MySqlParameter known = compared(operands);
         List<Expression> others =
@@ -68,8 +71,8 @@ final class ExpressionTypes {
     }
 
     /**
-     * For a parameter that is itself an operand of a test of order. A number stays a number even if the other side is a text, because the
-     * text 10 is less than the text 9.
+     * Returns the type for a parameter that is compared by {@code <}, {@code >} or BETWEEN. A number stays a number even if the other side
+     * is a text, because the text 10 is less than the text 9.
      */
     MySqlParameter ordered(List<Expression> operands) throws SQLException {
         MySqlParameter equal = equal(operands);
@@ -79,19 +82,22 @@ final class ExpressionTypes {
         return probe.comparesTextsAsDoubles() ? MySqlParameter.AS_DOUBLE : MySqlParameter.UNKNOWN;
     }
 
-    /** An operand that is made only of parameters, literals and functions gets its type from the record. */
+    /** An operand that consists only of parameters, literals and functions has no type of its own, because its type depends on the record. */
     private static boolean hasOwnType(Expression operand) {
         return operand.tokens().stream().noneMatch(Token::isParameter)
                 || !operand.calls().containsAll(operand.names());
     }
 
-    /** For expressions of which one becomes the result. */
+    /** Returns the type for alternatives of which one becomes the result, such as the arguments of COALESCE. */
     MySqlParameter oneOf(List<Expression> results, MySqlParameter expected) {
         MySqlParameter compared = compared(results);
         return expected.isUnknown() && !compared.isUnknown() ? compared.through(Use.PASSED) : expected;
     }
 
-    /** For the arguments of GREATEST, LEAST and ABS. They are compared, and one that is out of range may not be the result. */
+    /**
+     * Returns the type for the arguments of GREATEST, LEAST and ABS. An argument may exceed the column's range, because it need not be the
+     * result.
+     */
     MySqlParameter extreme(List<Expression> arguments, MySqlParameter expected) {
         if (expected.use() == Use.EQUALS) {
             return compared(arguments).through(Use.PASSED);
@@ -108,14 +114,14 @@ final class ExpressionTypes {
         if (summands.stream().anyMatch(each -> each.has(0, "INTERVAL"))) {
             return MySqlFunctions.TIME;
         }
-        // a fraction is lost only where the sum goes
+        // The destination of the sum decides the type, because a fraction is lost only when the sum is stored.
         MySqlType type = expected.type().isNumber()
                 ? expected.type()
                 : firstType(summands).orElse(DECIMAL);
         return new MySqlParameter(ofAmount(type), expected.use() == Use.BRANCH ? Use.BRANCH : Use.DIRECT);
     }
 
-    /** An amount may be negative or larger than the column, but an integer column would round a fraction. */
+    /** An amount that is added to a column may be negative or exceed the column's range, but an integer column would round a fraction. */
     private static MySqlType ofAmount(MySqlType column) {
         return switch (column.family()) {
             case INTEGER -> BIGINT;
@@ -124,7 +130,10 @@ final class ExpressionTypes {
         };
     }
 
-    /** A value must not be cut to fit the column. Booleans and bits keep their type, and floats, which only equal a float. */
+    /**
+     * A value that is compared with a column must not be cut to fit that column, so it gets the widest type of the family. Booleans and
+     * bits keep their type, and so do floats, which equal only a float.
+     */
     private static MySqlType ofComparison(MySqlType column) {
         return switch (column.family()) {
             case INTEGER -> column.name().endsWith("int") && column.length() != 1 ? DECIMAL : column;

@@ -18,10 +18,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a statement can read and change, as far as its words and the catalog show it.
+ * The tables and the session state that a statement can read or change, as far as its text and the catalog show them.
  *
- * @param plain the statement if it names one table and has no subquery
- * @param tables the tables and views that it names; the first is the one that a plain statement changes
+ * @param plain the parsed statement if it names one table and has no subquery
+ * @param tables the tables and views that the statement names; the first is the one that a plain statement changes
  */
 record Footprint(StatementConfig config, Expression all, Optional<TableStatement> plain, List<CatalogTable> tables) {
 
@@ -34,15 +34,18 @@ record Footprint(StatementConfig config, Expression all, Optional<TableStatement
         return new Footprint(config, all, TableStatement.find(config.sql()).filter(any -> tables.size() == 1), tables);
     }
 
-    /** The table, if the statement is plain and the catalog proves that the table is too. */
+    /** Returns the statement's only table if the catalog proves that writing to that table has no side effects. */
     Optional<CatalogTable> plainTable() {
         return plain.map(any -> tables.get(0)).filter(CatalogTable::isPlain);
     }
 
-    /** What keeps all statements from being combined or moved, because this one may read or change more than its words show. */
+    /**
+     * Returns the reasons for which this statement may read or change more than its text shows. Any such reason keeps all statements from
+     * being combined or reordered.
+     */
     Stream<BatchRestriction> sharedStates() {
         List<BatchRestriction> found = new ArrayList<>();
-        // a full-text search finds only committed rows
+        // A full-text search finds only committed rows.
         if (all.calls().contains("against") || all.names().contains("innodb_trx")) {
             found.add(new BatchRestriction(Need.OWN_TRANSACTION, this + " reads what only a commit changes"));
         }
@@ -50,12 +53,12 @@ record Footprint(StatementConfig config, Expression all, Optional<TableStatement
         return Stream.concat(found.stream(), tables.stream().flatMap(CatalogTable::sharedStates));
     }
 
-    /** How the statement may use the state of the session or run code of the user, as the end of a sentence. */
+    /** Describes how the statement may use session state or run the user's stored code. The text is worded to follow the statement's name. */
     private Optional<String> unknownCode() {
         if (all.has(0, "CALL")) {
             return Optional.of("calls a procedure");
         }
-        // the name of an INSERT's table stands before a parenthesis too
+        // The target table of an INSERT is skipped, because its name also stands before a parenthesis.
         int first = all.has(0, "INSERT", "REPLACE") ? StatementCheck.afterTarget(all) : 0;
         for (int i = first; i < all.size(); i++) {
             Token token = all.tokens().get(i);
@@ -79,7 +82,7 @@ record Footprint(StatementConfig config, Expression all, Optional<TableStatement
                 .find();
     }
 
-    /** The names in a part of the statement, in lower case because the server ignores the case of columns. */
+    /** Returns the names in a part of the statement, in lower case because the server ignores the case of column names. */
     static Set<String> names(Expression part) {
         return part.names().stream().map(Footprint::folded).collect(Collectors.toSet());
     }

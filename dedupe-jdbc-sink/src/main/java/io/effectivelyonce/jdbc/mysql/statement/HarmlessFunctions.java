@@ -4,8 +4,8 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * The words before a parenthesis that neither run code of the user nor use the state of the session. The server takes its own function
- * even if a stored one has the same name.
+ * Lists the built-in functions and keywords that neither run the user's stored code nor use session state. The server calls its built-in
+ * function even if a stored function has the same name.
  */
 final class HarmlessFunctions {
     private static final Set<String> KEYWORDS = words("""
@@ -30,7 +30,7 @@ final class HarmlessFunctions {
         return Set.of(all.split("\\s+"));
     }
 
-    /** Whether the function is known to compute its result, and not to pass one of its arguments on. */
+    /** Returns whether the function is known to compute a new result, and never to return one of its arguments. */
     static boolean computes(String name) {
         return FUNCTIONS.contains(name) && !name.matches("elt|max|min");
     }

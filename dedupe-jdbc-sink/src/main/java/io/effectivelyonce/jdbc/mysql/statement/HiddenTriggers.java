@@ -12,7 +12,10 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Warns once of each table whose triggers the catalog may hide from the sink's user. Thread-safe. */
+/**
+ * Logs one warning for each table whose triggers the catalog may hide, because the sink's user lacks the grant TRIGGER. The class is
+ * thread-safe.
+ */
 public final class HiddenTriggers {
     private static final Logger LOG = LoggerFactory.getLogger(HiddenTriggers.class);
 

@@ -20,15 +20,16 @@ import java.util.Set;
 import java.util.StringJoiner;
 
 /**
- * Sends many commands in one message. The server runs them in order and stops at the first error, so that nothing runs after a deadlock has undone
- * the claims. It keeps only the last command's warnings, so SHOW WARNINGS follows each command that might only warn of a misread value.
+ * Sends many statements in one round trip. The server runs them in order and stops at the first error, so nothing runs after a deadlock has
+ * rolled back the claims. The server keeps only the last statement's warnings, so SHOW WARNINGS follows each statement for which an invalid
+ * value might be only a warning.
  */
 final class Messages {
 
-    /** Room for what a message adds to each command. */
+    /** This many bytes are reserved for the separator, the time limit and the SHOW WARNINGS that are added to each statement. */
     private static final int OVERHEAD = 80;
 
-    /** More would save nothing, and MySQL's time limit is for the whole message. */
+    /** More statements in one round trip would save no time, and MySQL applies one time limit to all of them together. */
     private static final int MOST_COMMANDS = 1_000;
 
     private final Connection connection;
@@ -44,7 +45,7 @@ final class Messages {
         this.mariaDb = MySqlSessions.isMariaDb(connection);
     }
 
-    /** Sends each command alone, which shows the one that failed. */
+    /** Sends each statement in a round trip of its own, so that an error names the statement that failed. */
     void sendEach(List<Command> commands) throws DatabaseException {
         for (Command command : commands) {
             packets.check(size(command));
@@ -74,7 +75,7 @@ final class Messages {
         return OVERHEAD + MySqlValues.sqlSize(command.sql());
     }
 
-    /** Whether the next statement of an event may ask for a ROW_COUNT() that SHOW WARNINGS would have replaced. */
+    /** Returns whether the next statement of an event may call ROW_COUNT(), whose value a SHOW WARNINGS between the two would overwrite. */
     private boolean needsCount(Command one, Command next) {
         return showsWarnings(one)
                 && next.statement().mayReadCount()
@@ -101,7 +102,7 @@ final class Messages {
     }
 
     private String text(List<Command> commands) throws SQLException {
-        // MariaDB's driver puts its time limit before the first command, and the limit ends with that
+        // MariaDB's driver applies its time limit only to the first statement, so each further statement needs its own.
         String limit =
                 mariaDb ? "SET STATEMENT max_statement_time=" + RunningStatements.seconds(connection) + " FOR " : "";
         StringJoiner text = new StringJoiner(";" + limit);
@@ -111,7 +112,7 @@ final class Messages {
         return text.toString();
     }
 
-    /** The driver asks for the warnings of the last command, if there are any. */
+    /** The last statement needs no SHOW WARNINGS, because the driver fetches its warnings. */
     private boolean isFollowedByWarnings(List<Command> commands, int index) {
         return index < commands.size() - 1 && showsWarnings(commands.get(index));
     }
@@ -120,7 +121,7 @@ final class Messages {
         boolean rows = message.execute(text);
         for (int i = 0; i < commands.size(); i++) {
             int affected = AffectedRows.of(message, rows);
-            // a procedure's own results end with a count
+            // The result sets of a procedure are skipped up to the update count that ends them.
             while (rows && commands.get(i).statement().isCall()) {
                 rows = message.getMoreResults();
             }

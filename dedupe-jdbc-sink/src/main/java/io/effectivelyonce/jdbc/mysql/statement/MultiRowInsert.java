@@ -8,7 +8,10 @@ import io.effectivelyonce.sql.Expression;
 import io.effectivelyonce.sql.Token;
 import java.util.List;
 
-/** An INSERT whose row of values can be repeated. The server handles the rows one after the other, each with its constraints. */
+/**
+ * An INSERT whose row of values can be repeated for many events. The server inserts the rows one after the other, and checks the
+ * constraints for each.
+ */
 record MultiRowInsert(String head, SqlTemplate row, String tail) {
     static MultiRowInsert of(TableStatement statement) throws NotCombinableException {
         TableStatement.Insert insert = statement.insert().orElseThrow();
@@ -24,7 +27,7 @@ record MultiRowInsert(String head, SqlTemplate row, String tail) {
                 new SqlTemplate(insert.onConflict()).with(List.of()));
     }
 
-    /** @param rows texts of {@link #row} */
+    /** Returns the INSERT for these rows, each of which is the template {@link #row} filled with the values of one event. */
     String sql(List<String> rows) {
         return head + String.join(",", rows) + tail;
     }

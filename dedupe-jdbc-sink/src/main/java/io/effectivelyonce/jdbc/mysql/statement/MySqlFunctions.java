@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What the server's own functions take and return, where it would otherwise convert a value silently. */
+/** Knows the argument and result types of those built-in functions for which the server would otherwise convert a value silently. */
 final class MySqlFunctions {
     static final MySqlType DECIMAL = MySqlType.of("decimal");
     static final MySqlType DATETIME = MySqlType.of("datetime(6)");
@@ -34,7 +34,7 @@ final class MySqlFunctions {
             concat concat_ws lcase left lower lpad ltrim repeat replace reverse right rpad rtrim substr substring substring_index trim ucase
             upper""");
 
-    /** The arguments of those functions that are whole numbers, as function:index. The server would round a fraction. */
+    /** These arguments, written as function:index, must be whole numbers. The server would round a fraction. */
     private static final Set<String> COUNTS = names("""
             adddate:1 elt:0 left:1 lpad:1 repeat:1 right:1 rpad:1 subdate:1 substr:1 substr:2 substring:1 substring:2 substring_index:2""");
 
@@ -42,7 +42,7 @@ final class MySqlFunctions {
     private static final Set<String> OF_DOCUMENTS =
             names("json_contains json_merge json_merge_patch json_merge_preserve json_overlaps");
 
-    /** They take a document, and then paths and values in turn. */
+    /** These functions take a JSON document, and then paths and values in turn. */
     private static final Set<String> CHANGE_JSON =
             names("json_array_append json_array_insert json_insert json_replace json_set");
 
@@ -52,7 +52,7 @@ final class MySqlFunctions {
         return Set.of(all.split("\\s+"));
     }
 
-    /** What a function does with its argument at this index; empty if the function isn't known. */
+    /** Returns the type that a function needs for its argument at this index, or nothing if the function isn't known. */
     static Optional<MySqlParameter> argument(String function, int index) {
         if (COUNTS.contains(function + ":" + index)) {
             return Optional.of(ExpressionTypes.COUNT);
@@ -83,7 +83,7 @@ final class MySqlFunctions {
         };
     }
 
-    /** The family of a function's result, as one of its types. */
+    /** Returns a type from the family of the function's result, or nothing if that family isn't known. */
     static Optional<MySqlType> result(String function) {
         if (RETURN_TIME.contains(function)) {
             return Optional.of(DATETIME);
@@ -91,7 +91,10 @@ final class MySqlFunctions {
         return OF_TEXT.contains(function) || function.equals("json_unquote") ? Optional.of(TEXT) : Optional.empty();
     }
 
-    /** The amount of an interval. Only seconds may have a fraction, and a unit of several parts takes a text. */
+    /**
+     * Returns the type for the amount of an INTERVAL. Only seconds may have a fraction, and a compound unit such as HOUR_MINUTE takes a
+     * text.
+     */
     static MySqlParameter amountOf(Expression unit) {
         if (unit.has(0, "MICROSECOND", "MINUTE", "HOUR", "DAY", "WEEK", "MONTH", "QUARTER", "YEAR")) {
             return ExpressionTypes.COUNT;
@@ -99,7 +102,11 @@ final class MySqlFunctions {
         return unit.has(0, "SECOND") ? NUMBER : MySqlParameter.UNKNOWN;
     }
 
-    /** @param target what follows AS in a CAST */
+    /**
+     * Returns the type for the operand of a CAST.
+     *
+     * @param target the tokens after AS
+     */
     static MySqlParameter cast(Expression target) {
         String declared = target.tokens().stream().map(Token::source).collect(Collectors.joining());
         return switch (target.isEmpty() ? "" : target.tokens().get(0).name()) {

@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** A configured statement on one connection. */
+/** One configured statement, prepared for one connection. It turns the statement's executions into SQL with literal values. */
 final class MySqlStatement {
     private final Connection connection;
     private final StatementConfig config;
@@ -63,23 +63,24 @@ final class MySqlStatement {
         return !ParameterTypes.of(connection, config.sql()).equals(types);
     }
 
-    /** A command for each run. */
+    /** Returns one SQL statement for each execution. */
     List<Command> singly(List<StatementRun> runs) {
         return runs.stream()
                 .map(run -> new Command(this, sql.with(literals(arguments(run))), config::checkRows))
                 .toList();
     }
 
-    /** As few commands as have the result of these adjacent runs. */
+    /** Returns the fewest SQL statements that have the same result as these consecutive executions. */
     List<Command> combined(List<StatementRun> runs, PacketLimit packets) throws SQLException {
         if (insert.isPresent()) {
             List<String> rows = runs.stream().map(this::row).toList();
-            // each row is inserted or the statement fails, so there is no number of rows to check
+            // Either every row is inserted or the statement fails, so the number of affected rows needs no check.
             return packets.split(rows, rows.size(), MySqlValues::sqlSize).stream()
                     .map(part -> new Command(this, insert.get().sql(part), affected -> {}))
                     .toList();
         }
-        // the executions of a sum find the same rows, so its count is that of each
+        // All executions in a sum match the same rows, so the sum's number of affected rows is also that of each
+        // execution.
         Optional<List<String>> sums = update.isPresent() && runs.size() > 2
                 ? update.get().summed(runs.stream().map(this::arguments).toList(), new Collations(connection, packets))
                 : Optional.empty();
@@ -97,7 +98,7 @@ final class MySqlStatement {
                 : insert.orElseThrow().row().with(literals(arguments(run)));
     }
 
-    /** See {@link Statements#preEncode}. */
+    /** Converts the execution's values to SQL in advance, as described at {@link Statements#preEncode}. */
     int preEncode(StatementRun run) {
         try {
             if (insert.isPresent()) {
@@ -106,7 +107,7 @@ final class MySqlStatement {
                 return row.length;
             }
         } catch (RecordException e) {
-            // the writer meets the same error, and rejects the record
+            // The error is ignored here, because the writer will meet it again and reject the record.
         }
         return 0;
     }
@@ -119,13 +120,14 @@ final class MySqlStatement {
         return config.sql().verb().equals("CALL");
     }
 
-    /** Whether the server turns a value that it can't read into an error, and not only into a warning. */
+    /** Returns whether the server reports a value that it can't convert as an error, and not only as a warning. */
     boolean isStrict(boolean mariaDb) {
-        // MariaDB only warns of the constants in a condition that it has evaluated while it planned the statement
+        // MariaDB only warns of an invalid constant in a condition if it has evaluated that constant while planning the
+        // statement.
         return mariaDb ? insert.isPresent() : config.sql().verb().matches("INSERT|REPLACE|UPDATE|DELETE");
     }
 
-    /** Whether a function, a procedure or a trigger of it may ask for the number of rows of the statement before it. */
+    /** Returns whether a routine or trigger that this statement runs might call ROW_COUNT() to read the previous statement's count. */
     boolean mayReadCount() {
         return runsUnknownCode;
     }
@@ -145,7 +147,7 @@ final class MySqlStatement {
         return literals;
     }
 
-    /** The value of each parameter. */
+    /** Returns the converted value of each parameter for one execution. */
     List<Object> arguments(StatementRun run) {
         List<Object> values = new ArrayList<>(types.size());
         for (int i = 0; i < types.size(); i++) {
@@ -160,7 +162,7 @@ final class MySqlStatement {
         return values;
     }
 
-    /** The parameters whose type the statement doesn't show. */
+    /** Returns the names of the parameters whose type can't be derived from the statement, separated by commas. */
     private String untyped() {
         return IntStream.range(0, types.size())
                 .filter(i -> types.get(i).isUnknown())
@@ -169,7 +171,10 @@ final class MySqlStatement {
                 .collect(Collectors.joining(", "));
     }
 
-    /** The statement in the message of a failure, with the remedy if the server may have misread a parameter. */
+    /**
+     * Returns the statement's name for an error message. If the server could not convert a value, the name includes advice to cast the
+     * untyped parameters.
+     */
     String nameFor(SQLException thrown) {
         return untyped().isEmpty()
                         || SqlStateClassifier.causeOf(DatabaseKind.MYSQL, thrown) != FailureCause.MISREAD_VALUE

@@ -29,9 +29,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The configured statements on one connection. Executions are combined or moved only as far as their words and the catalog prove that
- * harmless; all others get a statement each, in the order of events. JDBC batches aren't used: they hide warnings, and go on after a
- * deadlock has undone the claims.
+ * Runs the configured statements on one connection. Executions are combined or reordered only where the statements' text and the catalog
+ * prove that harmless. All other executions get a statement each, in the order of events. JDBC batches aren't used, because they hide
+ * warnings and go on after a deadlock has rolled back the claims.
  */
 public final class MySqlStatements implements Statements {
     private final Connection connection;
@@ -121,7 +121,8 @@ public final class MySqlStatements implements Statements {
         while (parts.hasNext()) {
             List<StatementRun> same = parts.next();
             MySqlStatement statement = statementOf(same.get(0));
-            // a hidden trigger of the next statement may ask for the LAST_INSERT_ID() of the last execution
+            // The last execution runs alone, because a hidden trigger of the next statement may read its
+            // LAST_INSERT_ID().
             int together = same.size() - (parts.hasNext() && !seesAllTriggers ? 1 : 0);
             try {
                 commands.addAll(statement.combined(same.subList(0, together), packets));
@@ -133,7 +134,7 @@ public final class MySqlStatements implements Statements {
         return commands;
     }
 
-    /** The sink has converted or refused the values by the types that it knew. */
+    /** Fails the attempt if a table was altered, because the values were converted or rejected according to the old column types. */
     private void demandUnaltered(List<StatementRun> runs) throws DatabaseException {
         if (altered(runs)) {
             throw DatabaseException.outdated("a statement's parameters have other types than before");
@@ -159,12 +160,12 @@ public final class MySqlStatements implements Statements {
             }
         } catch (SQLException e) {
             if (SqlStateClassifier.causeOf(DatabaseKind.MYSQL, e) == FailureCause.MISCONFIGURED) {
-                // a table is gone, and the next session says which
+                // A table has been dropped. The next session will report which one.
                 return false;
             }
             throw SqlStateClassifier.ofStatement(DatabaseKind.MYSQL, "looking for altered tables", e);
         }
-        // the definitions of the plain tables already show the types of their columns
+        // If all tables are plain, their unchanged definitions already prove that the parameter types are unchanged.
         return (seesAllTriggers && shared.isEmpty()) || !anyAltered(byPosition);
     }
 

@@ -4,11 +4,14 @@ import io.effectivelyonce.sql.Expression;
 import java.util.List;
 import java.util.Optional;
 
-/** Takes the parts of a statement apart, by the precedence of MySQL's operators. The server has accepted the statement. */
+/**
+ * Splits expressions into their operands, following the precedence of MySQL's operators. It assumes that the server has accepted the
+ * statement.
+ */
 final class MySqlSyntax {
     private static final String[] COMPARISON = {"=", "<", ">", "!"};
 
-    /** A function with its arguments; a pair of parentheses has no name. */
+    /** A function call with its arguments. A bare pair of parentheses is a call with an empty name. */
     record Call(String name, Expression inside) {
         List<Expression> arguments() {
             return inside.split(",");
@@ -23,7 +26,7 @@ final class MySqlSyntax {
                 at -> all.joinsByAnd(at) || all.has(at, "OR", "XOR") || (all.has(at, "&", "|") && isDoubled(all, at)));
     }
 
-    /** The operands of a comparison or of BETWEEN; one if it is neither. */
+    /** Returns the operands of a comparison or of BETWEEN. Any other expression is returned as the only operand. */
     static List<Expression> compared(Expression all) {
         return all
                 .split(at -> all.has(at, "BETWEEN", "AND")
@@ -34,7 +37,7 @@ final class MySqlSyntax {
                 .toList();
     }
 
-    /** Whether a comparison tests only for equality or inequality, as BETWEEN does if its limits are the same. */
+    /** Returns whether a comparison tests only for equality or inequality, as BETWEEN does if its limits are the same. */
     static boolean isEquality(Expression all) {
         List<Expression> operands = compared(all);
         if (operands.size() == 3 && operands.get(1).sameAs(operands.get(2))) {
@@ -47,7 +50,7 @@ final class MySqlSyntax {
         return signs.toString().matches("(<=>|<>|!=|=)+");
     }
 
-    /** The lexer makes a token of each sign, also of those in arrows and shifts. */
+    /** The characters {@code <} and {@code >} are tokens of their own, so those in JSON arrows and bit shifts must be excluded. */
     private static boolean compares(Expression all, int at) {
         boolean doubled = all.has(at, "<", ">") && isDoubled(all, at);
         return all.has(at, COMPARISON) && !doubled && !(all.has(at, ">") && all.has(at - 1, "-"));
@@ -58,7 +61,7 @@ final class MySqlSyntax {
         return all.has(at - 1, sign) || all.has(at + 1, sign);
     }
 
-    /** The operands of plus and minus. A sign has an empty one before it. */
+    /** Returns the operands of plus and minus. A leading sign produces an empty first operand. */
     static List<Expression> summands(Expression all) {
         return all.split(
                 at -> all.has(at, "+", "-") && !all.has(at + 1, ">") && !all.has(at - 1, "INTERVAL", "*", "/"));
@@ -68,7 +71,10 @@ final class MySqlSyntax {
         return all.split("*", "/", "%", "DIV", "MOD");
     }
 
-    /** The call, if the whole expression is one. The name is in lower case, unless a database qualifies it. */
+    /**
+     * Parses the expression as a function call if the whole expression is one. The name is in lower case, unless a database name qualifies
+     * it.
+     */
     static Optional<Call> call(Expression all) {
         int open = all.has(0, "(") ? 0 : all.has(1, ".") ? 3 : 1;
         if (!all.has(open, "(")
@@ -88,7 +94,7 @@ final class MySqlSyntax {
         return all.has(0, "SELECT", "WITH");
     }
 
-    /** The items of the first SELECT of a query, with their aliases. */
+    /** Returns the items of the first SELECT of a query, with their aliases. */
     static List<Expression> items(Expression query) {
         Expression rest = query.from(query.find("SELECT") + 1);
         rest = rest.from(rest.has(0, "DISTINCT", "ALL") ? 1 : 0);
@@ -96,7 +102,7 @@ final class MySqlSyntax {
                 .split(",");
     }
 
-    /** An item of a SELECT without its alias. */
+    /** Returns an item of a SELECT list without its alias. */
     static Expression unaliased(Expression item) {
         int last = item.size() - 1;
         if (item.has(last - 1, "AS")) {

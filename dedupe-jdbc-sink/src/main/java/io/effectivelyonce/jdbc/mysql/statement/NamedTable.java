@@ -9,16 +9,16 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A name at a place where a statement names tables. The catalog shows whether it is one.
+ * A name that stands where a statement names tables. It may also be a common table expression, which only the catalog can tell.
  *
- * @param alias the word after it, which may be an alias
+ * @param alias the word after the name, which may be an alias
  */
 record NamedTable(TableName name, String alias) {
-    /** The names in all clauses and subqueries, in order. */
+    /** Returns the table references in all clauses and subqueries of the statement, in order. */
     static List<NamedTable> in(Expression all) {
         List<NamedTable> tables = new ArrayList<>();
         int target = StatementCheck.afterVerb(all);
-        // for each depth of parentheses, whether a list of tables is open
+        // For each depth of parentheses, this records whether a comma at that depth is followed by another table.
         BitSet listing = new BitSet();
         int depth = 0;
         boolean expected = false;
@@ -46,7 +46,7 @@ record NamedTable(TableName name, String alias) {
         List<String> parts = Stream.of(first, last)
                 .distinct()
                 .map(all.tokens()::get)
-                // the case of a table's name matters
+                // Table names are case-sensitive, so a name without quotes is not folded to lower case.
                 .map(token -> Character.isJavaIdentifierStart(token.source().charAt(0)) ? token.source() : token.name())
                 .toList();
         int next = last + (all.has(last + 1, "AS") ? 2 : 1);

@@ -18,11 +18,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds the types of parameters, which the server doesn't report. Without them it would convert silently: the number 7 equals the text
- * 007, 1.5 is stored as 2, and a time loses its offset.
+ * Derives the types of a statement's parameters, which MySQL doesn't report. Without the types the server would convert values silently:
+ * the number 7 equals the text 007, 1.5 is stored as 2, and a time loses its offset.
  *
- * <p>Each part of the statement is visited with what is expected of it, from the column, comparison, routine or cast that takes it down to
- * the parameters. Where that way is lost, the parameter gets a use by which {@link MySqlParameter} sends a value safely or rejects it.
+ * <p>Each expression is visited with the type that its context expects. That type is passed from a column, comparison, routine or cast down
+ * to the parameters. If the type is lost on the way, {@link MySqlParameter} sends the value in a safe form or rejects the record.
  */
 final class ParameterTypes {
     private static final String[] CLAUSES = {
@@ -65,7 +65,7 @@ final class ParameterTypes {
     private final DerivedColumns derived;
     private final List<MySqlParameter> found;
 
-    /** The innermost WITH clause around the part that is being visited. */
+    /** This is the innermost WITH clause around the part that is being visited. */
     private Expression with = Expression.NONE;
 
     private ParameterTypes(Connection connection, Expression whole, int parameters) throws SQLException {
@@ -82,7 +82,7 @@ final class ParameterTypes {
         Expression all = sql.expression();
         ParameterTypes walk =
                 new ParameterTypes(connection, all, sql.parameters().size());
-        // The statement is visited twice, because it may use a subquery's columns before it defines them, or after.
+        // The statement is visited twice, because it may use a subquery's columns before or after it defines them.
         walk.statement(all);
         walk.statement(all);
         for (int i = 0; i < walk.found.size(); i++) {
@@ -131,7 +131,11 @@ final class ParameterTypes {
         }
     }
 
-    /** @param selected what is expected of the items of each SELECT */
+    /**
+     * Visits the clauses of a query or statement.
+     *
+     * @param selected the types that are expected of the items of each SELECT list
+     */
     private void clauses(Expression all, List<MySqlParameter> selected) throws SQLException {
         Expression outer = with;
         int verb = all.has(0, "WITH") ? all.find("SELECT", "UPDATE", "DELETE") : 0;
@@ -163,7 +167,8 @@ final class ParameterTypes {
         } else if (clause.has(0, "(")) {
             row(clause, selected);
         } else if (clause.has(0, "NATURAL")) {
-            // A natural join compares the columns that have the same name, and any name may be one of them.
+            // A natural join compares the columns that have the same name, and any column name in the statement may be
+            // one of those.
             for (int at = 0; at < whole.size(); at++) {
                 Expression name = whole.part(at, at + 1);
                 if (catalog.column(name).isPresent()) {
@@ -191,7 +196,7 @@ final class ParameterTypes {
     }
 
     private void items(List<Expression> items, List<MySqlParameter> selected, Part query) throws SQLException {
-        // A star stands for several columns, so the items after it are counted from the end.
+        // A star stands for several columns, so the items after the star are counted from the end.
         int shift = 0;
         for (int i = 0; i < items.size(); i++) {
             Expression item = items.get(i);
@@ -211,7 +216,7 @@ final class ParameterTypes {
         visit(value, ofAlias.orElse(expected).through(Use.PASSED));
     }
 
-    /** Values in parentheses, or a subquery. */
+    /** Visits a list of values in parentheses, or a subquery, with the type that is expected of each position. */
     private void row(Expression row, List<MySqlParameter> expected) throws SQLException {
         Optional<Call> call = MySqlSyntax.call(row);
         if (call.isEmpty()) {
@@ -306,7 +311,7 @@ final class ParameterTypes {
         }
     }
 
-    /** A name, a literal, or a form that isn't known, whose parentheses may hold known ones. */
+    /** Visits a name, a literal or an expression of unknown form. Parentheses inside an unknown form may still contain known forms. */
     private void other(Expression part, MySqlParameter expected) throws SQLException {
         if (part.size() == 1 || (part.size() == 3 && part.has(1, "."))) {
             derived.addUse(part.last().name(), expected);
@@ -323,7 +328,10 @@ final class ParameterTypes {
         }
     }
 
-    /** A test passes no value on, and the operators for bits round theirs. */
+    /**
+     * Returns the type for the operands of an unknown form. A predicate such as LIKE stores no operand, and bitwise operators round their
+     * operands.
+     */
     private static MySqlParameter insideOf(Expression form, MySqlParameter expected) {
         if (form.contains("COLLATE")) {
             return MySqlFunctions.STRING;
@@ -334,7 +342,11 @@ final class ParameterTypes {
         return form.contains("|", "&", "^") ? MySqlParameter.TOWARDS_INTEGER : expected.throughUnknownForm();
     }
 
-    /** @param parts the operand of CASE, which may be empty, then tests and results in turn, and then the result of ELSE, if there is one */
+    /**
+     * Visits the parts of a CASE expression.
+     *
+     * @param parts the operand of CASE, which may be empty, then tests and results in turn, and then the result of ELSE, if there is one
+     */
     private void branches(List<Expression> parts, MySqlParameter expected) throws SQLException {
         List<Expression> tests = new ArrayList<>();
         List<Expression> results = new ArrayList<>();
@@ -359,7 +371,8 @@ final class ParameterTypes {
             return;
         }
         if (call.name().matches("decode|decode_oracle") && arguments.size() > 2) {
-            // This is MariaDB's other spelling of CASE. With two arguments, DECODE decrypts.
+            // With more than two arguments, MariaDB's DECODE is another way to write CASE. With two arguments, it
+            // decrypts.
             branches(arguments, expected);
             return;
         }
@@ -402,21 +415,26 @@ final class ParameterTypes {
         return expected.becomesInteger() && !HarmlessFunctions.computes(call.name()) && probe.mayPassOnArgument(part);
     }
 
-    /** NULLIF tests its arguments for equality, and passes the first one on. */
+    /** NULLIF tests its arguments for equality, and returns the first one if they differ. */
     private void nullIf(Expression first, Expression last, MySqlParameter expected) throws SQLException {
         MySqlParameter equal = types.equal(List.of(first, last));
         MySqlParameter kept = types.oneOf(List.of(first, last), expected).through(Use.PASSED);
         if (last.isLiteral()) {
             kept = kept.except(last.tokens().get(0).source());
         } else if (equal.type().family() == MySqlType.Family.TEXT && kept.use() != Use.TOWARDS_JSON) {
-            // as beside a literal text, a number is sent as its digits
+            // The other argument is a text, so a number is sent as its digits, just as if that argument were a string
+            // literal.
             kept = kept.except("''");
         }
         visit(first, kept);
         visit(last, equal);
     }
 
-    /** @param otherwise what is expected of an argument whose type is neither known nor declared */
+    /**
+     * Visits the arguments of a function or procedure.
+     *
+     * @param otherwise the type that is expected of an argument whose type is neither known nor declared
+     */
     private void routine(Call call, boolean procedure, MySqlParameter otherwise) throws SQLException {
         List<Expression> arguments = call.arguments();
         for (int i = 0; i < arguments.size(); i++) {

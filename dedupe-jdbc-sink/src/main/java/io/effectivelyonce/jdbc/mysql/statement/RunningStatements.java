@@ -8,11 +8,11 @@ import java.sql.Statement;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Executes statements so that they end: after a time limit, or when another thread cancels them. Thread-safe. */
+/** Executes statements with a time limit, and lets another thread cancel them. The class is thread-safe. */
 public final class RunningStatements {
     private final Map<Connection, Statement> running = new ConcurrentHashMap<>();
 
-    /** Returns the number of rows that the statement has affected or returned. */
+    /** Executes one statement, and returns the number of rows that it has affected or returned. */
     int execute(Connection connection, String sql) throws SQLException {
         return run(connection, sql, (statement, text) -> {
             int affected = AffectedRows.of(statement, statement.execute(text));
@@ -21,7 +21,7 @@ public final class RunningStatements {
         });
     }
 
-    /** Executes a text that contains its values, and counts its rows. */
+    /** Executes SQL that already contains its values, and returns the number of affected rows. */
     public interface Execution {
         int of(Statement statement, String text) throws SQLException;
     }
@@ -37,7 +37,10 @@ public final class RunningStatements {
         }
     }
 
-    /** Two thirds of the socket timeout, so that the server ends a statement and frees its locks before the sink gives up. */
+    /**
+     * Returns a statement timeout of two thirds of the socket timeout, so that the server ends a statement and frees its locks before the
+     * sink gives up.
+     */
     static int seconds(Connection connection) throws SQLException {
         return connection.getNetworkTimeout() / 1_500;
     }

@@ -6,25 +6,29 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** A part of a statement that is cut at its parameters, so that each execution only has to insert its literals. */
+/** A piece of SQL that is split at its parameters in advance, so that each execution only has to insert its literals. */
 final class SqlTemplate {
-    /** The text before each gap, and at the end the text after the last. */
+    /** This list has the SQL before each parameter, and then the SQL after the last parameter. */
     private final List<String> texts = new ArrayList<>();
 
-    /** For each gap the index of its argument. */
+    /** This list has the index of the literal that fills each gap between two pieces of SQL. */
     private final List<Integer> arguments = new ArrayList<>();
 
     SqlTemplate(Expression part) {
         this(part, Set.of(), -1);
     }
 
-    /** @param multiplied integers of the statement that are multiplied by the argument with the index {@code factor} */
+    /**
+     * Creates a template for a summed UPDATE.
+     *
+     * @param multiplied the integer literals that are to be multiplied by the argument with the index {@code factor}
+     */
     SqlTemplate(Expression part, Set<Token> multiplied, int factor) {
         StringBuilder text = new StringBuilder();
         for (Token token : part.tokens()) {
             text.append(token.gap());
             if (token.isParameter()) {
-                // a literal must not become part of the word before it
+                // A space keeps the literal from becoming part of the preceding word.
                 boolean afterWord = !text.isEmpty() && Character.isLetterOrDigit(text.charAt(text.length() - 1));
                 cut(text.append(afterWord ? " " : ""), token.parameter());
             } else if (multiplied.contains(token)) {
@@ -43,7 +47,7 @@ final class SqlTemplate {
         text.setLength(0);
     }
 
-    /** The text with one literal for each of the statement's parameters. */
+    /** Returns the SQL with each parameter replaced by the literal that has the parameter's index. */
     String with(List<String> literals) {
         StringBuilder sql = new StringBuilder(texts.get(0));
         for (int i = 0; i < arguments.size(); i++) {
@@ -52,7 +56,7 @@ final class SqlTemplate {
         return sql.toString();
     }
 
-    /** The text with the same literal or placeholder for all parameters. */
+    /** Returns the SQL with every parameter replaced by the same literal or placeholder. */
     String withAll(String literal) {
         return String.join(literal, texts);
     }

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** The types of the columns and of the routines' parameters that a statement names. */
+/** Looks up the declared types of the columns and routine parameters that one statement refers to. */
 final class StatementCatalog {
     private static final String PARAMETERS = "SELECT dtd_identifier FROM information_schema.parameters"
             + " WHERE specific_schema = coalesce(?, database()) AND specific_name = ? AND routine_type = ?"
@@ -35,7 +35,10 @@ final class StatementCatalog {
         }
     }
 
-    /** The type, if the expression is a column. A name that several tables have must have one family. */
+    /**
+     * Returns the column's type if the expression is a column. If several tables have a column of that name, their types must be of one
+     * family.
+     */
     Optional<MySqlType> column(Expression name) {
         int last = name.size() - 1;
         if (!(last == 0 || (last % 2 == 0 && last <= 4 && name.has(1, ".") && name.has(last - 1, ".")))
@@ -43,7 +46,8 @@ final class StatementCatalog {
             return Optional.empty();
         }
         String qualifier = last == 0 ? "" : name.tokens().get(last - 2).name();
-        // any other qualifier is that of a subquery, or of the new row of an upsert
+        // A qualifier that names no table belongs to a subquery or to the new row of an upsert, so all tables are
+        // searched.
         boolean ofTable = tables.keySet().stream().anyMatch(table -> table.isCalled(qualifier));
         List<MySqlType> candidates = tables.entrySet().stream()
                 .filter(table -> last == 0 || !ofTable || table.getKey().isCalled(qualifier))
@@ -55,7 +59,10 @@ final class StatementCatalog {
                 : Optional.empty();
     }
 
-    /** The type of a column that is assigned to. A subquery's table may have a column of that name too. */
+    /**
+     * Returns the type of the column that an assignment sets. The target table comes first, because a subquery's table may have a column of
+     * the same name.
+     */
     MySqlType assigned(Expression name) {
         return tables.values().stream()
                 .limit(beginsWithTarget && name.size() == 1 ? 1 : 0)
@@ -66,7 +73,7 @@ final class StatementCatalog {
                 .orElse(MySqlType.UNKNOWN);
     }
 
-    /** The types of these columns of the table that an INSERT names; without names, of all that it fills. */
+    /** Returns the types of these columns of the INSERT's table. For an empty list, returns the types of all visible columns. */
     List<MySqlType> inserted(List<String> columns) throws SQLException {
         NamedTable table = tables.keySet().iterator().next();
         List<String> names = columns.isEmpty() ? visibleColumns(table.name()) : columns;
@@ -83,14 +90,14 @@ final class StatementCatalog {
                         .toList();
     }
 
-    /** Returns each table of the statement as an entry of a FROM clause in which the expression's columns may be found. */
+    /** Returns each table of the statement as an entry of a FROM clause, with the alias that the expression uses for it. */
     List<String> tablesFor(Expression expression) {
         return tables.keySet().stream()
                 .map(table -> table.name().sql() + " " + aliasIn(expression, table))
                 .toList();
     }
 
-    /** The table's alias as the expression spells it; empty if it doesn't use it. */
+    /** Returns the table's alias as the expression spells it, or an empty text if the expression doesn't use the alias. */
     private static String aliasIn(Expression expression, NamedTable table) {
         return IntStream.range(0, expression.size())
                 .filter(i -> expression.has(i + 1, "."))
@@ -105,7 +112,10 @@ final class StatementCatalog {
         return !HarmlessFunctions.contains(name) && !signature(name, "FUNCTION").isEmpty();
     }
 
-    /** Returns the parameter types of a stored routine, or none if there is no such routine. Whoever may execute it can see them. */
+    /**
+     * Returns the parameter types of a stored routine, or none if there is no such routine. A user who may execute the routine can read
+     * them.
+     */
     List<MySqlType> parameters(String routine, boolean procedure) throws SQLException {
         return procedure
                 ? signature(routine, "PROCEDURE")

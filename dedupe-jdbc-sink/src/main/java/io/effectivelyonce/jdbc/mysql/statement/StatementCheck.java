@@ -11,13 +11,13 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds what keeps a statement from running with the guarantees. */
+/** Checks that a configured statement can run on MySQL or MariaDB without breaking the sink's guarantees. */
 public final class StatementCheck {
     private static final String[] BEFORE_TABLE = {"LOW_PRIORITY", "HIGH_PRIORITY", "DELAYED", "QUICK", "INTO", "FROM"};
 
     private StatementCheck() {}
 
-    /** The problem and its remedy. Throws if the server refuses the statement. */
+    /** Returns an error message with its remedy if the statement is unsafe. Throws an SQLException if the server refuses the statement. */
     public static Optional<String> problem(Connection connection, StatementConfig statement) throws SQLException {
         Expression all = statement.sql().expression();
         if (all.has(afterVerb(all), "IGNORE")) {
@@ -51,7 +51,7 @@ public final class StatementCheck {
         return Optional.empty();
     }
 
-    /** The first table that a statement changes, if it names one. */
+    /** Returns the first table that a statement changes, or nothing for a SELECT or a CALL. */
     public static Optional<TableName> target(ParsedSql sql) {
         Expression all = sql.expression();
         int at = afterVerb(all);
@@ -63,7 +63,7 @@ public final class StatementCheck {
         return Optional.of(NamedTable.at(all, at).name());
     }
 
-    /** The index after the name of the table that an INSERT fills. */
+    /** Returns the index of the token after the name of the INSERT's table. */
     static int afterTarget(Expression all) {
         int at = afterVerb(all);
         return at + (all.has(at + 1, ".") ? 3 : 1);

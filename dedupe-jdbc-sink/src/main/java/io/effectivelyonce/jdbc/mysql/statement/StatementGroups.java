@@ -10,11 +10,12 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Divides statements into groups that can't affect each other. A batch may then run one group after the other, each in the order of
- * events, so that the executions of a statement become adjacent and can be combined. This holds only if there is no shared state.
+ * Divides the configured statements into groups that can't affect each other. A batch may then run one group after the other, each in the
+ * order of events, so that the executions of a statement become adjacent and can be combined. The groups are valid only if no statement has
+ * hidden side effects.
  */
 final class StatementGroups {
-    /** For the position of each statement, the position of the first statement in its group. */
+    /** This array maps each statement's position to the position of the first statement in its group. */
     private final int[] groups;
 
     StatementGroups(List<Footprint> statements) {
@@ -43,7 +44,10 @@ final class StatementGroups {
                 || (mayCascade(one) && (mayCascade(other) || !parents.isEmpty()));
     }
 
-    /** The catalog may hide the foreign keys that lead from a removed or changed key to the rows of other tables. */
+    /**
+     * Returns whether the statement may delete or change a key. That may cascade to other tables, through foreign keys that the catalog
+     * hides from this user.
+     */
     private static boolean mayCascade(Footprint footprint) {
         TableStatement statement = footprint.plain().orElseThrow();
         CatalogTable table = footprint.plainTable().orElseThrow();
@@ -56,7 +60,7 @@ final class StatementGroups {
                         .anyMatch(line -> !CatalogTable.isCheck(line));
     }
 
-    /** Whether the statement may take turns with another. */
+    /** Returns whether the statement's group contains other statements, whose executions alternate with its own. */
     boolean isShared(int position) {
         return Arrays.stream(groups).filter(group -> group == groups[position]).count() > 1;
     }

@@ -10,11 +10,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
-/** The executions that share a statement get one time from the clock. That is harmless only where the time is merely stored. */
+/**
+ * Checks whether combined executions may all get the same value from {@code now(6)}. That is harmless only if the time is merely stored,
+ * and no key or statement reads it.
+ */
 final class StoredTimes {
     private StoredTimes() {}
 
-    /** What could notice that several rows have the same time. */
+    /** Returns a restriction if a key, a trigger or a statement could notice that several rows have the same time. */
     static Optional<BatchRestriction> noticed(List<Footprint> statements) {
         for (Footprint writer : statements) {
             Optional<BatchRestriction> found = writer.plain().flatMap(plain -> noticed(writer, plain, statements));
@@ -76,7 +79,10 @@ final class StoredTimes {
         return read.stream().anyMatch(each -> Footprint.names(each).contains(column));
     }
 
-    /** Whether an upsert only takes over what it would have inserted, as {@code VALUES(at)} and {@code new.at} do. */
+    /**
+     * Returns whether an upsert's assignment only copies the value that would have been inserted, as {@code VALUES(at)} and {@code new.at}
+     * do.
+     */
     private static boolean isCopy(Expression value) {
         return (value.size() == 4 && value.has(0, "VALUES", "VALUE")) || (value.size() == 3 && value.has(1, "."));
     }

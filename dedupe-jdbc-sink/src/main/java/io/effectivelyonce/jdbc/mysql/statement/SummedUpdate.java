@@ -27,12 +27,18 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** An UPDATE that adds amounts to the columns of a plain table, so that its executions on a row can be replaced by {@link IncrementSums}. */
+/**
+ * An UPDATE that adds amounts to the columns of a table without triggers, so that its executions on one row can be replaced by sums.
+ * {@link IncrementSums} computes the sums.
+ */
 final class SummedUpdate {
     private static final String OPERAND = "(`[^`]+`|-?[0-9.]+)";
     private static final String LIMIT = OPERAND + " [<>]=? " + OPERAND;
 
-    /** A check, without its parentheses, that accepts every value between two that it accepts. */
+    /**
+     * Matches a CHECK constraint, without its parentheses, that only sets limits. Such a constraint accepts every value between two values
+     * that it accepts.
+     */
     private static final Pattern LIMITS = Pattern.compile(".* check " + LIMIT + "( and " + LIMIT + ")*,?");
 
     private final TableStatement statement;
@@ -40,15 +46,21 @@ final class SummedUpdate {
     private final Map<String, MySqlType> columns;
     private final Set<String> changed;
 
-    /** MariaDB can add a check without testing the rows, so a sum might lift a row over a limit that its first amounts don't reach. */
+    /**
+     * This is false for MariaDB, which can add a CHECK without testing existing rows. A sum might then lift such a row over a limit that
+     * the first amount alone would have violated.
+     */
     private final boolean rowsFulfilChecks;
 
-    /** For each parameter the decimal places that an amount may have; -1 if it is no amount. */
+    /** This array has the number of decimal places that each parameter may have as an amount, or -1 if the parameter is not an amount. */
     private final int[] scales;
 
     private final Set<Token> constants = new HashSet<>();
 
-    /** The type of the column that each parameter of the key equals. Executions with different keys change different rows. */
+    /**
+     * This map has the column type for each parameter that selects the row. Executions that differ in these parameters change different
+     * rows.
+     */
     private final Map<Integer, MySqlType> key = new TreeMap<>();
 
     private final SqlTemplate sql;
@@ -77,7 +89,7 @@ final class SummedUpdate {
         this.sql = new SqlTemplate(statement.all(), constants, scales.length);
     }
 
-    /** Whether the statement is an UPDATE that adds to a column. */
+    /** Returns whether the statement is an UPDATE that adds to a column. */
     static boolean adds(TableStatement statement) {
         return statement.insert().isEmpty()
                 && statement.assignments().keySet().stream()
@@ -98,7 +110,7 @@ final class SummedUpdate {
                 "its WHERE may depend on earlier executions");
     }
 
-    /** A column with ON UPDATE changes too. */
+    /** Returns whether the expression reads a column that the statement changes, including columns with ON UPDATE. */
     private boolean readsChanged(Expression part) {
         return Footprint.names(part).stream().anyMatch(name -> changed.contains(name) || table.changesOnUpdate(name));
     }
@@ -139,15 +151,16 @@ final class SummedUpdate {
                 || (type.isNumber() && type.name().endsWith("int"));
     }
 
-    /** Whether {@link #comparable} can tell which values the server takes for equal. */
+    /** Returns whether {@link #comparable} can tell which values of this type the server treats as equal. */
     private static boolean hasOneSpelling(MySqlType type) {
         return isExactNumber(type) || type.family() == MySqlType.Family.TEXT || type.family() == MySqlType.Family.BYTES;
     }
 
     /**
-     * The statements that replace these executions, sorted by key so that tasks lock rows in one order. Empty if an amount can't be summed.
+     * Returns the summed statements that replace these executions, or nothing if an amount can't be summed. They are sorted by key, so that
+     * all tasks lock rows in the same order.
      *
-     * @param rows the values of each execution
+     * @param rows the parameter values of each execution
      */
     Optional<List<String>> summed(List<List<Object>> rows, Collations collations) throws SQLException {
         List<List<String>> literals =
@@ -167,7 +180,7 @@ final class SummedUpdate {
                 .map(sums -> KeySort.sorted(sums, keyOf).stream().map(sql::with).toList());
     }
 
-    /** For the literal of each value, a text that is equal for the values that match the same rows. */
+    /** Maps the literal of each key value to a normal form. Values that match the same rows get the same normal form. */
     private static Map<String, String> comparable(Map<String, Object> values, MySqlType type, Collations collations)
             throws SQLException {
         Map<String, String> texts = collations.comparable(

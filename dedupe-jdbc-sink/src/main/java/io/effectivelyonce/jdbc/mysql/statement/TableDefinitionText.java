@@ -10,13 +10,19 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.regex.Pattern;
 
-/** Reads the result of SHOW CREATE TABLE. The server refuses it to a user who has grants only on columns, who gets an empty text. */
+/**
+ * Reads the result of SHOW CREATE TABLE. For a user who has grants only on columns the server refuses that statement, and the result is an
+ * empty text.
+ */
 public final class TableDefinitionText {
     private static final Pattern NEXT_NUMBER = Pattern.compile(" AUTO_INCREMENT=\\d+");
 
     private TableDefinitionText() {}
 
-    /** Modes such as ANSI change the quotes and leave out attributes. The session keeps them for the user's statements. */
+    /**
+     * Reads the definition in a plain SQL mode, because modes such as ANSI change the quotes and leave out attributes. The session's mode
+     * is restored afterwards for the user's statements.
+     */
     public static String full(Connection connection, TableName table) throws SQLException {
         Sql.run(
                 connection,
@@ -28,7 +34,7 @@ public final class TableDefinitionText {
         }
     }
 
-    /** A text that changes when the table is altered, or gains or loses a trigger. */
+    /** Returns a text that changes when the table is altered, or gains or loses a trigger. */
     public static String version(Connection connection, TableName table) throws SQLException {
         return NEXT_NUMBER.matcher(shown(connection, table)).replaceAll("") + MySqlCatalog.triggers(connection, table);
     }

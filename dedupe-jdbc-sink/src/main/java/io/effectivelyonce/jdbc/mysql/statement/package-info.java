@@ -1,2 +1,2 @@
-/** Runs the configured statements in MySQL and MariaDB. */
+/** Runs the configured statements on MySQL and MariaDB. */
 package io.effectivelyonce.jdbc.mysql.statement;

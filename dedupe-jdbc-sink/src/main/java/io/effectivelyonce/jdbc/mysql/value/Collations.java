@@ -9,14 +9,14 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 
-/** Asks the server which texts a column takes for equal, as it does {@code Abc} and {@code abc} by default. */
+/** Asks the server which texts are equal in a column's collation. By default, {@code Abc} and {@code abc} are. */
 public record Collations(Connection connection, PacketLimit packets) {
     private static final int MOST_VALUES = 500;
 
-    /** Room for the functions around a value. */
+    /** This many bytes are reserved for the function calls around each value in the query. */
     private static final int EXPRESSION = 300;
 
-    /** Whether the column tells all texts apart. */
+    /** Returns whether two different texts are always different values in the column, which is not so if it ignores case or trailing spaces. */
     public static boolean isExact(MySqlType type) {
         return type.family() != MySqlType.Family.TEXT
                 || (!pads(type) && type.collation().endsWith("_bin"));
@@ -26,7 +26,10 @@ public record Collations(Connection connection, PacketLimit packets) {
         return !type.collation().contains("nopad") && !type.collation().contains("_0900_");
     }
 
-    /** For each text a form that is equal for those that are equal in the column. Deleted rows' versions are stored under these forms. */
+    /**
+     * Maps each text to a normal form that is the same for all texts that the column treats as equal. The versions of deleted rows are
+     * stored under these forms.
+     */
     public Map<String, String> comparable(Collection<String> texts, MySqlType type) throws SQLException {
         Map<String, String> forms = new HashMap<>();
         texts.forEach(text -> forms.put(text, pads(type) ? MySqlValues.withoutPadding(text) : text));
@@ -34,7 +37,7 @@ public record Collations(Connection connection, PacketLimit packets) {
             return forms;
         }
         String weight = "WEIGHT_STRING(CONVERT(%s USING " + type.charset() + ") COLLATE " + type.collation() + ")";
-        // other characters may weigh as much as a space
+        // The padding is trimmed from the weights, because other characters may have the same weight as a space.
         String trim = pads(type) ? "TRIM(TRAILING " + weight.formatted("' '") + " FROM " : "(";
         String item = trim + weight.formatted("?") + ") AS w";
         for (List<String> part :

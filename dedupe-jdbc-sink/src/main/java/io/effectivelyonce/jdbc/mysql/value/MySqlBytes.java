@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.apache.kafka.connect.data.Struct;
 
-/** Encodes values for columns of bytes, vectors and geometries. */
+/** Encodes values for binary, vector and geometry columns. */
 final class MySqlBytes {
     static final Pattern UUID_TEXT = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
     private static final int UUID_BYTES = 16;
@@ -37,7 +37,7 @@ final class MySqlBytes {
         }
         byte[] bytes = ConnectValues.bytes(value);
         boolean fits = switch (type.name()) {
-            // the server would append zeros
+            // The server would pad a shorter value with zero bytes.
             case "binary" -> bytes.length == type.length();
             case "varbinary" -> bytes.length <= type.length();
             default -> bytes.length <= type.capacity();
@@ -54,7 +54,7 @@ final class MySqlBytes {
                 && UUID_TEXT.matcher(text).matches();
     }
 
-    /** The server's own format: the spatial reference id, and then well-known binary. */
+    /** Returns the geometry in the server's internal format: the spatial reference id, followed by well-known binary. */
     private static byte[] geometry(byte[] wkb, Object srid) {
         return ByteBuffer.allocate(Integer.BYTES + wkb.length)
                 .order(ByteOrder.LITTLE_ENDIAN)

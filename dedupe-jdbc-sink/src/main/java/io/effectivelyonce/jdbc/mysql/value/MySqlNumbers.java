@@ -11,12 +11,15 @@ import java.util.BitSet;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/** Encodes values for columns of numbers. Ranges are checked here, because the server doesn't check those of a key that it looks for. */
+/**
+ * Encodes values for numeric columns. Ranges are checked here, because the server doesn't check the range of a key that it only searches
+ * for.
+ */
 final class MySqlNumbers {
     private static final int MOST_DIGITS = 65;
     private static final int MOST_PLACES = 30;
 
-    /** Calculating with more digits or a larger exponent could take minutes, and no column holds them. */
+    /** Calculating with more digits or a larger exponent could take minutes, and no column holds such a number. */
     private static final int LIMIT = 1_000;
 
     private static final Pattern LEADING_ZERO = Pattern.compile("-?0\\d");
@@ -113,7 +116,7 @@ final class MySqlNumbers {
         return whole.toPlainString();
     }
 
-    /** The server would add a century to a year of two digits. */
+    /** A two-digit year is refused, because the server would add a century to it. */
     private static boolean isYear(int year) {
         return year == 0 || (year >= 1901 && year <= 2155);
     }
@@ -129,11 +132,12 @@ final class MySqlNumbers {
         if (kept.compareTo(number) != 0) {
             warnings.accept(type.lossOfDigits());
         }
-        // without a column, the places of 1.50 may become part of a text
+        // If no column limits the scale, trailing zeros as in 1.50 are kept, because the number may become part of a
+        // text.
         return type.length() < 0 && number.scale() <= places && number.precision() <= MOST_DIGITS ? number : kept;
     }
 
-    /** A float is sent as the double that it equals, because that is what the server compares. */
+    /** A value for a float column is sent as the double that the stored float equals, because the server compares floats as doubles. */
     private static String floating(BigDecimal number, MySqlType type, Consumer<String> warnings) {
         boolean single = type.name().equals("float");
         double kept = single ? number.floatValue() : number.doubleValue();

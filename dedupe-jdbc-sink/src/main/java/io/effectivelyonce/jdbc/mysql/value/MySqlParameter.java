@@ -12,13 +12,13 @@ import java.util.function.Supplier;
 import org.apache.kafka.connect.data.Struct;
 
 /**
- * What a statement does with a parameter, and so how values are bound to it.
+ * Describes how a statement uses one parameter, and converts record values accordingly.
  *
  * @param type the type that the value is stored as, compared with or converted to
  * @param placeholder the literal in {@code NULLIF(:name, literal)}, as it is written; empty if there is none
  */
 public record MySqlParameter(MySqlType type, Use use, String placeholder) {
-    /** Nothing is known, so the record's type applies. */
+    /** Nothing is known about the parameter's use, so the value is sent in the type that it has in the record. */
     public static final MySqlParameter UNKNOWN = new MySqlParameter(MySqlType.UNKNOWN, Use.DIRECT);
 
     public static final MySqlParameter TOWARDS_INTEGER = new MySqlParameter(MySqlType.UNKNOWN, Use.TOWARDS_INTEGER);
@@ -28,32 +28,41 @@ public record MySqlParameter(MySqlType type, Use use, String placeholder) {
     private static final MySqlType JSON = MySqlType.of("json");
     private static final MySqlType DATETIME = MySqlType.of("datetime(6)");
 
-    /** No column of numbers or times takes this text, so the server refuses the record if it gets as far as using it. */
+    /** No numeric or time column accepts this text, so the server refuses the record if it takes the branch that uses the value. */
     private static final String UNFIT = "a value that does not fit its column";
 
-    /** How the value gets to its type. */
+    /** Says how the parameter's value reaches its column, comparison or function. */
     public enum Use {
-        /** It is stored in a column, or compared with one. */
+        /** The value is stored in a column, or compared with a column. */
         DIRECT,
-        /** Through a function, a routine or a cast, which may turn text into bytes or the other way round. */
+        /** The value passes through a function, a routine or a cast, which may turn text into bytes or bytes into text. */
         PASSED,
-        /** Through a branch of IF or CASE, which the server may not take. */
+        /** The value passes through a branch of IF or CASE, which the server may not take. */
         BRANCH,
-        /** A function reads it as a time. The user has chosen that, so other values than ISO 8601 are left to the server. */
+        /** The value is read as a time. The sink converts texts in ISO 8601, and leaves all other values to the server. */
         TIME,
-        /** It becomes a member or an element of JSON. */
+        /** The value becomes a member of a JSON object or an element of a JSON array. */
         JSON_VALUE,
-        /** It does so through a function, whose result the server takes for a number or a text. */
+        /** The value goes into JSON through another function, whose result the server treats as a number or a text. */
         TOWARDS_JSON,
-        /** It is tested for equality with an expression that is no column. The type is that of the expression, if the server told it. */
+        /**
+         * The value is tested for equality with an expression that is not a column. The type is that of the expression, if the server has
+         * reported it.
+         */
         EQUALS,
-        /** It is tested for order with what may be a text. If it is a number, the server turns both into doubles. */
+        /**
+         * The value is compared by {@code <} or {@code >} with an expression that may be a text. If the value is a number, the server turns
+         * both into doubles.
+         */
         AS_DOUBLE,
-        /** It may become an integer in a way that the sink can't follow. */
+        /** The value may be rounded to an integer by an expression that the sink can't analyse. */
         TOWARDS_INTEGER
     }
 
-    /** JSON text, which the statement must parse where it has the parameter. SQL has no boolean, and would quote a document. */
+    /**
+     * JSON text that the statement must parse in the parameter's place. As a plain literal, a boolean would become a number and a document
+     * would become a string.
+     */
     public record Json(String text) {
         @Override
         public String toString() {
@@ -65,7 +74,7 @@ public record MySqlParameter(MySqlType type, Use use, String placeholder) {
         this(type, use, "");
     }
 
-    /** The same for an argument that a function may return as its result. */
+    /** Returns the description for an argument of a function that may return that argument as its result. */
     public MySqlParameter through(Use way) {
         return new MySqlParameter(
                 type,
@@ -89,7 +98,7 @@ public record MySqlParameter(MySqlType type, Use use, String placeholder) {
         return type.name().isEmpty() && use != Use.JSON_VALUE && use != Use.TOWARDS_JSON;
     }
 
-    /** What is left of this expectation for the parts of an expression whose form the sink doesn't know. */
+    /** Returns the description for the operands of an expression of unknown form. Only the danger of rounding to an integer carries over. */
     public MySqlParameter throughUnknownForm() {
         return becomesInteger() ? TOWARDS_INTEGER : UNKNOWN;
     }
@@ -103,13 +112,13 @@ public record MySqlParameter(MySqlType type, Use use, String placeholder) {
         return type.name().isEmpty() && (use == Use.DIRECT || use == Use.PASSED || use == Use.BRANCH);
     }
 
-    /** The record's timestamp, which Connect provides in milliseconds, in the form that this parameter needs. */
+    /** Converts the record's timestamp, which Connect provides in milliseconds, to a time or a number, as this parameter needs it. */
     public SelectedValue timestamp(SelectedValue millis) {
         return MySqlValues.timestamp(millis, use == Use.DIRECT || type.isNumber() ? type : MySqlType.UNKNOWN);
     }
 
     /**
-     * The value for a literal, or {@link Json}.
+     * Converts a record's value to the object from which its SQL literal is written, or to {@link Json}.
      *
      * @throws RecordException if the server would change the value
      */

@@ -22,14 +22,14 @@ import java.util.stream.Collectors;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 
-/** Encodes values for columns of text, JSON, enums and sets. */
+/** Encodes values for text, JSON, enum and set columns. */
 final class MySqlTexts {
-    /** MySQL's latin1 is this, and five control characters. */
+    /** MySQL's latin1 consists of the characters of windows-1252 and five control characters. */
     private static final Charset LATIN1 = Charset.forName("windows-1252");
 
     private static final Pattern LATIN1_CONTROLS = Pattern.compile("[\\x81\\x8d\\x8f\\x90\\x9d]");
 
-    /** A string, or a number that may have more digits than a double. */
+    /** Matches a JSON string, which is to be skipped, or a number that may have more digits than a double keeps. */
     private static final Pattern JSON_TOKEN =
             Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"?|(?=[\\d.]{17})(\\d{1,99}(?:\\.\\d{1,99})?)");
 
@@ -83,7 +83,7 @@ final class MySqlTexts {
         }
     }
 
-    /** The server would take digits that are no member as the position of one. */
+    /** Unknown members are refused, because the server would read a text of digits as the position of a member. */
     private static String labels(List<String> members, MySqlType type) {
         if (!type.labels().containsAll(members)) {
             throw type.refusal("a value that is no member");
@@ -115,7 +115,10 @@ final class MySqlTexts {
                 || BigDecimal.valueOf(number.doubleValue()).compareTo(number) == 0;
     }
 
-    /** The server would cut off spaces at the end, and would blame the table for a key with a character that it lacks. */
+    /**
+     * Length and character set are checked here. The server would silently cut off trailing spaces, and its error for a key with an
+     * unsupported character would look like a fault of the table.
+     */
     private static String fitting(String text, MySqlType type) {
         boolean tooLong = type.length() >= 0
                 ? text.length() > type.length() && text.codePointCount(0, text.length()) > type.length()

@@ -20,14 +20,15 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * The type of a column. Equal values are encoded as the same text, also after the column was widened, unless a collation makes them equal.
- * The versions of deleted rows are stored under these texts, so they must not change.
+ * The type of a MySQL column, which also encodes values for that column. Equal values are encoded as the same text, also after the column
+ * was widened, unless only a collation makes them equal. The versions of deleted rows are stored under these texts, so the encoding must
+ * not change.
  *
  * @param declared the type as in CREATE TABLE
- * @param length its length or precision; -1 if it has none
- * @param scale its decimal places; -1 if it declares none
+ * @param length the length or precision; -1 if the type has none
+ * @param scale the number of decimal places; -1 if the type declares none
  * @param labels the members of an enum or a set
- * @param collation empty if it has none, or if it is unknown
+ * @param collation the collation; empty if the type has none, or if it is unknown
  * @param replacesNull whether the server may store a value of its own instead of null
  */
 public record MySqlType(
@@ -44,10 +45,10 @@ public record MySqlType(
     private static final Pattern LABEL = Pattern.compile("'((?:[^']|'')*+)'");
     private static final int DIGITS_OF_LONG = 18;
 
-    /** For a parameter whose column isn't known. The record's type decides how it is bound. */
+    /** This type stands for a parameter whose column isn't known. The value's type in the record then decides how the value is sent. */
     public static final MySqlType UNKNOWN = of("");
 
-    /** Types whose values are encoded alike. */
+    /** A group of column types whose values are encoded in the same way. */
     public enum Family {
         INTEGER,
         DECIMAL,
@@ -58,11 +59,11 @@ public record MySqlType(
         TEXT,
         BYTES,
         GEOMETRY,
-        /** Sent as text, and compared without a collation. */
+        /** Values of these types, such as enum and json, are sent as text and compared without a collation. */
         OTHER
     }
 
-    /** Reads {@code COLUMN_TYPE} of {@code information_schema.COLUMNS}. */
+    /** Parses a type as it appears in {@code information_schema.COLUMNS.COLUMN_TYPE}. */
     public static MySqlType of(String declared) {
         return of(declared, "", false);
     }
@@ -71,7 +72,7 @@ public record MySqlType(
         return of(column.declared(), column.collation(), column.notNull());
     }
 
-    /** Returns the types of a table's columns, by their names in any case. The map is empty if the table doesn't exist. */
+    /** Returns the types of a table's columns by their names, ignoring case. The map is empty if the table doesn't exist. */
     public static Map<String, MySqlType> ofColumns(Connection connection, TableName table) throws SQLException {
         Map<String, MySqlType> types = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         new MySqlTableDescription(connection, table).columns().forEach(column -> types.put(column.name(), of(column)));
@@ -135,7 +136,10 @@ public record MySqlType(
         };
     }
 
-    /** What to bind for an encoded value. The server would compare a number that is bound as text as a double. */
+    /**
+     * Turns an encoded value into the object that is sent. Numbers are not sent as text, because the server would then compare them as
+     * doubles.
+     */
     public Object parameter(String encoded) {
         if (encoded == null) {
             return null;
@@ -149,7 +153,7 @@ public record MySqlType(
         };
     }
 
-    /** Whether the value is stored as it is. */
+    /** Returns whether a column of this type stores the value without an error or a loss of digits. */
     public boolean holds(SelectedValue value) {
         List<String> warnings = new ArrayList<>();
         try {
@@ -160,7 +164,7 @@ public record MySqlType(
         }
     }
 
-    /** The type after the column was altered, which keeps its collation unless the new type names one. */
+    /** Returns the column's type after an ALTER TABLE to another type. The column keeps its collation unless the new type names one. */
     public MySqlType changedTo(String other) {
         String[] parts = other.split(" COLLATE ", 2);
         return of(parts[0], parts.length == 2 ? parts[1] : collation, false);
@@ -178,12 +182,12 @@ public record MySqlType(
         return name.equals("bit") || declared.contains("unsigned");
     }
 
-    /** The character set; empty if it has none. */
+    /** Returns the character set, or an empty text if the type has none. */
     public String charset() {
         return collation.substring(0, Math.max(0, collation.indexOf('_')));
     }
 
-    /** The most bytes of a text or a blob that declares no length. */
+    /** Returns the maximum size in bytes of a text or blob type that declares no length. */
     int capacity() {
         return switch (name) {
             case "tinytext", "tinyblob" -> 0xff;

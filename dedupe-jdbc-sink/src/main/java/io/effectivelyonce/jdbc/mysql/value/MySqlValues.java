@@ -15,7 +15,10 @@ import java.util.function.Supplier;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.data.Timestamp;
 
-/** Converts values to parameters: by the type of their column if it is known, and otherwise by their own. */
+/**
+ * Converts record values to statement parameters. A value gets the type of its column if that is known, and otherwise keeps the type that
+ * it has in the record.
+ */
 public final class MySqlValues {
     private static final MySqlType INTEGER = MySqlType.of("bigint");
     private static final MySqlType BITS = MySqlType.of("bit(64)");
@@ -30,13 +33,13 @@ public final class MySqlValues {
 
     private static final int SHORT = 256;
 
-    /** Room for what a literal adds to a short text, or for a whole number. */
+    /** This many bytes are reserved for the quotes and escapes around a short text, or for an integer. */
     private static final int OVERHEAD = 32;
 
     private MySqlValues() {}
 
     /**
-     * The value for a literal: null, a Long, a BigDecimal, a Double, a String or bytes.
+     * Converts a value to the object from which its SQL literal is written: null, a Long, a BigDecimal, a Double, a String or bytes.
      *
      * @throws RecordException if the type can't represent the value
      */
@@ -45,14 +48,14 @@ public final class MySqlValues {
         return used.parameter(encoder.of(value, used, name));
     }
 
-    /** The record's timestamp, which Connect provides in milliseconds, as a time unless the column holds numbers or text. */
+    /** Converts the record's timestamp, which Connect provides in milliseconds, to a time, unless the column holds numbers or text. */
     public static SelectedValue timestamp(SelectedValue millis, MySqlType type) {
         return type.isNumber() || type.family() == MySqlType.Family.TEXT
                 ? millis
                 : SelectedValue.of(Timestamp.SCHEMA, millis.value());
     }
 
-    /** The most bytes that a value takes in a statement, with a separator. */
+    /** Returns an upper bound for the bytes that a value and its separator take in a statement. */
     public static long size(Object value) {
         if (value instanceof String text && text.length() <= SHORT) {
             return OVERHEAD + 3L * text.length();
@@ -60,12 +63,12 @@ public final class MySqlValues {
         return value instanceof Long ? OVERHEAD : sqlSize(MySqlLiterals.of(value));
     }
 
-    /** The most bytes that a part of a statement takes, with a separator. Only longer ones are measured exactly. */
+    /** Returns an upper bound for the bytes that a piece of SQL and its separator take. Only long pieces are measured exactly. */
     public static long sqlSize(String sql) {
         return 1 + (sql.length() <= SHORT ? 3L * sql.length() : sql.getBytes(StandardCharsets.UTF_8).length);
     }
 
-    /** The text without spaces at its end, which char and most collations ignore. */
+    /** Returns the text without trailing spaces, which the type char and most collations ignore. */
     public static String withoutPadding(String text) {
         int end = text.length();
         while (end > 0 && text.charAt(end - 1) == ' ') {
@@ -74,7 +77,7 @@ public final class MySqlValues {
         return text.substring(0, end);
     }
 
-    /** The value within a union, or within Debezium's struct for a decimal. */
+    /** Returns the value inside a union struct or inside Debezium's struct for a decimal. Any other value is returned as it is. */
     static SelectedValue unwrapped(SelectedValue value) {
         return value.value() instanceof Struct struct
                 ? ConnectValues.decimal(struct)
@@ -97,7 +100,7 @@ public final class MySqlValues {
 
     private static MySqlType plainTypeOf(Object value) {
         if (value instanceof Double || value instanceof Float) {
-            // a sum with a double is a double, so 0.01 is sent as a decimal
+            // A double such as 0.01 is sent as a decimal, because a sum with a double would be inexact.
             double size = Math.abs(((Number) value).doubleValue());
             return size == 0 || (size > 1e-12 && size < 1e30) ? DECIMAL : DOUBLE;
         }

@@ -9,15 +9,16 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 
 /**
- * The server's {@code max_allowed_packet}. It closes the connection after a longer statement, which would look like an endless outage.
+ * Keeps statements within the server's {@code max_allowed_packet}. The server closes the connection after a longer statement, which would
+ * look like an endless outage.
  *
- * @param bytes the limit
+ * @param bytes the value of {@code max_allowed_packet}
  */
 public record PacketLimit(long bytes) {
-    /** Longer statements aren't faster, and the driver holds each in memory. */
+    /** Statements of more than this many bytes aren't faster, and the driver holds each statement in memory. */
     private static final long PREFERRED = 1 << 20;
 
-    /** Room for the text of a statement. */
+    /** This many bytes are reserved for the SQL around the values. */
     private static final long TEXT = 1 << 16;
 
     public static PacketLimit read(Connection connection) throws SQLException {
@@ -25,9 +26,9 @@ public record PacketLimit(long bytes) {
     }
 
     /**
-     * Divides rows, in their order, into parts that each fit into a statement, and have at most this many rows.
+     * Divides rows, in their order, into parts that each fit into one statement and have at most {@code mostRows} rows.
      *
-     * @throws RecordException if a row doesn't fit alone
+     * @throws RecordException if a single row doesn't fit into a statement
      */
     public <T> List<List<T>> split(List<T> rows, int mostRows, ToLongFunction<T> size) {
         List<List<T>> parts = new ArrayList<>();

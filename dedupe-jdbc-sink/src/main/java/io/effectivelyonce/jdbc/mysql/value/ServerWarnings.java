@@ -10,19 +10,25 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the warnings after which a statement has had another effect than it says. */
+/** Finds the server warnings which mean that a statement did not have its intended effect. */
 public final class ServerWarnings {
 
     private ServerWarnings() {}
 
-    /** A warning of the statement that has just run. Needs a round trip only if the server has announced warnings. */
+    /**
+     * Returns the first warning with this cause from the statement that has just run. That takes a round trip only if the server has
+     * announced warnings.
+     */
     public static Optional<SQLWarning> find(Statement statement, FailureCause cause) throws SQLException {
         return Stream.iterate(statement.getWarnings(), Objects::nonNull, SQLWarning::getNextWarning)
                 .filter(warning -> SqlStateClassifier.causeOf(DatabaseKind.MYSQL, warning) == cause)
                 .findFirst();
     }
 
-    /** Treats a value that the server could not read as an error. MariaDB deletes the row 7 for the text 7x, and only warns. */
+    /**
+     * Throws the warning about a value that the server could not convert, if there is one. For example, MariaDB deletes the row 7 when it
+     * is given the text 7x, and only warns.
+     */
     public static void throwMisread(Statement statement) throws SQLException {
         Optional<SQLWarning> misread = find(statement, FailureCause.MISREAD_VALUE);
         if (misread.isPresent()) {

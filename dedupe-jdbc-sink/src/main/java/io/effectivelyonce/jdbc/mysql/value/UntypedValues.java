@@ -4,12 +4,15 @@ import io.effectivelyonce.sink.RecordException;
 import java.math.BigDecimal;
 import java.util.regex.Pattern;
 
-/** Sends the values of parameters to which no column gives a type, so that the server neither rounds them nor matches other rows. */
+/**
+ * Converts the values of parameters to which no column gives a type, so that the server neither rounds a value nor matches a wrong row with
+ * it.
+ */
 final class UntypedValues {
     /** The server compares a number and a text as doubles, which keep this many digits. */
     private static final int DIGITS_OF_DOUBLE = 15;
 
-    /** From here on, neighbouring whole numbers become the same double. */
+    /** From this magnitude on, neighbouring whole numbers become the same double. */
     private static final double INEXACT_INTEGERS = 0x1p53;
 
     private static final Pattern PLAIN_NUMBER = Pattern.compile("-?(0|[1-9]\\d{0,64})(\\.\\d{1,30})?");
@@ -19,10 +22,10 @@ final class UntypedValues {
     private UntypedValues() {}
 
     /**
-     * The value for a test of equality. A whole number is sent as its digits unless the other side is a number, because 7 would equal the
-     * text 007. A short fraction stays a number, because 1.5 and 1.50 are one amount.
+     * Converts a value for an equality test. A whole number is sent as a text of digits unless the other side is a number, because the
+     * number 7 would equal the text 007. A short fraction stays a number, because 1.5 and 1.50 are the same amount.
      *
-     * @param other the type of the other side; unknown if the server could not tell it
+     * @param other the type of the other side; unknown if the server could not report it
      */
     static Object comparedWith(MySqlType other, Object value) {
         if (!(value instanceof Number
@@ -45,7 +48,7 @@ final class UntypedValues {
         return value instanceof Number && (isLong || number.scale() <= 0) ? number.toPlainString() : value;
     }
 
-    /** The value for a test of order in which the server may turn both sides into doubles. */
+    /** Rejects a number that would be rounded if the server turned both sides of a comparison into doubles. */
     static Object exactAsDouble(Object value) {
         if (value instanceof Number number && Math.abs(number.doubleValue()) >= INEXACT_INTEGERS) {
             throw new RecordException(
@@ -55,7 +58,7 @@ final class UntypedValues {
         return value;
     }
 
-    /** The value for a place from which it may get into a column of integers unchanged. */
+    /** Rejects a number with a fraction, for a parameter whose value may be stored in an integer column. */
     static Object whole(Object value) {
         boolean isNumber = value instanceof Number
                 || (value instanceof String text

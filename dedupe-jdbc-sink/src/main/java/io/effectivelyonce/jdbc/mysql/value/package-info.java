@@ -1,2 +1,2 @@
-/** Converts record values for MySQL and MariaDB, which would change many of them silently, also in strict mode. */
+/** Converts record values for MySQL and MariaDB, which would change many values silently, even in strict mode. */
 package io.effectivelyonce.jdbc.mysql.value;

@@ -26,14 +26,14 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Begins a transaction: applies the settings, stores offsets, claims events and reads the retention cutoff. Everything is sent as one
- * message, because a transaction pooler could pass separate messages to different server connections.
+ * Begins a PostgreSQL transaction: applies the settings, stores offsets, claims events and reads the retention cutoff. Everything is sent
+ * as one message, because a transaction pooler could pass separate messages to different server connections.
  */
 public final class BeginStatement implements TransactionStart {
     /**
-     * Checks deferrable constraints after each statement. If they were checked at commit, an event could be accepted only because of a later
-     * one in its batch, or make the whole batch fail. An event that violates a constraint temporarily fails in a batch. It is then written
-     * alone, in a transaction that checks the constraints at commit.
+     * Makes the server check deferrable constraints after each statement of a batch. If they were checked at commit, an event could be
+     * accepted only because of a later event in its batch, or make the whole batch fail. An event that violates a constraint only
+     * temporarily therefore fails in a batch. That event is then written alone, in a transaction that checks the constraints at commit.
      */
     private static final String CONSTRAINTS_IMMEDIATE = "; SET CONSTRAINTS ALL IMMEDIATE";
 
@@ -108,7 +108,7 @@ public final class BeginStatement implements TransactionStart {
     }
 
     /**
-     * Sends the message, and reads the previous content of the offsets table.
+     * Sends the statements that begin the transaction, and reads the previous content of the offsets table.
      *
      * @param claimsSql the statements that follow the one for the offsets, or an empty text
      */
@@ -178,7 +178,7 @@ public final class BeginStatement implements TransactionStart {
         return claims.orElseThrow().type().parse(row.getString(1));
     }
 
-    /** Reads the retention cutoff, whose query follows the claims if they have a day. */
+    /** Reads the retention cutoff from the results. The query for the cutoff follows the claims only if claims expire. */
     private Optional<LocalDate> cutoff(MultiStatementResult results) throws SQLException {
         List<LocalDate> cutoffs = new ArrayList<>();
         if (claims.orElseThrow().retention().isPresent()) {
@@ -206,7 +206,7 @@ public final class BeginStatement implements TransactionStart {
         return arguments;
     }
 
-    /** The arguments of the claims, and of the query of the retention cutoff, which follows them if they have a day. */
+    /** Returns the arguments of the claim statement, followed by the argument of the query for the retention cutoff if claims expire. */
     private List<Object> withCutoffQuery(Map<EventId, Optional<LocalDate>> ids) throws SQLException {
         List<Object> arguments = arguments(ids);
         claims.filter(config -> config.retention().isPresent()).ifPresent(config -> arguments.add(config.consumer()));

@@ -19,10 +19,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Checks that an existing table keeps every claim, and never treats two events as one. */
+/** Checks that an existing claims table keeps every claim, and never treats two events as one. */
 final class ClaimsTableValidator {
 
-    /** What the table is partitioned by: strategy and columns, as in {@code r event_day}. */
+    /** This query returns the table's partitioning strategy and columns, as in {@code r event_day}. */
     private static final String PARTITIONED_BY = """
             SELECT partstrat::text || ' ' || coalesce((SELECT string_agg(attname, ', ') FROM pg_attribute
                        WHERE attrelid = partrelid AND attnum = ANY (partattrs::int2[])), '')
@@ -46,7 +46,7 @@ final class ClaimsTableValidator {
         this.database = database;
     }
 
-    /** The problem with the table, as a predicate that follows its name in a message; empty if there is none. */
+    /** Returns the table's first problem, or nothing if it has none. The text is worded to follow the table's name in a message. */
     Optional<String> problem(Connection connection) throws SQLException {
         TableName table = config.table();
         List<Column> columns = new PostgresTableDescription(connection, table.sql()).columns();

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The partitions of a claims table, one for each UTC day. A new partition is created as a separate table and then attached, because
+ * Manages the partitions of a claims table, one for each UTC day. A new partition is created as a separate table and then attached, because
  * {@code PARTITION OF} would have to wait for open transactions that write claims.
  */
 final class DailyPartitions {
@@ -25,11 +25,11 @@ final class DailyPartitions {
                   WHERE inhparent = to_regclass(?)) AS partitions""";
 
     /**
-     * A partition in the server's catalog.
+     * One partition of the claims table.
      *
      * @param name the name for use in SQL
-     * @param from the first day; {@link LocalDate#MIN} if it has none
-     * @param until the day after the last; {@link LocalDate#MAX} if it has none
+     * @param from the first day; {@link LocalDate#MIN} if the partition has no lower bound
+     * @param until the day after the last; {@link LocalDate#MAX} if the partition has no upper bound
      */
     record Partition(String name, LocalDate from, LocalDate until) {
         boolean holds(LocalDate day) {
@@ -47,8 +47,8 @@ final class DailyPartitions {
     }
 
     /**
-     * Creates the missing partitions for these days. Must be called outside of transactions: each partition is committed separately, and
-     * tasks that need the same one wait for each other.
+     * Creates the missing partitions for these days. Must be called outside of transactions, because each partition is committed
+     * separately, and tasks that need the same partition wait for each other.
      */
     void createMissing(Connection connection, Collection<LocalDate> days) throws SQLException {
         if (allKnown(days)) {
@@ -71,7 +71,7 @@ final class DailyPartitions {
         return days.stream().allMatch(day -> known.stream().anyMatch(partition -> partition.holds(day)));
     }
 
-    /** The first day of the oldest partition; empty if there is none. A partition without a lower bound doesn't count. */
+    /** Returns the first day of the oldest partition, or nothing if there is none. A partition without a lower bound doesn't count. */
     Optional<LocalDate> oldest(Connection connection) throws SQLException {
         return partitions(connection).stream()
                 .map(Partition::from)

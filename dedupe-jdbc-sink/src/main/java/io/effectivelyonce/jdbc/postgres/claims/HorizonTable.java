@@ -12,14 +12,15 @@ import java.time.LocalDate;
 import java.util.Optional;
 
 /**
- * The table of retention cutoffs, which lets all tasks agree on one: for each consumer it contains the day before which claims may have
- * been deleted.
+ * The table that lets all tasks agree on the retention cutoff. For each consumer it contains the day before which claims may have been
+ * deleted.
  *
- * <p>The day is committed <em>before</em> the first claim of an earlier day is deleted, and a task reads it <em>after</em> it has claimed,
- * in the same transaction. So a claim that succeeded only because an older one was deleted is always noticed, even if the workers'
- * clocks differ or the retention was changed.
+ * <p>The cutoff is committed <em>before</em> the first claim of an earlier day is deleted, and a task reads the cutoff <em>after</em> it
+ * has claimed, in the same transaction. So a claim that succeeded only because an older claim was deleted is always noticed, even if the
+ * workers' clocks differ or the retention was changed.
  *
- * <p>Daily partitions contain the claims of all consumers. For them the day is stored under an empty name, and applies to all.
+ * <p>Daily partitions contain the claims of all consumers. With them the cutoff is stored under an empty consumer name, and applies to all
+ * consumers.
  */
 final class HorizonTable {
     private static final String ALL_CONSUMERS = "";
@@ -34,7 +35,7 @@ final class HorizonTable {
         this.consumer = consumer;
     }
 
-    /** The table for these claims; empty if they are kept forever. */
+    /** Returns the cutoff table of this claims table, or nothing if claims are kept forever. */
     static Optional<HorizonTable> of(ClaimsConfig claims) {
         return claims.retention().map(how -> new HorizonTable(claims.table(), how, claims.consumer()));
     }
@@ -43,31 +44,35 @@ final class HorizonTable {
         return table;
     }
 
-    /** The table's definition, as an administrator would type it. */
+    /** Returns the CREATE TABLE statement, as an administrator would type it. */
     String definition() {
         return "CREATE TABLE IF NOT EXISTS " + table.sql()
                 + " (consumer text PRIMARY KEY, forgotten_before date NOT NULL)";
     }
 
-    /** The query for the day, with the consumer as its only parameter. It returns null if claims of all days are kept. */
+    /**
+     * Returns the query for the retention cutoff, whose only parameter is the consumer. The query gives null if no claims were ever due for
+     * deletion.
+     */
     String cutoffQuery() {
         return cutoffQuery("?");
     }
 
-    /** The same with this SQL for the consumer. */
+    /** Returns the query for the retention cutoff, with this SQL expression in place of the consumer. */
     String cutoffQuery(String consumerSql) {
         return "SELECT max(forgotten_before)::text FROM " + table.sql() + " WHERE consumer IN ('" + ALL_CONSUMERS
                 + "', " + consumerSql + ")";
     }
 
     /**
-     * Stores the day before any event is claimed, so that a first run over old events doesn't get its cutoff half way through.
+     * Stores the retention cutoff before any event is claimed. Otherwise a first run over old events would apply some of them, and then
+     * find the rest too old.
      */
     void begin(Connection connection) throws SQLException {
         move(connection, "NOTHING");
     }
 
-    /** Moves the day forward as time passes. It never moves back, because the claims are already deleted. */
+    /** Moves the retention cutoff forward as time passes. The cutoff never moves back, because the claims before it are already deleted. */
     void advance(Connection connection) throws SQLException {
         move(
                 connection,
@@ -86,7 +91,7 @@ final class HorizonTable {
         Sql.execute(connection, insert, key(), keep.toMillis());
     }
 
-    /** Returns the cutoff of the claims that this connector may delete, which is the day that it has stored itself. */
+    /** Returns the cutoff that this connector's own retention has stored. The connector deletes only claims from before that day. */
     Optional<LocalDate> ownCutoff(Connection connection) throws SQLException {
         String query = "SELECT forgotten_before::text FROM " + table.sql() + " WHERE consumer = ?";
         return retention.keep().isEmpty()

@@ -10,7 +10,7 @@ final class MultiStatementResult {
     private boolean rows;
     private int lastCount;
 
-    /** Executes the message, whose parameters are bound. */
+    /** Executes the statements, whose parameters must already be bound. */
     MultiStatementResult(PreparedStatement message) throws SQLException {
         this.message = message;
         this.rows = message.execute();
@@ -34,7 +34,7 @@ final class MultiStatementResult {
         rows = message.getMoreResults();
     }
 
-    /** Skips statements without a result set, and returns how many rows the last of them has written. */
+    /** Skips statements without a result set, and returns how many rows the last skipped statement has written. */
     int counts() throws SQLException {
         while (!rows && message.getUpdateCount() != -1) {
             lastCount = message.getUpdateCount();

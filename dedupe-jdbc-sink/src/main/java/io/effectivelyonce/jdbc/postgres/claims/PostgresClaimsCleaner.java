@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Moves the retention cutoff, deletes the claims before it, and creates the partitions of the next days. Each step is a short transaction
- * that only one task runs at a time. A step that would have to wait for a lock gives up, and the next run continues.
+ * Moves the retention cutoff, deletes the claims from before that day, and creates the partitions of the next days. Each step is a short
+ * transaction that only one task runs at a time. A step that would have to wait for a lock gives up, and the next run continues.
  */
 final class PostgresClaimsCleaner implements ClaimsCleaner {
     private static final int DAYS_AHEAD = 2;
@@ -51,7 +51,7 @@ final class PostgresClaimsCleaner implements ClaimsCleaner {
         }
         if (retention.daily()) {
             prepareDays(connection);
-            // read here too, in case the deletion doesn't get the lock
+            // The oldest day is read before the deletion too, in case the deletion fails to get its lock.
             oldestDay = days.oldest(connection);
         }
         boolean done = deleteExpired(connection);
@@ -62,7 +62,7 @@ final class PostgresClaimsCleaner implements ClaimsCleaner {
     }
 
     private boolean deleteExpired(Connection connection) throws SQLException {
-        // committed before anything is deleted: every later claim reads it
+        // The cutoff is committed before any claim is deleted, so that every later claim sees it.
         if (!lock.tryRun(connection, () -> horizon.advance(connection))) {
             return false;
         }
@@ -112,7 +112,7 @@ final class PostgresClaimsCleaner implements ClaimsCleaner {
         return all;
     }
 
-    /** Locks only this partition. The lock waits for claims in progress, so that none is missed. */
+    /** Drops a partition unless it has recent claims. The lock on the partition waits for uncommitted claims, so that the test misses none. */
     private static void drop(Connection connection, DailyPartitions.Partition day) throws SQLException {
         Sql.run(connection, "LOCK TABLE " + day.name() + " IN SHARE MODE");
         if (!Catalog.isTrue(connection, "SELECT EXISTS (SELECT FROM " + day.name() + " WHERE " + RECENT + ")")) {
@@ -120,7 +120,10 @@ final class PostgresClaimsCleaner implements ClaimsCleaner {
         }
     }
 
-    /** Goes through the table once, in the order of its rows, so that no batch reads again what an earlier one deleted. */
+    /**
+     * Deletes in batches that go through the table once in physical order, so that no batch scans the rows that an earlier batch has
+     * deleted.
+     */
     private boolean deleteClaims(Connection connection, LocalDate before) throws SQLException {
         Batch batch = new Batch();
         while (batch.more) {

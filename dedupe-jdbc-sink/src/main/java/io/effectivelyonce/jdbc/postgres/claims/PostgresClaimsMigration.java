@@ -12,7 +12,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 
-/** Replaces the table in one transaction. */
+/** Builds PostgreSQL's script for migrating a table of event ids. The script replaces the table in one transaction. */
 final class PostgresClaimsMigration extends ClaimsMigration {
 
     PostgresClaimsMigration(ClaimsConfig config) {

@@ -25,9 +25,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The table of claims:
- * {@code (consumer text, event_id uuid|text, [event_day date,] processed_at timestamptz default now(), primary key (event_id,
- * consumer[, event_day]))}. The day exists if claims expire or the table is partitioned; partitioning makes it a part of the key.
+ * The claims table in PostgreSQL: {@code (consumer text, event_id uuid|text, [event_day date,] processed_at timestamptz default now(),
+ * primary key (event_id, consumer[, event_day]))}. The column event_day exists if claims expire or the table is partitioned, and is part of
+ * the key only if the table is partitioned.
  */
 public final class PostgresClaimsTable extends ClaimsTable {
 
@@ -65,12 +65,12 @@ public final class PostgresClaimsTable extends ClaimsTable {
                         + database.grantee(connection));
     }
 
-    /** Claims many events: returns the new ones and leaves existing claims alone. */
+    /** Returns the SQL that claims many events, returns the ids of the new ones and leaves existing claims alone. */
     String claim() {
         return claimed() + " ON CONFLICT (" + keyColumns() + ") DO NOTHING RETURNING event_id" + thenCutoffQuery();
     }
 
-    /** Claims many events, and fails if one is already claimed. */
+    /** Returns the SQL that claims many events, and fails if one of them is already claimed. */
     String claimAll() {
         return claimed() + thenCutoffQuery();
     }
@@ -84,22 +84,28 @@ public final class PostgresClaimsTable extends ClaimsTable {
                         + ", ?::int[]) AS claimed (id, day)";
     }
 
-    /** The cutoff is read after the claims: only then does it show whether one succeeded just because an older one was deleted. */
+    /**
+     * The retention cutoff is read after the claims, because only then does it show whether a claim succeeded just because an older claim
+     * was deleted.
+     */
     private String thenCutoffQuery() {
         return horizon.map(table -> "; " + table.cutoffQuery()).orElse("");
     }
 
-    /** The query for the retention cutoff, with this SQL for the consumer; empty if claims have no day. */
+    /** Returns the query for the retention cutoff with this SQL expression for the consumer, or nothing if claims are kept forever. */
     public Optional<String> cutoffQuery(String consumerSql) {
         return horizon.map(table -> table.cutoffQuery(consumerSql));
     }
 
-    /** Returns those of many events that are claimed, and then the cutoff; takes the same parameters as the claim. */
+    /** Returns the SQL of {@link #lookUp}, followed by the query for the retention cutoff. Its parameters are those of {@link #claim}. */
     String lookUpWithCutoff() {
         return lookUp() + thenCutoffQuery();
     }
 
-    /** Which of many events are claimed; takes the same parameters as the claim. */
+    /**
+     * Returns the query that selects the ids that already have a claim. Its parameters are the consumer, the ids and, if claims expire,
+     * their days.
+     */
     String lookUp() {
         if (config.retention().isEmpty()) {
             return "SELECT event_id FROM " + config.table().sql() + " WHERE consumer = ? AND event_id = ANY (?::"
@@ -140,7 +146,7 @@ public final class PostgresClaimsTable extends ClaimsTable {
 
     @Override
     protected Map<EventId, Optional<Instant>> find(Connection connection, List<EventId> ids) throws SQLException {
-        // a table that was made by hand may lack the time
+        // The row is read as JSON, because a table that was created by hand may lack the column processed_at.
         String query = "SELECT event_id, (to_jsonb(claim) ->> 'processed_at')::timestamptz" + fromIds();
         Map<EventId, Optional<Instant>> found = new HashMap<>();
         Sql.RowUser add = row -> found.put(
@@ -166,7 +172,7 @@ public final class PostgresClaimsTable extends ClaimsTable {
                 + config.type().columnType() + "[])";
     }
 
-    /** Ids as one parameter, in their order. */
+    /** Returns the ids as one array parameter, in their order. */
     static Object array(Connection connection, EventIdType type, Collection<EventId> ids) throws SQLException {
         return type == EventIdType.UUID
                 ? new UuidArray(

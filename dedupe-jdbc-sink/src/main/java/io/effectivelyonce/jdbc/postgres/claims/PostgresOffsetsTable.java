@@ -18,7 +18,7 @@ import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * The offsets table: {@code (consumer text, topic text, partition int, next_offset bigint,
+ * The offsets table in PostgreSQL: {@code (consumer text, topic text, partition int, next_offset bigint,
  * updated_at timestamptz, primary key (consumer, topic, partition))}. All records below {@code next_offset} were applied, rejected
  * or filtered.
  */
@@ -35,7 +35,7 @@ public final class PostgresOffsetsTable extends OffsetsTable {
                         + " PRIMARY KEY (consumer, topic, partition))");
     }
 
-    /** The statement that writes offsets and returns the previous ones. */
+    /** Returns the statement that writes offsets and returns the previous ones. */
     public String update() {
         return "WITH moved AS (SELECT * FROM unnest(?::text[], ?::int[], ?::bigint[]) AS one(topic, partition, next_offset)), kept AS ("
                 + raise("SELECT ?::text, topic, partition, next_offset FROM moved WHERE next_offset IS NOT NULL")
@@ -45,14 +45,14 @@ public final class PostgresOffsetsTable extends OffsetsTable {
     }
 
     /**
-     * The statement that writes the rows of a query for consumer, topic, partition and offset. It never lowers an offset, because a task that
-     * has lost its partition may still be writing.
+     * Returns the statement that stores the rows of a query, whose columns are consumer, topic, partition and offset. The statement never
+     * lowers an offset, because a task that has lost its partition may still be writing.
      */
     public String raise(String query) {
         return upsert(query, "excluded.next_offset") + " WHERE held.next_offset < excluded.next_offset";
     }
 
-    /** All tasks lock the rows in the same order. */
+    /** The rows are sorted, so that all tasks lock them in the same order. */
     private String upsert(String query, String ifPresent) {
         return "INSERT INTO " + config.table().sql() + " AS held (consumer, topic, partition, next_offset) " + query
                 + " ORDER BY topic, partition ON CONFLICT (consumer, topic, partition) DO UPDATE SET next_offset = "
@@ -60,9 +60,9 @@ public final class PostgresOffsetsTable extends OffsetsTable {
     }
 
     /**
-     * Writes a number to rows that hold no offset, and returns their numbers afterwards.
+     * Writes a number to bookkeeping rows that hold no partition's offset, and returns the numbers that those rows have afterwards.
      *
-     * @param ifPresent the SQL for the number of a row that exists as {@code held}
+     * @param ifPresent the SQL for the new number of a row that already exists, and which that SQL calls {@code held}
      */
     public Map<TopicPartition, Long> write(
             Connection connection, Set<TopicPartition> rows, long value, String ifPresent) throws SQLException {
@@ -126,7 +126,7 @@ public final class PostgresOffsetsTable extends OffsetsTable {
                 + config.table().sql() + " WHERE consumer = ? AND topic LIKE ?";
     }
 
-    /** The arguments of {@link #update()}. Unless it {@code writes}, it only reads the rows. */
+    /** Returns the arguments of {@link #update()}. If {@code writes} is false, the arguments make that statement only read the rows. */
     List<Object> arguments(Connection connection, OffsetUpdates offsets, boolean writes) throws SQLException {
         Map<TopicPartition, OptionalLong> rows = offsets.rows();
         return List.of(

@@ -10,8 +10,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Finds other connectors that claim events under the same consumer, usually because a configuration was copied. An event that both read is
- * applied by only one of them. The application name of a session contains its consumer and its connector.
+ * Finds other connectors that claim events under the same consumer name, usually because a configuration was copied. An event that two such
+ * connectors read is applied by only one of them. The connectors are found by their sessions' application names, which contain the consumer
+ * and the connector.
  */
 public final class SharedConsumerCheck {
     private static final String OTHERS = """
@@ -23,7 +24,7 @@ public final class SharedConsumerCheck {
     private final String shared;
     private Set<String> lastFound = Set.of();
 
-    /** Empty if no events are claimed. */
+    /** Returns the check, or nothing if the connector claims no events. */
     public static Optional<SharedConsumerCheck> of(JdbcSinkConfig config) {
         return config.claims().map(claims -> new SharedConsumerCheck(config.connection(), claims.consumer()));
     }
@@ -33,7 +34,7 @@ public final class SharedConsumerCheck {
         this.shared = JdbcSinkConfig.applicationName(consumer, consumer);
     }
 
-    /** Returns a warning if it finds connectors that it didn't find the last time. Must be called between transactions. */
+    /** Returns a warning if there are connectors that the previous check didn't find. Must be called between transactions. */
     public Optional<String> warning(Connection connection) throws SQLException {
         Set<String> others = new TreeSet<>(Sql.texts(connection, OTHERS, name, shared, shared));
         boolean known = lastFound.containsAll(others);

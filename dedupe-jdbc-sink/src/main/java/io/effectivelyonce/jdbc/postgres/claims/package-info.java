@@ -1,2 +1,2 @@
-/** Claims and stored offsets in PostgreSQL, which one message writes together. */
+/** Stores claims and offsets in PostgreSQL. One round trip writes both. */
 package io.effectivelyonce.jdbc.postgres.claims;
