@@ -82,8 +82,8 @@ public abstract class ClaimsMigration {
                 + " (consumer, event_id, " + times + ") SELECT consumer, " + ids + ", " + times + " FROM " + from.sql()
                 + " WHERE consumer = " + consumerLiteral();
         if (config.retention().isPresent()) {
-            String oldCutoff = ClaimsTable.horizonOf(from).sql();
-            String newCutoff = ClaimsTable.horizonOf(to).sql();
+            String oldCutoff = ClaimsTable.cutoffTableOf(from).sql();
+            String newCutoff = ClaimsTable.cutoffTableOf(to).sql();
             sql = sql.replace(oldCutoff + " (", newCutoff + " (") + "; INSERT INTO " + newCutoff + " SELECT "
                     + consumerLiteral() + ", max(forgotten_before) FROM " + oldCutoff + " WHERE consumer IN ('', "
                     + consumerLiteral() + ") HAVING count(*) > 0";

@@ -28,11 +28,11 @@ public abstract class ClaimsTable extends OwnTable {
 
     @Override
     protected List<TableName> parts() {
-        return config.retention().isEmpty() ? List.of(name) : List.of(name, horizonOf(name));
+        return config.retention().isEmpty() ? List.of(name) : List.of(name, cutoffTableOf(name));
     }
 
     /** Returns the name of the table that holds the retention cutoff of this claims table. */
-    public static TableName horizonOf(TableName claims) {
+    public static TableName cutoffTableOf(TableName claims) {
         return claims.with("_horizon");
     }
 
@@ -75,16 +75,16 @@ public abstract class ClaimsTable extends OwnTable {
      * doesn't read the cutoff, and would apply old events again.
      */
     public Optional<String> retentionProblem(Connection connection) throws SQLException {
-        TableName horizon = horizonOf(config.table());
-        if (config.retention().isPresent() || !database.exists(connection, horizon)) {
+        TableName cutoffTable = cutoffTableOf(config.table());
+        if (config.retention().isPresent() || !database.exists(connection, cutoffTable)) {
             return Optional.empty();
         }
         try {
             return Sql.text(
                             connection,
-                            "SELECT max(forgotten_before) FROM " + horizon.sql() + " WHERE consumer IN ('', ?)",
+                            "SELECT max(forgotten_before) FROM " + cutoffTable.sql() + " WHERE consumer IN ('', ?)",
                             config.consumer())
-                    .map(day -> "table " + horizon + " says that claims of consumer '" + config.consumer()
+                    .map(day -> "table " + cutoffTable + " says that claims of consumer '" + config.consumer()
                             + "' from before " + day + " may be gone, and without a retention a replay would apply"
                             + " their events again. Set a long retention instead; only if none of them can be"
                             + " redelivered, delete that row, unless its consumer is empty and so protects others too");
@@ -110,12 +110,12 @@ public abstract class ClaimsTable extends OwnTable {
                     .orElse(unlikeDefinition(layout.get())));
         }
         Optional<String> lacking = privilegeProblem(connection);
-        return lacking.isEmpty() && hasHorizon(connection)
-                ? privilegeProblem(connection, horizonOf(name), "INSERT", "SELECT", "UPDATE")
+        return lacking.isEmpty() && hasCutoffTable(connection)
+                ? privilegeProblem(connection, cutoffTableOf(name), "INSERT", "SELECT", "UPDATE")
                 : lacking;
     }
 
-    protected boolean hasHorizon(Connection connection) throws SQLException {
+    protected boolean hasCutoffTable(Connection connection) throws SQLException {
         return parts().size() > 1 && exists(connection);
     }
 }

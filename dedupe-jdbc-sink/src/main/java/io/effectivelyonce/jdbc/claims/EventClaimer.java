@@ -74,7 +74,7 @@ public final class EventClaimer {
      * @throws DatabaseException a conflict, if the retention cutoff has moved past one of the events
      */
     public ClaimResult claim(
-            TransactionStart begin,
+            TransactionStarter begin,
             Optional<OffsetUpdates> offsets,
             SortedMap<EventId, Optional<LocalDate>> ids,
             Set<EventId> beforeClaims,
@@ -97,14 +97,14 @@ public final class EventClaimer {
     }
 
     private ClaimResult claimed(
-            TransactionStart begin,
+            TransactionStarter begin,
             Optional<OffsetUpdates> offsets,
             Map<EventId, Optional<LocalDate>> ids,
             int events,
             Map<EventId, Optional<LocalDate>> old,
             Set<LocalDate> days)
             throws SQLException, DatabaseException {
-        TransactionStart.ClaimedIds result = claim(begin, offsets, ids, events == 1);
+        TransactionStarter.ClaimedIds result = claim(begin, offsets, ids, events == 1);
         result.cutoff().filter(cutoff::isBefore).ifPresent(moved -> cutoff = moved);
         if (days.stream().anyMatch(this::isBeforeCutoff)) {
             throw DatabaseException.conflict("the retention cutoff has moved");
@@ -154,20 +154,20 @@ public final class EventClaimer {
                 : Optional.empty();
     }
 
-    private TransactionStart.ClaimedIds claim(
-            TransactionStart begin,
+    private TransactionStarter.ClaimedIds claim(
+            TransactionStarter begin,
             Optional<OffsetUpdates> offsets,
             Map<EventId, Optional<LocalDate>> ids,
             boolean alone)
             throws SQLException, DatabaseException {
         if (carefulFor == 0) {
-            Optional<TransactionStart.ClaimedIds> allNew = allNew(begin, offsets, ids, alone);
+            Optional<TransactionStarter.ClaimedIds> allNew = allNew(begin, offsets, ids, alone);
             if (allNew.isPresent()) {
                 return allNew.get();
             }
             carefulFor = RUN_OF_DUPLICATES;
         }
-        TransactionStart.ClaimedIds result = begin.claim(offsets, ids, alone);
+        TransactionStarter.ClaimedIds result = begin.claim(offsets, ids, alone);
         if (ids.isEmpty()) {
             // A transaction that only stores offsets doesn't show whether more duplicates will follow.
             return result;
@@ -179,14 +179,14 @@ public final class EventClaimer {
     }
 
     /** Claims all ids on the assumption that they are new. If one is a duplicate, rolls the transaction back and returns nothing. */
-    private Optional<TransactionStart.ClaimedIds> allNew(
-            TransactionStart begin,
+    private Optional<TransactionStarter.ClaimedIds> allNew(
+            TransactionStarter begin,
             Optional<OffsetUpdates> offsets,
             Map<EventId, Optional<LocalDate>> ids,
             boolean alone)
             throws SQLException {
         try {
-            Optional<TransactionStart.ClaimedIds> result = begin.insertAll(offsets, ids, alone);
+            Optional<TransactionStarter.ClaimedIds> result = begin.insertAll(offsets, ids, alone);
             if (result.isPresent()) {
                 return result;
             }

@@ -28,7 +28,7 @@ public final class StoredClaims implements DedupeTable {
     private final OnDemandConnection database;
     private final ClaimsTable table;
     private final Optional<OffsetsTable> offsets;
-    private final OnDemandConnection.Work<TransactionStart> transactions;
+    private final OnDemandConnection.Work<TransactionStarter> transactions;
     private boolean exists;
 
     /**
@@ -40,7 +40,7 @@ public final class StoredClaims implements DedupeTable {
             OnDemandConnection database,
             ClaimsTable table,
             Optional<OffsetsTable> offsets,
-            OnDemandConnection.Work<TransactionStart> transactions) {
+            OnDemandConnection.Work<TransactionStarter> transactions) {
         this.config = config;
         this.claims = config.claims().orElseThrow();
         this.database = database;
@@ -87,7 +87,7 @@ public final class StoredClaims implements DedupeTable {
             if (!prepared) {
                 table.prepare(connection, false, OffsetsTable.traces(connection, offsets));
             }
-            TransactionStart begin = transactions.run(connection);
+            TransactionStarter begin = transactions.run(connection);
             connection.setAutoCommit(false);
             begin.createPartitions(day.stream().toList());
             begin.claim(Optional.empty(), Map.of(event, day), true);

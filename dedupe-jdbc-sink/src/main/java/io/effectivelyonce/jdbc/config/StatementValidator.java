@@ -80,7 +80,7 @@ final class StatementValidator {
 
     private static boolean usesItem(ParsedSql sql) {
         return sql.parameters().stream()
-                .anyMatch(parameter -> parameter instanceof NamedParameter.Place place
+                .anyMatch(parameter -> parameter instanceof NamedParameter.FromRecord place
                         && place.selector().root() == SelectorRoot.ITEM);
     }
 }

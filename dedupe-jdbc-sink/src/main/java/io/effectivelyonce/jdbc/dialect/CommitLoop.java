@@ -1,7 +1,7 @@
 package io.effectivelyonce.jdbc.dialect;
 
 import io.effectivelyonce.database.DatabaseException;
-import io.effectivelyonce.jdbc.claims.TransactionStart;
+import io.effectivelyonce.jdbc.claims.TransactionStarter;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.jdbc.table.PlannedRow;
@@ -40,7 +40,7 @@ public interface CommitLoop {
      * Begins the transaction that precedes the loop. It reads offsets and claims, and returns the ids without a claim as
      * new, but it writes neither claims nor offsets.
      */
-    TransactionStart start();
+    TransactionStarter start();
 
     /**
      * Sets the progress counters in these rows of the offsets table to this even value. An earlier loop that is still

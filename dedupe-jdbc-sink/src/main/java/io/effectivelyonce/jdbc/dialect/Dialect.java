@@ -7,7 +7,7 @@ import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.OwnTable;
 import io.effectivelyonce.database.RefreshableConnectionConfig;
 import io.effectivelyonce.jdbc.claims.ClaimsTable;
-import io.effectivelyonce.jdbc.claims.TransactionStart;
+import io.effectivelyonce.jdbc.claims.TransactionStarter;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.jdbc.statement.Statements;
 import io.effectivelyonce.jdbc.table.TableModeContext;
@@ -60,7 +60,7 @@ public interface Dialect {
      * Returns the start of transactions that only claim events, without running statements. The caller commits them on the
      * connection.
      */
-    TransactionStart claimsOnly(Connection connection) throws SQLException;
+    TransactionStarter claimsOnly(Connection connection) throws SQLException;
 
     /** Adds the problems of the statements, and the problems that are specific to this database, to a validation. */
     void validate(DatabaseCheck check, Connection connection) throws SQLException;

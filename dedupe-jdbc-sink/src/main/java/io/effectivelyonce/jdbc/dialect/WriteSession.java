@@ -1,7 +1,7 @@
 package io.effectivelyonce.jdbc.dialect;
 
 import io.effectivelyonce.database.DatabaseException;
-import io.effectivelyonce.jdbc.claims.TransactionStart;
+import io.effectivelyonce.jdbc.claims.TransactionStarter;
 import io.effectivelyonce.jdbc.offsets.PartitionStarts;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.statement.StatementRun;
@@ -20,7 +20,7 @@ import java.util.Optional;
  */
 public interface WriteSession extends AutoCloseable {
     /** Returns the step that begins each transaction and claims its events. */
-    TransactionStart start();
+    TransactionStarter start();
 
     Statements statements();
 

@@ -6,7 +6,7 @@ import io.effectivelyonce.database.DatabaseCheck;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.RefreshableConnectionConfig;
 import io.effectivelyonce.jdbc.claims.ClaimsTable;
-import io.effectivelyonce.jdbc.claims.TransactionStart;
+import io.effectivelyonce.jdbc.claims.TransactionStarter;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.config.StatementOptions;
@@ -14,12 +14,12 @@ import io.effectivelyonce.jdbc.dialect.Dialect;
 import io.effectivelyonce.jdbc.dialect.WriteSession;
 import io.effectivelyonce.jdbc.mysql.claims.MySqlClaimsTable;
 import io.effectivelyonce.jdbc.mysql.claims.MySqlOffsetsTable;
-import io.effectivelyonce.jdbc.mysql.claims.MySqlTransactionStart;
-import io.effectivelyonce.jdbc.mysql.claims.Transactions;
-import io.effectivelyonce.jdbc.mysql.statement.HiddenTriggers;
+import io.effectivelyonce.jdbc.mysql.claims.MySqlTransactionControl;
+import io.effectivelyonce.jdbc.mysql.claims.MySqlTransactionStarter;
+import io.effectivelyonce.jdbc.mysql.statement.CancellableStatements;
+import io.effectivelyonce.jdbc.mysql.statement.HiddenTriggerWarning;
+import io.effectivelyonce.jdbc.mysql.statement.MySqlStatementValidator;
 import io.effectivelyonce.jdbc.mysql.statement.MySqlStatements;
-import io.effectivelyonce.jdbc.mysql.statement.RunningStatements;
-import io.effectivelyonce.jdbc.mysql.statement.StatementCheck;
 import io.effectivelyonce.jdbc.mysql.table.MySqlTableMode;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.jdbc.statement.Statements;
@@ -35,8 +35,8 @@ import java.util.Optional;
 /** The JDBC sink's dialect for MySQL and MariaDB. */
 public final class MySqlDialect implements Dialect {
     private final JdbcSinkConfig config;
-    private final RunningStatements running = new RunningStatements();
-    private final HiddenTriggers hiddenTriggers = new HiddenTriggers();
+    private final CancellableStatements running = new CancellableStatements();
+    private final HiddenTriggerWarning hiddenTriggers = new HiddenTriggerWarning();
 
     public MySqlDialect(JdbcSinkConfig config) {
         this.config = config;
@@ -55,7 +55,7 @@ public final class MySqlDialect implements Dialect {
     @Override
     public WriteSession open(Connection connection, RefreshableConnectionConfig others, boolean connectedBefore)
             throws SQLException, DatabaseException {
-        Collection<String> problems = RefusedOptions.problems(config).values();
+        Collection<String> problems = UnsupportedOptions.problems(config).values();
         if (!problems.isEmpty()) {
             throw DatabaseException.configuration(String.join("; ", problems));
         }
@@ -84,19 +84,19 @@ public final class MySqlDialect implements Dialect {
     }
 
     @Override
-    public TransactionStart claimsOnly(Connection connection) throws SQLException {
-        return new MySqlTransactionStart(connection, config, new Transactions(connection, false));
+    public TransactionStarter claimsOnly(Connection connection) throws SQLException {
+        return new MySqlTransactionStarter(connection, config, new MySqlTransactionControl(connection, false));
     }
 
     @Override
     public void validate(DatabaseCheck check, Connection connection) throws SQLException {
-        check.add(RefusedOptions.problems(config));
+        check.add(UnsupportedOptions.problems(config));
         for (StatementConfig statement : config.statements()) {
             check.run(
                     connection,
                     StatementOptions.sqlOf(statement.name()),
                     "statement '" + statement + "'",
-                    () -> StatementCheck.problem(connection, statement));
+                    () -> MySqlStatementValidator.problem(connection, statement));
         }
     }
 

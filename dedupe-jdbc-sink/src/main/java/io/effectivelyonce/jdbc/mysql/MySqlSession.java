@@ -6,12 +6,12 @@ import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.Sql;
-import io.effectivelyonce.jdbc.claims.TransactionStart;
+import io.effectivelyonce.jdbc.claims.TransactionStarter;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.dialect.JdbcSession;
 import io.effectivelyonce.jdbc.mysql.claims.MySqlOffsetsTable;
-import io.effectivelyonce.jdbc.mysql.claims.MySqlTransactionStart;
-import io.effectivelyonce.jdbc.mysql.claims.Transactions;
+import io.effectivelyonce.jdbc.mysql.claims.MySqlTransactionControl;
+import io.effectivelyonce.jdbc.mysql.claims.MySqlTransactionStarter;
 import io.effectivelyonce.jdbc.mysql.table.MySqlTriggersAndCascades;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.statement.StatementRun;
@@ -28,8 +28,8 @@ final class MySqlSession extends JdbcSession {
     private static final Duration IDLE = Duration.ofSeconds(1);
     private static final int PING_SECONDS = 10;
 
-    private final Transactions transactions;
-    private final TransactionStart start;
+    private final MySqlTransactionControl transactions;
+    private final TransactionStarter start;
     private final Statements statements;
     private final Optional<TableWriter> tables;
 
@@ -46,10 +46,10 @@ final class MySqlSession extends JdbcSession {
             Optional<TableWriter> tables)
             throws SQLException {
         super(DatabaseKind.MYSQL, connection, config.offsets().map(MySqlOffsetsTable::new));
-        this.transactions = new Transactions(
+        this.transactions = new MySqlTransactionControl(
                 connection,
                 config.statements().stream().anyMatch(each -> each.sql().verb().equals("CALL")));
-        this.start = new MySqlTransactionStart(connection, config, transactions);
+        this.start = new MySqlTransactionStarter(connection, config, transactions);
         this.statements = statements;
         this.tables = tables;
         this.warning = config.table().isPresent()
@@ -65,7 +65,7 @@ final class MySqlSession extends JdbcSession {
     }
 
     @Override
-    public TransactionStart start() {
+    public TransactionStarter start() {
         return start;
     }
 
@@ -87,7 +87,8 @@ final class MySqlSession extends JdbcSession {
     @Override
     public boolean givesNoValue(Optional<RowChange> row, List<StatementRun> runs, DatabaseException failure)
             throws SQLException {
-        return failure.reason() == FailureCause.DUPLICATE_KEY && AutoIncrement.isUsedUp(connection, row, runs);
+        return failure.reason() == FailureCause.DUPLICATE_KEY
+                && AutoIncrementExhaustion.isUsedUp(connection, row, runs);
     }
 
     @Override

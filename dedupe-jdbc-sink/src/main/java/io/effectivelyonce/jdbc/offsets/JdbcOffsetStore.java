@@ -39,7 +39,7 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
 
     private final Scheduler clock;
     private final Runnable wakeWriter;
-    private final Map<PartitionAssignment, StoredPartition<E>> partitions = new LinkedHashMap<>();
+    private final Map<PartitionAssignment, PartitionOffsetState<E>> partitions = new LinkedHashMap<>();
     private final Map<PartitionAssignment, Long> rewinds = new HashMap<>();
     private final LostCommitDetector lostCommits = new LostCommitDetector();
     private long lastWrite;
@@ -69,9 +69,9 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
             Map<PartitionAssignment, PartitionProgress> progress, List<PendingRecord<E>> records) {
         removeRevoked();
         progress.forEach((assignment, reached) -> partitions
-                .computeIfAbsent(assignment, one -> new StoredPartition<>(one, reached.begin(), clock))
+                .computeIfAbsent(assignment, one -> new PartitionOffsetState<>(one, reached.begin(), clock))
                 .update(reached));
-        StoredPartition<E> partition = null;
+        PartitionOffsetState<E> partition = null;
         for (PendingRecord<E> record : records) {
             // The lookup is skipped for most records, because adjacent records usually come from the same partition.
             if (partition == null || partition.assignment() != record.assignment()) {
@@ -89,7 +89,7 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
 
     @Override
     public synchronized OptionalLong storedOffset(PartitionAssignment assignment) {
-        StoredPartition<E> partition = partitions.get(assignment);
+        PartitionOffsetState<E> partition = partitions.get(assignment);
         return partition == null ? OptionalLong.empty() : partition.confirmed();
     }
 
@@ -102,7 +102,7 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
 
     /** Returns whether the partition is about to be read again because commits were lost. */
     public synchronized boolean isRewinding(PartitionAssignment assignment) {
-        StoredPartition<E> partition = partitions.get(assignment);
+        PartitionOffsetState<E> partition = partitions.get(assignment);
         return partition != null && partition.isRewinding();
     }
 
@@ -150,7 +150,7 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
         }
         Map<PartitionAssignment, List<PendingRecord<E>>> byPartition = byPartition(records);
         List<OffsetUpdate> updates = new ArrayList<>();
-        for (StoredPartition<E> partition : partitions.values()) {
+        for (PartitionOffsetState<E> partition : partitions.values()) {
             List<PendingRecord<E>> ofPartition = byPartition.getOrDefault(partition.assignment(), List.of());
             if (partition.isRewinding() && ofPartition.isEmpty()) {
                 continue;
@@ -166,7 +166,7 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
 
     /** Returns the rows of the offsets table that a trial transaction with these records must check. Such a transaction is never committed. */
     public synchronized OffsetUpdates checksFor(List<PendingRecord<E>> records) {
-        return forPartitionsOf(records, StoredPartition::check);
+        return forPartitionsOf(records, PartitionOffsetState::check);
     }
 
     /** Returns the marker rows that a transaction with these records must raise if another writer stores the offsets. */
@@ -175,10 +175,10 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
     }
 
     private OffsetUpdates forPartitionsOf(
-            List<PendingRecord<E>> records, Function<StoredPartition<E>, List<OffsetUpdate>> rows) {
+            List<PendingRecord<E>> records, Function<PartitionOffsetState<E>, List<OffsetUpdate>> rows) {
         List<OffsetUpdate> updates = new ArrayList<>();
         for (PartitionAssignment assignment : byPartition(records).keySet()) {
-            StoredPartition<E> partition = partitions.get(assignment);
+            PartitionOffsetState<E> partition = partitions.get(assignment);
             // A rewinding partition is included, so that verify() refuses the transaction if another writer has just
             // found a loss.
             if (partition != null) {
@@ -204,7 +204,7 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
     }
 
     private boolean verifyRow(OffsetUpdate update, OffsetUpdates updates) {
-        StoredPartition<E> partition = partitions.get(update.assignment());
+        PartitionOffsetState<E> partition = partitions.get(update.assignment());
         // The offset of a revoked or rewinding partition can't be checked, so storing it could hide a loss.
         if (partition == null || partition.isRewinding()) {
             return false;
@@ -213,11 +213,12 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
         TopicPartition name = partition.assignment().partition();
         OptionalLong rewindTo = switch (partition.compare(update, before)) {
             case AS_EXPECTED -> OptionalLong.empty();
-            case FIRST_READ -> lostCommits.atBegin(partition.assignment(), partition.begin(), before);
+            case FIRST_READ -> lostCommits.checkFirstRead(partition.assignment(), partition.begin(), before);
             case BELOW_CONFIRMED ->
-                lostCommits.lost(name, partition.reached(), partition.provenOffset(updates.before(name)));
+                lostCommits.handleLoss(name, partition.reached(), partition.provenOffset(updates.before(name)));
             case RAISED_BY_OTHER_TASK ->
-                lostCommits.inDoubt(name, partition.reached(), partition.provenOffset(updates.before(name)));
+                lostCommits.handleOtherTasksMarker(
+                        name, partition.reached(), partition.provenOffset(updates.before(name)));
         };
         if (rewindTo.isPresent()) {
             partition.rewind();
@@ -240,10 +241,11 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
      *
      * @param fresh supplies the new events; it is called only if a row is above the offset that was confirmed to this task
      */
-    synchronized boolean showsLoss(OffsetUpdates updates, Supplier<? extends List<? extends PendingRecord<?>>> fresh) {
+    synchronized boolean checkLossWouldShow(
+            OffsetUpdates updates, Supplier<? extends List<? extends PendingRecord<?>>> fresh) {
         boolean shows = true;
         for (OffsetUpdate update : updates.all()) {
-            StoredPartition<E> partition = partitions.get(update.assignment());
+            PartitionOffsetState<E> partition = partitions.get(update.assignment());
             if (partition == null || update.isMarker()) {
                 continue;
             }
@@ -277,14 +279,14 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
     /** Notes that the transaction with these offsets and records was committed. */
     public synchronized void committed(OffsetUpdates updates, List<PendingRecord<E>> records) {
         remove(records);
-        updates.newPartitions().forEach(LostCommitDetector::begunWithoutRow);
+        updates.newPartitions().forEach(LostCommitDetector::logBeginWithoutRow);
         for (OffsetUpdate update : updates.all()) {
-            StoredPartition<E> partition = partitions.get(update.assignment());
+            PartitionOffsetState<E> partition = partitions.get(update.assignment());
             if (partition != null && update.next().isPresent()) {
                 partition.committed(update);
                 update.safe()
                         .ifPresent(offset ->
-                                lostCommits.advanced(update.assignment().partition()));
+                                lostCommits.forgetRewind(update.assignment().partition()));
             }
         }
     }

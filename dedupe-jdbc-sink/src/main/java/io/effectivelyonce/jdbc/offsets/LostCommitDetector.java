@@ -23,7 +23,7 @@ final class LostCommitDetector {
      * A task goes back to the same offset at most this often because of another task's marker. Two connectors that share a consumer would
      * otherwise rewind each other forever.
      */
-    private static final int MOST_DOUBTS = 5;
+    private static final int MAX_DOUBTS = 5;
 
     /**
      * The last rewind of a partition.
@@ -42,7 +42,7 @@ final class LostCommitDetector {
     private final Map<TopicPartition, Doubt> doubts = new HashMap<>();
 
     /** Handles the loss of commits that were confirmed to this task. Returns the offset from which to read again. */
-    OptionalLong lost(TopicPartition partition, long confirmed, long to) {
+    OptionalLong handleLoss(TopicPartition partition, long confirmed, long to) {
         logLoss(partition, confirmed, to);
         rewinds.put(partition, new Rewind(to, confirmed, true, false));
         return OptionalLong.of(to);
@@ -52,10 +52,10 @@ final class LostCommitDetector {
      * Handles a marker that another task has raised, which could hide a loss of commits. Returns the offset from which to read again, if
      * any.
      */
-    OptionalLong inDoubt(TopicPartition partition, long confirmed, long to) {
+    OptionalLong handleOtherTasksMarker(TopicPartition partition, long confirmed, long to) {
         Doubt doubt = doubts.merge(
                 partition, new Doubt(to, 1), (last, next) -> last.to() == to ? new Doubt(to, last.times() + 1) : next);
-        if (doubt.times() > MOST_DOUBTS) {
+        if (doubt.times() > MAX_DOUBTS) {
             return OptionalLong.empty();
         }
         LOG.info(
@@ -71,7 +71,7 @@ final class LostCommitDetector {
      * Compares the stored offset with the offset {@code begin} at which the task has begun to read. Returns the offset from which to read
      * again, if any.
      */
-    OptionalLong atBegin(PartitionAssignment assignment, long begin, OptionalLong now) {
+    OptionalLong checkFirstRead(PartitionAssignment assignment, long begin, OptionalLong now) {
         TopicPartition partition = assignment.partition();
         Rewind rewind = assignment.rewoundTo().isPresent() ? rewinds.get(partition) : null;
         if (rewind != null && now.orElse(rewind.to()) >= rewind.to()) {
@@ -125,7 +125,7 @@ final class LostCommitDetector {
      * Logs that a partition had no stored offset. The sink can't tell a loss of all commits from a takeover of another sink's position, so
      * the operator has to judge.
      */
-    static void begunWithoutRow(TopicPartition partition, long begin) {
+    static void logBeginWithoutRow(TopicPartition partition, long begin) {
         if (begin > 0) {
             LOG.info(
                     "{}: the offsets table had no row for this partition, so the sink begins at offset {}. If it has written earlier"
@@ -136,7 +136,7 @@ final class LostCommitDetector {
     }
 
     /** Forgets the partition's last rewind, because new offsets have been committed since. */
-    void advanced(TopicPartition partition) {
+    void forgetRewind(TopicPartition partition) {
         rewinds.remove(partition);
     }
 }

@@ -72,8 +72,8 @@ public final class OffsetUpdates {
      *
      * @param fresh supplies the new events; it is called only if a stored offset is ahead of this task
      */
-    public boolean showLoss(Supplier<? extends List<? extends PendingRecord<?>>> fresh) {
-        return store.showsLoss(this, fresh);
+    public boolean checkLossWouldShow(Supplier<? extends List<? extends PendingRecord<?>>> fresh) {
+        return store.checkLossWouldShow(this, fresh);
     }
 
     /** An upper limit for a stored offset, which applies unless the server-side commit loop has committed at least {@code commits} events. */
@@ -97,7 +97,7 @@ public final class OffsetUpdates {
         return bounds;
     }
 
-    /** Notes that the server-side commit loop may stop early and store lower offsets than planned, which {@link #showLoss} must allow for. */
+    /** Notes that the server-side commit loop may stop early and store lower offsets than planned, which {@link #checkLossWouldShow} must allow for. */
     public void mayStopEarly() {
         mayStopEarly = true;
     }

@@ -4,12 +4,12 @@ import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.SqlStateClassifier;
-import io.effectivelyonce.jdbc.claims.TransactionStart;
+import io.effectivelyonce.jdbc.claims.TransactionStarter;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.dialect.CommitLoop;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
-import io.effectivelyonce.jdbc.postgres.claims.BeginStatement;
 import io.effectivelyonce.jdbc.postgres.claims.PostgresOffsetsTable;
+import io.effectivelyonce.jdbc.postgres.claims.PostgresTransactionStarter;
 import io.effectivelyonce.jdbc.postgres.encoding.ValueEncoder;
 import io.effectivelyonce.jdbc.postgres.statement.LoopStatement;
 import io.effectivelyonce.jdbc.postgres.statement.LoopStatement.Execution;
@@ -94,13 +94,16 @@ final class PostgresCommitLoop implements CommitLoop {
 
     private final Connection connection;
     private final JdbcSinkConfig config;
-    private final BeginStatement begin;
+    private final PostgresTransactionStarter begin;
     private final PostgresStatements statements;
     private final PostgresOffsetsTable offsetsTable;
     private final CommitLoopClaims claims;
 
     PostgresCommitLoop(
-            Connection connection, JdbcSinkConfig config, BeginStatement begin, PostgresStatements statements) {
+            Connection connection,
+            JdbcSinkConfig config,
+            PostgresTransactionStarter begin,
+            PostgresStatements statements) {
         this.connection = connection;
         this.config = config;
         this.begin = begin;
@@ -110,7 +113,7 @@ final class PostgresCommitLoop implements CommitLoop {
     }
 
     @Override
-    public TransactionStart start() {
+    public TransactionStarter start() {
         return begin.withoutWrites();
     }
 

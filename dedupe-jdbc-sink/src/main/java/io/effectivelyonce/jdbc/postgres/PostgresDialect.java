@@ -6,14 +6,14 @@ import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.RefreshableConnectionConfig;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.claims.ClaimsTable;
-import io.effectivelyonce.jdbc.claims.TransactionStart;
+import io.effectivelyonce.jdbc.claims.TransactionStarter;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.dialect.Dialect;
 import io.effectivelyonce.jdbc.dialect.WriteSession;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable;
-import io.effectivelyonce.jdbc.postgres.claims.BeginStatement;
 import io.effectivelyonce.jdbc.postgres.claims.PostgresClaimsTable;
 import io.effectivelyonce.jdbc.postgres.claims.PostgresOffsetsTable;
+import io.effectivelyonce.jdbc.postgres.claims.PostgresTransactionStarter;
 import io.effectivelyonce.jdbc.postgres.claims.SharedConsumerCheck;
 import io.effectivelyonce.jdbc.postgres.statement.PostgresStatements;
 import io.effectivelyonce.jdbc.postgres.table.PostgresTableMode;
@@ -65,8 +65,8 @@ public final class PostgresDialect implements Dialect {
     }
 
     @Override
-    public TransactionStart claimsOnly(Connection connection) throws SQLException {
-        return new BeginStatement(connection, config, Map.of());
+    public TransactionStarter claimsOnly(Connection connection) throws SQLException {
+        return new PostgresTransactionStarter(connection, config, Map.of());
     }
 
     @Override

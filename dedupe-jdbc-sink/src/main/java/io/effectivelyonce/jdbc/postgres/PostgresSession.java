@@ -7,13 +7,13 @@ import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.RefreshableConnectionConfig;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.SqlStateClassifier;
-import io.effectivelyonce.jdbc.claims.TransactionStart;
+import io.effectivelyonce.jdbc.claims.TransactionStarter;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.dialect.CommitLoop;
 import io.effectivelyonce.jdbc.dialect.JdbcSession;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable;
-import io.effectivelyonce.jdbc.postgres.claims.BeginStatement;
+import io.effectivelyonce.jdbc.postgres.claims.PostgresTransactionStarter;
 import io.effectivelyonce.jdbc.postgres.claims.SharedConsumerCheck;
 import io.effectivelyonce.jdbc.postgres.statement.PostgresStatements;
 import io.effectivelyonce.jdbc.postgres.table.BlockedChangeFinder;
@@ -56,7 +56,7 @@ final class PostgresSession extends JdbcSession {
     private final PreparedStatement commitIfCurrent;
     private final Optional<TableWriter> tables;
     private final Optional<TableConfig> tableConfig;
-    private final BeginStatement beginStatement;
+    private final PostgresTransactionStarter starter;
     private final Optional<PostgresTriggersAndCascades> copyRules;
     private final Optional<CommitLoop> loop;
 
@@ -89,9 +89,9 @@ final class PostgresSession extends JdbcSession {
             settings.putAll(BY_INDEX);
             settings.putAll(rules.settings());
         });
-        this.beginStatement = new BeginStatement(connection, config, settings);
-        this.loop = offsets.map(table -> new PostgresCommitLoop(connection, config, beginStatement, statements));
-        ConnectionFactory.waitFor(connection, beginStatement.settings().statementLimit(), others.current());
+        this.starter = new PostgresTransactionStarter(connection, config, settings);
+        this.loop = offsets.map(table -> new PostgresCommitLoop(connection, config, starter, statements));
+        ConnectionFactory.waitFor(connection, starter.settings().statementLimit(), others.current());
         connection.setAutoCommit(false);
     }
 
@@ -145,8 +145,8 @@ final class PostgresSession extends JdbcSession {
     }
 
     @Override
-    public TransactionStart start() {
-        return beginStatement;
+    public TransactionStarter start() {
+        return starter;
     }
 
     @Override
@@ -176,7 +176,7 @@ final class PostgresSession extends JdbcSession {
 
     @Override
     protected void beginLookUp() throws SQLException {
-        Sql.run(connection, beginStatement.settings().sql());
+        Sql.run(connection, starter.settings().sql());
     }
 
     @Override

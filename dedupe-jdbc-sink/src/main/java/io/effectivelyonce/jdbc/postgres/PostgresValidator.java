@@ -11,7 +11,7 @@ import io.effectivelyonce.jdbc.config.StatementOptions;
 import io.effectivelyonce.jdbc.config.TableModeOptions;
 import io.effectivelyonce.jdbc.postgres.statement.StatementExecutor;
 import io.effectivelyonce.jdbc.postgres.table.PostgresTriggersAndCascades;
-import io.effectivelyonce.jdbc.sql.IntegerArithmetic;
+import io.effectivelyonce.jdbc.sql.IntegerArithmeticCheck;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -70,7 +70,7 @@ final class PostgresValidator {
      * not an error, but without the warning it would be hard to find out why fractions are refused.
      */
     private static void warnOfIntegerParameters(Connection connection, StatementConfig statement) throws SQLException {
-        Set<Integer> suspects = IntegerArithmetic.in(statement.sql());
+        Set<Integer> suspects = IntegerArithmeticCheck.in(statement.sql());
         if (suspects.isEmpty()) {
             return;
         }

@@ -22,7 +22,7 @@ public sealed interface NamedParameter {
     }
 
     /** A parameter whose value a selector picks from the record, or from the current element of {@code for.each}. */
-    record Place(Selector selector) implements NamedParameter {
+    record FromRecord(Selector selector) implements NamedParameter {
         @Override
         public String toString() {
             return selector.toString();
@@ -31,12 +31,12 @@ public sealed interface NamedParameter {
 
     /** Returns whether the parameter stands for the Kafka record's timestamp. */
     default boolean isTimestamp() {
-        return this instanceof Place place && place.selector().root() == SelectorRoot.TIMESTAMP;
+        return this instanceof FromRecord field && field.selector().root() == SelectorRoot.TIMESTAMP;
     }
 
     /** Returns whether the parameter is read from the record's value, and not from its key, headers or metadata. */
     default boolean isInValue() {
-        return this instanceof Place place && place.selector().root() == SelectorRoot.VALUE;
+        return this instanceof FromRecord field && field.selector().root() == SelectorRoot.VALUE;
     }
 
     /**
@@ -49,15 +49,15 @@ public sealed interface NamedParameter {
             return new ClaimedId();
         }
         if (text.startsWith("`")) {
-            return new Place(Selector.parse("value." + text));
+            return new FromRecord(Selector.parse("value." + text));
         }
         int dot = text.indexOf('.');
         String first = dot < 0 ? text : text.substring(0, dot);
         if (isRoot(first)) {
-            return new Place(Selector.parse(text));
+            return new FromRecord(Selector.parse(text));
         }
         if (dot < 0) {
-            return new Place(Selector.valueField(text));
+            return new FromRecord(Selector.valueField(text));
         }
         throw new IllegalArgumentException("parameter ':" + text + "' starts with '" + first
                 + "'; a name with a dot must start with key, value, header or item, or be event.id. For a field of the"

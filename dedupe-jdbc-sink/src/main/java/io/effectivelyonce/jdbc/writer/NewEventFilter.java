@@ -5,7 +5,7 @@ import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.claims.ClaimResult;
 import io.effectivelyonce.jdbc.claims.EventClaimer;
-import io.effectivelyonce.jdbc.claims.TransactionStart;
+import io.effectivelyonce.jdbc.claims.TransactionStarter;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.dialect.WriteSession;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
@@ -75,7 +75,7 @@ final class NewEventFilter {
      */
     List<PendingRecord<JdbcEvent>> begin(
             WriteSession session,
-            TransactionStart start,
+            TransactionStarter start,
             List<PendingRecord<JdbcEvent>> records,
             Optional<OffsetUpdates> offsets,
             List<WriteResult<JdbcEvent>> results)
@@ -140,7 +140,7 @@ final class NewEventFilter {
     }
 
     private ClaimResult claim(
-            TransactionStart begin,
+            TransactionStarter begin,
             List<PendingRecord<JdbcEvent>> records,
             Optional<OffsetUpdates> offsets,
             Set<EventId> beforeClaims)

@@ -23,7 +23,7 @@ final class StatementArguments {
         List<SelectedValue> arguments =
                 new ArrayList<>(statement.sql().parameters().size());
         for (NamedParameter parameter : statement.sql().parameters()) {
-            SelectedValue argument = parameter instanceof NamedParameter.Place place
+            SelectedValue argument = parameter instanceof NamedParameter.FromRecord place
                     ? place.selector().select(record, item)
                     : id.map(known -> SelectedValue.of(Schema.STRING_SCHEMA, known.text()))
                             .orElse(SelectedValue.missing());
@@ -45,7 +45,7 @@ final class StatementArguments {
                     + ", because its value is a string. If that is JSON, use JsonConverter to read it; if"
                     + " JsonConverter returned the string, the producer has encoded JSON twice and must do it once");
         }
-        Optional<String> nearMiss = parameter instanceof NamedParameter.Place place
+        Optional<String> nearMiss = parameter instanceof NamedParameter.FromRecord place
                 ? place.selector().nearMiss(record, item)
                 : Optional.empty();
         return new RecordException(

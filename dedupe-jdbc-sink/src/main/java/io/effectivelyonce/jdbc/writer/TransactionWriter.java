@@ -158,7 +158,8 @@ final class TransactionWriter {
     static void requireVisibleLoss(Collection<WriteResult<JdbcEvent>> results, Optional<OffsetUpdates> offsets)
             throws DatabaseException {
         if (offsets.isPresent()
-                && !offsets.get().showLoss(() -> appliedRecords(results).toList())) {
+                && !offsets.get()
+                        .checkLossWouldShow(() -> appliedRecords(results).toList())) {
             throw DatabaseException.conflict("the offsets table needs a marker");
         }
     }

@@ -3,7 +3,7 @@ package io.effectivelyonce.jdbc.simulation;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.SqlStateClassifier;
-import io.effectivelyonce.jdbc.claims.TransactionStart;
+import io.effectivelyonce.jdbc.claims.TransactionStarter;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.dialect.CommitLoop;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
@@ -36,10 +36,11 @@ final class MemoryLoop implements CommitLoop {
     private final MemoryTable table;
     private final Statements statements;
     private final JdbcSinkConfig config;
-    private final TransactionStart start;
+    private final TransactionStarter start;
     private final SimulatedScheduler scheduler;
 
-    MemoryLoop(Client client, MemoryTable table, Statements statements, JdbcSinkConfig config, TransactionStart start) {
+    MemoryLoop(
+            Client client, MemoryTable table, Statements statements, JdbcSinkConfig config, TransactionStarter start) {
         this.client = client;
         this.table = table;
         this.statements = statements;
@@ -49,7 +50,7 @@ final class MemoryLoop implements CommitLoop {
     }
 
     @Override
-    public TransactionStart start() {
+    public TransactionStarter start() {
         return start;
     }
 

@@ -3,7 +3,7 @@ package io.effectivelyonce.jdbc.simulation;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.SqlStateClassifier;
-import io.effectivelyonce.jdbc.claims.TransactionStart;
+import io.effectivelyonce.jdbc.claims.TransactionStarter;
 import io.effectivelyonce.jdbc.config.BatchOrder;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.dialect.CommitLoop;
@@ -50,7 +50,7 @@ final class MemorySession implements WriteSession {
     private final InstantSource clock;
     private final JdbcSinkConfig config;
     private final Optional<TableWriter> tables;
-    private final TransactionStart start = new Start(true);
+    private final TransactionStarter start = new Start(true);
     private final Statements statements = new Update();
     private final int planned;
     private final boolean hadTrigger;
@@ -66,7 +66,7 @@ final class MemorySession implements WriteSession {
     }
 
     @Override
-    public TransactionStart start() {
+    public TransactionStarter start() {
         return start;
     }
 
@@ -188,7 +188,7 @@ final class MemorySession implements WriteSession {
         }
     }
 
-    private final class Start implements TransactionStart {
+    private final class Start implements TransactionStarter {
         /** If not, it only reads offsets and claims. */
         private final boolean writes;
 

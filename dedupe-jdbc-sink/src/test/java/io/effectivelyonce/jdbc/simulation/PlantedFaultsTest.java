@@ -28,7 +28,7 @@ class PlantedFaultsTest {
             a claim outside the transaction      # .                                      # NewEventFilter     # if (starts.isPresent()) { # session.commit(); if (starts.isPresent()) {
             a skipped cutoff                     # retention=true.*CLEANUP                # EventClaimer       # days.stream().anyMatch(this::isBeforeCutoff) # false
             a batch that goes last               # .                                      # BatchWriter        # parts.push(records); # parts.add(records);
-            a lost commit that is ignored        # FAILOVER                               # JdbcOffsetStore    # lostCommits.atBegin(partition.assignment(), partition.begin(), before) # OptionalLong.empty()
+            a lost commit that is ignored        # FAILOVER                               # JdbcOffsetStore    # lostCommits.checkFirstRead(partition.assignment(), partition.begin(), before) # OptionalLong.empty()
             a commit by an outdated plan         # STATEMENTS.*MIGRATION                  # TransactionWriter  # session.commitIfCurrent(); # session.commit();
             an outage that blames a record       # DEADLOCK                               # FailurePolicy      # ENVIRONMENT -> new Unavailable(error) # ENVIRONMENT -> sentRecords && error.reason() == FailureCause.DEADLOCK ? new RecordFailed(asInvalid(error)) : new Unavailable(error)
             going on after a fatal record        # tolerant=false                         # BatchWriter        # queue.pauseWhileActive(record.assignment()); # ;
@@ -47,7 +47,7 @@ class PlantedFaultsTest {
             one claim for two records            # .                                      # EventClaimer       # && ids.size() == events # && true
             claims that begin too early          # begin=2.*REPLAY                        # NewEventFilter     # !beforeClaims(records).equals(beforeClaims) # false
             stored offsets that go unchecked     # FAILOVER                               # NewEventFilter     # !offsets.get().verify() # !offsets.get().verify() && false
-            a failed claim that means duplicates # .                                      # EventClaimer       # if (allNew.isPresent()) { # if (allNew.isEmpty()) return new TransactionStart.ClaimedIds(Optional.of(new HashSet<>()), Optional.empty()); if (allNew.isPresent()) {
+            a failed claim that means duplicates # .                                      # EventClaimer       # if (allNew.isPresent()) { # if (allNew.isEmpty()) return new TransactionStarter.ClaimedIds(Optional.of(new HashSet<>()), Optional.empty()); if (allNew.isPresent()) {
             """)
     void theRunsFind(String fault, String likely, String type, String right, String wrong) throws Exception {
         // With a cause, it would be an exception that has ended the run, and not a check.

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.FailureCause;
-import io.effectivelyonce.jdbc.claims.TransactionStart;
+import io.effectivelyonce.jdbc.claims.TransactionStarter;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.dialect.SessionSource;
 import io.effectivelyonce.jdbc.dialect.WriteSession;
@@ -183,7 +183,7 @@ class VerdictsTest {
         StringBuilder open = new StringBuilder();
         AtomicBoolean closed = new AtomicBoolean();
         InvocationHandler handler = (self, method, arguments) -> switch (method.getName()) {
-            case "start" -> proxy(TransactionStart.class, Proxy.getInvocationHandler(self));
+            case "start" -> proxy(TransactionStarter.class, Proxy.getInvocationHandler(self));
             case "statements" -> proxy(Statements.class, Proxy.getInvocationHandler(self));
             case "equals" -> self == arguments[0];
             case "begin", "warnOfSharedConsumer" -> null;

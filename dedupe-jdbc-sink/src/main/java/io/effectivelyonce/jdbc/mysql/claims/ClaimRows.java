@@ -63,7 +63,7 @@ final class ClaimRows {
         for (String from : fromIds(ids)) {
             Sql.query(
                             connection,
-                            "SELECT event_id, " + Micros.of("processed_at") + from,
+                            "SELECT event_id, " + EpochMicrosSql.of("processed_at") + from,
                             row -> Map.entry(id(row), Instant.EPOCH.plus(row.getLong(2), ChronoUnit.MICROS)))
                     .forEach(claim -> found.put(claim.getKey(), Optional.of(claim.getValue())));
         }

@@ -31,19 +31,19 @@ public final class MySqlClaimsTable extends ClaimsTable {
     public static final int LONGEST_CONSUMER = 255;
 
     static final String CONSUMER = "consumer varbinary(" + LONGEST_CONSUMER + ")";
-    private static final List<String> HORIZON = List.of(CONSUMER, "forgotten_before date");
+    private static final List<String> CUTOFF_COLUMNS = List.of(CONSUMER, "forgotten_before date");
 
     private final List<String> columns = new ArrayList<>(List.of(CONSUMER));
-    private final TableName horizon;
+    private final TableName cutoffTable;
     private final Optional<Duration> keep;
 
     public MySqlClaimsTable(ClaimsConfig config) {
         super(config, new MySqlDatabase());
         this.keep = config.retention().flatMap(RetentionConfig::keep);
-        this.horizon = horizonOf(name);
+        this.cutoffTable = cutoffTableOf(name);
         columns.add("event_id " + (config.type() == EventIdType.UUID ? "binary(16)" : "varbinary(1024)"));
         keep.ifPresent(time -> columns.add("event_day date"));
-        columns.add("processed_at " + Micros.TYPE);
+        columns.add("processed_at " + EpochMicrosSql.TYPE);
     }
 
     ClaimRows rows(Connection connection) throws SQLException {
@@ -53,7 +53,9 @@ public final class MySqlClaimsTable extends ClaimsTable {
     @Override
     protected List<String> definitions() {
         String claims = definition(name, columns, "event_id", "consumer");
-        return keep.isPresent() ? List.of(claims, definition(horizon, HORIZON, "consumer")) : List.of(claims);
+        return keep.isPresent()
+                ? List.of(claims, definition(cutoffTable, CUTOFF_COLUMNS, "consumer"))
+                : List.of(claims);
     }
 
     /**
@@ -80,9 +82,9 @@ public final class MySqlClaimsTable extends ClaimsTable {
                         ? found + "; ALTER TABLE ... ADD event_day date NOT NULL DEFAULT '"
                                 + LocalDate.now(ZoneOffset.UTC) + "' gives existing claims today's date"
                         : found);
-        return problem.isEmpty() && hasHorizon(connection)
-                ? problemOf(connection, horizon, HORIZON, "consumer")
-                        .map(found -> "needs table " + horizon + ", which " + found)
+        return problem.isEmpty() && hasCutoffTable(connection)
+                ? problemOf(connection, cutoffTable, CUTOFF_COLUMNS, "consumer")
+                        .map(found -> "needs table " + cutoffTable + ", which " + found)
                 : problem;
     }
 
@@ -111,7 +113,7 @@ public final class MySqlClaimsTable extends ClaimsTable {
         if (keep.isPresent()) {
             Sql.execute(
                     connection,
-                    "INSERT INTO " + horizon.sql()
+                    "INSERT INTO " + cutoffTable.sql()
                             + " (consumer, forgotten_before) VALUES (?, date(now() - INTERVAL ? SECOND))"
                             + " ON DUPLICATE KEY UPDATE forgotten_before = " + ifStored,
                     config.consumer(),
@@ -124,7 +126,7 @@ public final class MySqlClaimsTable extends ClaimsTable {
         if (keep.isEmpty()) {
             return Optional.empty();
         }
-        String query = "SELECT forgotten_before FROM " + horizon.sql() + " WHERE consumer = ?";
+        String query = "SELECT forgotten_before FROM " + cutoffTable.sql() + " WHERE consumer = ?";
         return Sql.text(connection, query, config.consumer()).map(LocalDate::parse);
     }
 
@@ -138,12 +140,12 @@ public final class MySqlClaimsTable extends ClaimsTable {
         return rows(connection)
                 .delete(
                         List.of(id),
-                        "processed_at < " + Micros.PARAMETER,
+                        "processed_at < " + EpochMicrosSql.PARAMETER,
                         ChronoUnit.MICROS.between(Instant.EPOCH, before));
     }
 
     @Override
     public Optional<ClaimsCleaner> cleaner() {
-        return keep.map(time -> new MySqlClaimsCleaner(this, new NamedLock(horizon)));
+        return keep.map(time -> new MySqlClaimsCleaner(this, new NamedLock(cutoffTable)));
     }
 }

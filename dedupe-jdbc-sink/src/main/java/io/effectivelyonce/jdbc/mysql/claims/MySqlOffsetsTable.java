@@ -55,7 +55,7 @@ public final class MySqlOffsetsTable extends OffsetsTable {
         rows.forEach(row -> Collections.addAll(keys, row.topic(), row.partition()));
         try (PreparedStatement query = Sql.prepare(
                 connection,
-                "SELECT " + TOPIC + ", `partition`, next_offset, round(" + Micros.of("updated_at")
+                "SELECT " + TOPIC + ", `partition`, next_offset, round(" + EpochMicrosSql.of("updated_at")
                         + " / 1000000) FROM " + name.sql() + " WHERE consumer = ? AND (topic, `partition`) IN ("
                         + Sql.repeated(rows.size(), "(?, ?)") + ")",
                 keys.toArray())) {
@@ -81,7 +81,7 @@ public final class MySqlOffsetsTable extends OffsetsTable {
                 "topic varbinary(300)",
                 "partition int",
                 "next_offset bigint",
-                "updated_at " + Micros.TYPE);
+                "updated_at " + EpochMicrosSql.TYPE);
     }
 
     @Override
@@ -91,7 +91,7 @@ public final class MySqlOffsetsTable extends OffsetsTable {
                 connection,
                 "INSERT INTO " + name.sql()
                         + " (consumer, topic, `partition`, next_offset, updated_at) VALUES (?, ?, ?, ?, "
-                        + Micros.PARAMETER + ") ON DUPLICATE KEY UPDATE next_offset = next_offset",
+                        + EpochMicrosSql.PARAMETER + ") ON DUPLICATE KEY UPDATE next_offset = next_offset",
                 config.consumer(),
                 partition.topic() + kind,
                 partition.partition(),
@@ -102,7 +102,7 @@ public final class MySqlOffsetsTable extends OffsetsTable {
     @Override
     protected String selectStarts() {
         return "SELECT substring_index(" + TOPIC + ", ' ', 1), `partition`, next_offset, "
-                + Micros.of("updated_at") + " DIV 1000 FROM " + name.sql()
+                + EpochMicrosSql.of("updated_at") + " DIV 1000 FROM " + name.sql()
                 + " WHERE consumer = ? AND topic LIKE ?";
     }
 

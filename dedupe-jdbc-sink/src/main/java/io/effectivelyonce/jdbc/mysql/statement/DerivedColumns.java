@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  */
 final class DerivedColumns {
     /** Sends a whole number as its digits, so that 7 matches neither the text 007 nor the seventh member of an enum. */
-    private static final MySqlParameter AS_DIGITS = new MySqlParameter(MySqlFunctions.TEXT, Use.EQUALS);
+    private static final MySqlParameter AS_DIGITS = new MySqlParameter(BuiltInFunctionTypes.TEXT, Use.EQUALS);
 
     /** Stands for the columns of a subquery that the server can't describe by itself, such as one that refers to an outer table. */
     private static final Destination UNPROVEN = new Destination(Flow.CONVERTED, TOWARDS_INTEGER);
@@ -50,7 +50,7 @@ final class DerivedColumns {
     /** Records the type that the statement needs at one place where it uses the name. The first known type counts. */
     void addUse(String name, MySqlParameter expected) {
         expectedByName.merge(
-                Footprint.folded(name),
+                MySqlStatementFootprint.folded(name),
                 expected,
                 (first, next) -> first.equals(UNKNOWN) || (first.isUnknown() && !next.isUnknown()) ? next : first);
         if (expected.becomesInteger()) {
@@ -60,7 +60,7 @@ final class DerivedColumns {
 
     /** Records that the server may round the value of a column of this name. */
     void addIntegerUse(String name) {
-        namesUsedAsIntegers.add(Footprint.folded(name));
+        namesUsedAsIntegers.add(MySqlStatementFootprint.folded(name));
     }
 
     /** Records an entry of a FROM clause. Only derived tables and common table expressions can carry a parameter. */
@@ -83,7 +83,7 @@ final class DerivedColumns {
     }
 
     Optional<MySqlParameter> expectedOf(String name) {
-        return Optional.ofNullable(expectedByName.get(Footprint.folded(name)));
+        return Optional.ofNullable(expectedByName.get(MySqlStatementFootprint.folded(name)));
     }
 
     /** Returns how to bind a parameter to which the statement's text gives no type, going by the columns that carry it. */
@@ -114,7 +114,7 @@ final class DerivedColumns {
                 all.add(UNPROVEN);
             }
             for (TracedColumn column : columns.orElse(List.of())) {
-                boolean rounded = namesUsedAsIntegers.contains(Footprint.folded(column.name()));
+                boolean rounded = namesUsedAsIntegers.contains(MySqlStatementFootprint.folded(column.name()));
                 all.add(new Destination(
                         column.flow(),
                         rounded ? TOWARDS_INTEGER : expectedOf(column.name()).orElse(UNKNOWN)));

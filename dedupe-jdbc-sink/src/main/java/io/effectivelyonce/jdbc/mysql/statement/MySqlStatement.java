@@ -38,12 +38,12 @@ final class MySqlStatement {
     private Optional<SummedUpdate> update = Optional.empty();
     private List<String> limits = List.of();
 
-    MySqlStatement(Connection connection, Footprint footprint) throws SQLException {
+    MySqlStatement(Connection connection, MySqlStatementFootprint footprint) throws SQLException {
         this.connection = connection;
         this.config = footprint.config();
         this.sql = new SqlTemplate(footprint.all());
-        this.types = ParameterTypes.of(connection, config.sql());
-        this.runsUnknownCode = footprint.sharedStates().findAny().isPresent();
+        this.types = ParameterTypeResolver.of(connection, config.sql());
+        this.runsUnknownCode = footprint.batchRestrictions().findAny().isPresent();
         try {
             TableStatement statement = TableStatement.of(config.sql());
             if (statement.insert().isPresent()) {
@@ -60,23 +60,23 @@ final class MySqlStatement {
     }
 
     boolean altered() throws SQLException {
-        return !ParameterTypes.of(connection, config.sql()).equals(types);
+        return !ParameterTypeResolver.of(connection, config.sql()).equals(types);
     }
 
     /** Returns one SQL statement for each execution. */
-    List<Command> singly(List<StatementRun> runs) {
+    List<BoundStatement> singly(List<StatementRun> runs) {
         return runs.stream()
-                .map(run -> new Command(this, sql.with(literals(arguments(run))), config::checkRows))
+                .map(run -> new BoundStatement(this, sql.with(literals(arguments(run))), config::checkRows))
                 .toList();
     }
 
     /** Returns the fewest SQL statements that have the same result as these consecutive executions. */
-    List<Command> combined(List<StatementRun> runs, PacketLimit packets) throws SQLException {
+    List<BoundStatement> combined(List<StatementRun> runs, PacketLimit packets) throws SQLException {
         if (insert.isPresent()) {
             List<String> rows = runs.stream().map(this::row).toList();
             // Either every row is inserted or the statement fails, so the number of affected rows needs no check.
             return packets.split(rows, rows.size(), MySqlValues::sqlSize).stream()
-                    .map(part -> new Command(this, insert.get().sql(part), affected -> {}))
+                    .map(part -> new BoundStatement(this, insert.get().sql(part), affected -> {}))
                     .toList();
         }
         // All executions in a sum match the same rows, so the sum's number of affected rows is also that of each
@@ -85,7 +85,7 @@ final class MySqlStatement {
                 ? update.get().summed(runs.stream().map(this::arguments).toList(), new Collations(connection, packets))
                 : Optional.empty();
         return sums.map(all -> all.stream()
-                        .map(sum -> new Command(this, sum, config::checkRows))
+                        .map(sum -> new BoundStatement(this, sum, config::checkRows))
                         .toList())
                 .orElseGet(() -> singly(runs));
     }

@@ -38,32 +38,35 @@ public final class MySqlStatements implements Statements {
     private final List<MySqlStatement> byPosition = new ArrayList<>();
     private final Map<TableName, String> versions = new HashMap<>();
     private final PacketLimit packets;
-    private final Messages messages;
-    private final Optional<BatchRestriction> shared;
-    private final StatementGroups groups;
+    private final MultiStatementSender sender;
+    private final Optional<BatchRestriction> restriction;
+    private final IndependentStatementGroups groups;
     private final boolean seesAllTriggers;
 
     public MySqlStatements(
-            Connection connection, JdbcSinkConfig config, RunningStatements running, HiddenTriggers hiddenTriggers)
+            Connection connection,
+            JdbcSinkConfig config,
+            CancellableStatements running,
+            HiddenTriggerWarning hiddenTriggers)
             throws DatabaseException {
         this.connection = connection;
         String doing = "looking at the server";
         try {
             this.packets = PacketLimit.read(connection);
-            this.messages = new Messages(connection, packets, running);
+            this.sender = new MultiStatementSender(connection, packets, running);
             MySqlGrants grants = new MySqlGrants(connection);
-            List<Footprint> footprints = new ArrayList<>();
+            List<MySqlStatementFootprint> footprints = new ArrayList<>();
             for (StatementConfig statement : config.statements()) {
                 doing = "statement '" + statement + "'";
                 footprints.add(add(statement, grants));
             }
             List<BatchRestriction> found = Stream.concat(
-                            footprints.stream().flatMap(Footprint::sharedStates),
-                            StoredTimes.noticed(footprints).stream())
+                            footprints.stream().flatMap(MySqlStatementFootprint::batchRestrictions),
+                            SharedTimestampCheck.noticed(footprints).stream())
                     .toList();
-            this.shared = config.transactionPerEvent().forStatements(found);
-            this.groups = new StatementGroups(footprints);
-            List<CatalogTable> written = footprints.stream()
+            this.restriction = config.transactionPerEvent().forStatements(found);
+            this.groups = new IndependentStatementGroups(footprints);
+            List<TableCatalogEntry> written = footprints.stream()
                     .filter(footprint -> footprint.plain().isPresent())
                     .map(footprint -> footprint.tables().get(0))
                     .toList();
@@ -75,12 +78,13 @@ public final class MySqlStatements implements Statements {
         }
     }
 
-    private Footprint add(StatementConfig statement, MySqlGrants grants) throws SQLException, DatabaseException {
-        Optional<String> problem = StatementCheck.problem(connection, statement);
+    private MySqlStatementFootprint add(StatementConfig statement, MySqlGrants grants)
+            throws SQLException, DatabaseException {
+        Optional<String> problem = MySqlStatementValidator.problem(connection, statement);
         if (problem.isPresent()) {
             throw DatabaseException.configuration(problem.get());
         }
-        Footprint footprint = Footprint.of(connection, statement, grants);
+        MySqlStatementFootprint footprint = MySqlStatementFootprint.of(connection, statement, grants);
         footprint.tables().forEach(table -> versions.putIfAbsent(table.name(), table.version()));
         byPosition.add(new MySqlStatement(connection, footprint));
         return footprint;
@@ -88,35 +92,35 @@ public final class MySqlStatements implements Statements {
 
     @Override
     public void run(List<StatementRun> inEventOrder, BatchOrder order, boolean alone) throws DatabaseException {
-        List<StatementRun> runs = RunOrder.arranged(shared.isPresent() ? BatchOrder.EVENT : order, inEventOrder);
+        List<StatementRun> runs = RunOrder.arranged(restriction.isPresent() ? BatchOrder.EVENT : order, inEventOrder);
         try {
             if (alone) {
-                messages.sendEach(singly(runs));
+                sender.sendEach(singly(runs));
             } else {
-                messages.sendTogether(shared.isPresent() ? singly(runs) : combined(groups.arranged(runs)));
+                sender.sendTogether(restriction.isPresent() ? singly(runs) : combined(groups.arranged(runs)));
             }
         } catch (RecordException e) {
-            demandUnaltered(inEventOrder);
+            requireUnaltered(inEventOrder);
             throw e;
         }
         if (alone) {
-            demandUnaltered(inEventOrder);
+            requireUnaltered(inEventOrder);
         }
     }
 
     @Override
     public int preEncode(StatementRun run) {
-        return shared.isPresent() ? 0 : statementOf(run).preEncode(run);
+        return restriction.isPresent() ? 0 : statementOf(run).preEncode(run);
     }
 
-    private List<Command> singly(List<StatementRun> runs) {
+    private List<BoundStatement> singly(List<StatementRun> runs) {
         return RunOrder.adjacent(runs).stream()
                 .flatMap(same -> statementOf(same.get(0)).singly(same).stream())
                 .toList();
     }
 
-    private List<Command> combined(List<StatementRun> runs) throws DatabaseException {
-        List<Command> commands = new ArrayList<>();
+    private List<BoundStatement> combined(List<StatementRun> runs) throws DatabaseException {
+        List<BoundStatement> bound = new ArrayList<>();
         Iterator<List<StatementRun>> parts = RunOrder.adjacent(runs).iterator();
         while (parts.hasNext()) {
             List<StatementRun> same = parts.next();
@@ -125,17 +129,17 @@ public final class MySqlStatements implements Statements {
             // LAST_INSERT_ID().
             int together = same.size() - (parts.hasNext() && !seesAllTriggers ? 1 : 0);
             try {
-                commands.addAll(statement.combined(same.subList(0, together), packets));
+                bound.addAll(statement.combined(same.subList(0, together), packets));
             } catch (SQLException e) {
                 throw SqlStateClassifier.ofStatement(DatabaseKind.MYSQL, statement.toString(), e);
             }
-            commands.addAll(statement.singly(same.subList(together, same.size())));
+            bound.addAll(statement.singly(same.subList(together, same.size())));
         }
-        return commands;
+        return bound;
     }
 
     /** Fails the attempt if a table was altered, because the values were converted or rejected according to the old column types. */
-    private void demandUnaltered(List<StatementRun> runs) throws DatabaseException {
+    private void requireUnaltered(List<StatementRun> runs) throws DatabaseException {
         if (altered(runs)) {
             throw DatabaseException.outdated("a statement's parameters have other types than before");
         }
@@ -147,14 +151,14 @@ public final class MySqlStatements implements Statements {
 
     @Override
     public Optional<BatchRestriction> batchRestriction() {
-        return shared;
+        return restriction;
     }
 
     @Override
     public boolean isCurrent() throws DatabaseException {
         try {
             for (Map.Entry<TableName, String> table : versions.entrySet()) {
-                if (!TableDefinitionText.version(connection, table.getKey()).equals(table.getValue())) {
+                if (!ShowCreateTable.version(connection, table.getKey()).equals(table.getValue())) {
                     return false;
                 }
             }
@@ -166,7 +170,7 @@ public final class MySqlStatements implements Statements {
             throw SqlStateClassifier.ofStatement(DatabaseKind.MYSQL, "looking for altered tables", e);
         }
         // If all tables are plain, their unchanged definitions already prove that the parameter types are unchanged.
-        return (seesAllTriggers && shared.isEmpty()) || !anyAltered(byPosition);
+        return (seesAllTriggers && restriction.isEmpty()) || !anyAltered(byPosition);
     }
 
     @Override
@@ -196,7 +200,7 @@ public final class MySqlStatements implements Statements {
         return byPosition.stream()
                 .map(each -> each.explanation()
                         .with(each.isCombinable() && groups.isShared(each.position()) ? takesTurns : List.of()))
-                .map(each -> shared.map(each::separated).orElse(each))
+                .map(each -> restriction.map(each::separated).orElse(each))
                 .toList();
     }
 

@@ -85,7 +85,7 @@ final class MySqlSyntax {
         String name = switch (open) {
             case 0 -> "";
             case 1 -> all.tokens().get(0).name();
-            default -> NamedTable.at(all, 0).name().toString();
+            default -> TableReference.at(all, 0).name().toString();
         };
         return Optional.of(new Call(name, all.part(open + 1, all.size() - 1)));
     }

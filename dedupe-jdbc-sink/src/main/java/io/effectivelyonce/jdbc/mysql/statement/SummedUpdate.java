@@ -42,7 +42,7 @@ final class SummedUpdate {
     private static final Pattern LIMITS = Pattern.compile(".* check " + LIMIT + "( and " + LIMIT + ")*,?");
 
     private final TableStatement statement;
-    private final CatalogTable table;
+    private final TableCatalogEntry table;
     private final Map<String, MySqlType> columns;
     private final Set<String> changed;
 
@@ -65,15 +65,16 @@ final class SummedUpdate {
 
     private final SqlTemplate sql;
 
-    SummedUpdate(Connection connection, Footprint footprint) throws NotCombinableException, SQLException {
+    SummedUpdate(Connection connection, MySqlStatementFootprint footprint) throws NotCombinableException, SQLException {
         this.statement = footprint.plain().orElseThrow();
         this.table = footprint
                 .plainTable()
                 .orElseThrow(() -> new NotCombinableException(
                         "the sink can't be sure that its table has no triggers without the grant TRIGGER"));
         this.columns = MySqlType.ofColumns(connection, table.name());
-        this.changed =
-                statement.assignments().keySet().stream().map(Footprint::folded).collect(Collectors.toSet());
+        this.changed = statement.assignments().keySet().stream()
+                .map(MySqlStatementFootprint::folded)
+                .collect(Collectors.toSet());
         this.rowsFulfilChecks = !MySqlSessions.isMariaDb(connection);
         this.scales = new int[footprint.config().sql().parameters().size()];
         Arrays.fill(scales, -1);
@@ -106,21 +107,22 @@ final class SummedUpdate {
                         || all.split(",").size() != changed.size(),
                 "it has more than plain assignments and conditions");
         refuseIf(
-                readsChanged(statement.condition()) || Footprint.readsClock(statement.condition()),
+                readsChanged(statement.condition()) || MySqlStatementFootprint.readsClock(statement.condition()),
                 "its WHERE may depend on earlier executions");
     }
 
     /** Returns whether the expression reads a column that the statement changes, including columns with ON UPDATE. */
     private boolean readsChanged(Expression part) {
-        return Footprint.names(part).stream().anyMatch(name -> changed.contains(name) || table.changesOnUpdate(name));
+        return MySqlStatementFootprint.names(part).stream()
+                .anyMatch(name -> changed.contains(name) || table.changesOnUpdate(name));
     }
 
     private void addAssignment(String column, Expression value) throws NotCombinableException {
         Optional<TableStatement.Increment> increment = statement.increment(column);
         for (String line : table.linesThatUse(column).toList()) {
             refuseIf(
-                    !CatalogTable.isPlainIndex(line)
-                            && !(CatalogTable.isCheck(line) && (increment.isEmpty() || onlyLimits(line))),
+                    !TableCatalogEntry.isPlainIndex(line)
+                            && !(TableCatalogEntry.isCheck(line) && (increment.isEmpty() || onlyLimits(line))),
                     "a key, a constraint or a generated column has to see each value of " + column);
         }
         if (increment.isEmpty()) {
@@ -141,7 +143,7 @@ final class SummedUpdate {
         return rowsFulfilChecks
                 && LIMITS.matcher(check.replaceAll("[()]", "")).matches()
                 && changed.stream()
-                                .filter(column -> CatalogTable.uses(check, column))
+                                .filter(column -> TableCatalogEntry.uses(check, column))
                                 .count()
                         == 1;
     }

@@ -67,12 +67,12 @@ final class TypeProbe {
     }
 
     private final Connection connection;
-    private final StatementCatalog catalog;
+    private final DeclaredTypes catalog;
     private final boolean mariaDb;
     private final Set<Part> fromClauses = new LinkedHashSet<>();
     private final Map<String, Optional<List<Column>>> results = new HashMap<>();
 
-    TypeProbe(Connection connection, StatementCatalog catalog) throws SQLException {
+    TypeProbe(Connection connection, DeclaredTypes catalog) throws SQLException {
         this.connection = connection;
         this.catalog = catalog;
         this.mariaDb = MySqlSessions.isMariaDb(connection);
@@ -197,10 +197,10 @@ final class TypeProbe {
     private MySqlType family(String type) {
         // MariaDB's JSON is a text under another name, and is converted like a text when it meets a number.
         if (type.matches(".*(CHAR|TEXT|BINARY|BLOB)") || (type.equals("JSON") && mariaDb)) {
-            return MySqlFunctions.TEXT;
+            return BuiltInFunctionTypes.TEXT;
         }
         return type.matches("(\\w*INT\\w*|DECIMAL|FLOAT|DOUBLE).*") && !type.endsWith("POINT")
-                ? MySqlFunctions.DECIMAL
+                ? BuiltInFunctionTypes.DECIMAL
                 : MySqlType.of("json");
     }
 }

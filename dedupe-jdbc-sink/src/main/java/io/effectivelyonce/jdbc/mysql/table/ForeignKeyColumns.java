@@ -3,8 +3,8 @@ package io.effectivelyonce.jdbc.mysql.table;
 import io.effectivelyonce.database.IdentifierSyntax;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
-import io.effectivelyonce.jdbc.mysql.statement.HiddenTriggers;
-import io.effectivelyonce.jdbc.mysql.statement.TableDefinitionText;
+import io.effectivelyonce.jdbc.mysql.statement.HiddenTriggerWarning;
+import io.effectivelyonce.jdbc.mysql.statement.ShowCreateTable;
 import io.effectivelyonce.jdbc.table.TableDefinition;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -36,7 +36,7 @@ final class ForeignKeyColumns {
     private final Map<Key, String> keys = new LinkedHashMap<>();
 
     ForeignKeyColumns(Connection connection, TableDefinition table, String column) throws SQLException {
-        MySqlTableCatalog catalog = new MySqlTableCatalog(connection, new HiddenTriggers());
+        MySqlTableCatalog catalog = new MySqlTableCatalog(connection, new HiddenTriggerWarning());
         List<End> ends =
                 new ArrayList<>(List.of(new End(TableName.parse(table.sql(), IdentifierSyntax.MYSQL), column)));
         for (int i = 0; i < ends.size(); i++) {
@@ -48,7 +48,7 @@ final class ForeignKeyColumns {
             columns.add(new Column(definition.get(), end.column()));
             for (Link link : links(connection, end)) {
                 String start = "CONSTRAINT " + BoundSql.quoted(link.name()) + " FOREIGN KEY";
-                TableDefinitionText.full(connection, link.child().table())
+                ShowCreateTable.full(connection, link.child().table())
                         .lines()
                         .map(line -> line.strip().replaceFirst(",$", ""))
                         .filter(line -> line.startsWith(start))

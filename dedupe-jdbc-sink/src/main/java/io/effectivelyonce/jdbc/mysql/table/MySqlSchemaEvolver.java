@@ -5,7 +5,7 @@ import io.effectivelyonce.database.IdentifierSyntax;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
-import io.effectivelyonce.jdbc.mysql.statement.HiddenTriggers;
+import io.effectivelyonce.jdbc.mysql.statement.HiddenTriggerWarning;
 import io.effectivelyonce.jdbc.mysql.value.MySqlType;
 import io.effectivelyonce.jdbc.table.ColumnTypeRules;
 import io.effectivelyonce.jdbc.table.SchemaEvolver;
@@ -41,7 +41,7 @@ final class MySqlSchemaEvolver extends SchemaEvolver {
 
     @Override
     protected TableCatalog catalog(Connection connection) {
-        return new MySqlTableCatalog(connection, new HiddenTriggers());
+        return new MySqlTableCatalog(connection, new HiddenTriggerWarning());
     }
 
     /** The table gets a binary collation, so that keys which differ in Kafka are different rows. */

@@ -2,9 +2,9 @@ package io.effectivelyonce.jdbc.mysql.table;
 
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
-import io.effectivelyonce.jdbc.mysql.statement.CatalogTable;
-import io.effectivelyonce.jdbc.mysql.statement.HiddenTriggers;
-import io.effectivelyonce.jdbc.mysql.statement.TableDefinitionText;
+import io.effectivelyonce.jdbc.mysql.statement.HiddenTriggerWarning;
+import io.effectivelyonce.jdbc.mysql.statement.ShowCreateTable;
+import io.effectivelyonce.jdbc.mysql.statement.TableCatalogEntry;
 import io.effectivelyonce.jdbc.mysql.value.Collations;
 import io.effectivelyonce.jdbc.mysql.value.MySqlType;
 import io.effectivelyonce.jdbc.sharing.BatchRestriction;
@@ -32,10 +32,10 @@ import java.util.function.Predicate;
 final class MySqlTableCatalog implements TableCatalog {
 
     private final Connection connection;
-    private final HiddenTriggers hiddenTriggers;
+    private final HiddenTriggerWarning hiddenTriggers;
     private final Map<String, Boolean> sharing = new HashMap<>();
 
-    MySqlTableCatalog(Connection connection, HiddenTriggers hiddenTriggers) {
+    MySqlTableCatalog(Connection connection, HiddenTriggerWarning hiddenTriggers) {
         this.connection = connection;
         this.hiddenTriggers = hiddenTriggers;
     }
@@ -61,7 +61,7 @@ final class MySqlTableCatalog implements TableCatalog {
                 : MySqlCatalog.engineProblem(connection, table);
         List<String> lines = view
                 ? List.of()
-                : TableDefinitionText.full(connection, table).lines().toList();
+                : ShowCreateTable.full(connection, table).lines().toList();
         if (!view && lines.isEmpty()) {
             problem = Optional.of("the user has grants only on columns of " + table
                     + ", so the server hides its definition; grant SELECT on the whole table");
@@ -122,7 +122,7 @@ final class MySqlTableCatalog implements TableCatalog {
     public Map<TableName, String> digests(Set<TableName> tables) throws SQLException {
         Map<TableName, String> digests = new HashMap<>();
         for (TableName table : tables) {
-            digests.put(table, TableDefinitionText.version(connection, table));
+            digests.put(table, ShowCreateTable.version(connection, table));
         }
         return digests;
     }
@@ -143,11 +143,11 @@ final class MySqlTableCatalog implements TableCatalog {
 
     @Override
     public List<BatchRestriction> batchRestriction(TableName table, TableConfig config) throws SQLException {
-        List<CatalogTable> found = CatalogTable.read(connection, table, new MySqlGrants(connection)).stream()
+        List<TableCatalogEntry> found = TableCatalogEntry.read(connection, table, new MySqlGrants(connection)).stream()
                 .toList();
         hiddenTriggers.warn(connection, found);
         List<BatchRestriction> shared =
-                found.stream().flatMap(CatalogTable::sharedStates).toList();
+                found.stream().flatMap(TableCatalogEntry::batchRestrictions).toList();
         read(table).ifPresent(definition -> sharing.put(definition.sql(), shared.isEmpty()));
         return shared;
     }

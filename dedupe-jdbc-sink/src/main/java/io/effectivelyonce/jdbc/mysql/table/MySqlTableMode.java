@@ -3,8 +3,8 @@ package io.effectivelyonce.jdbc.mysql.table;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.jdbc.config.TableConfig;
-import io.effectivelyonce.jdbc.mysql.statement.HiddenTriggers;
-import io.effectivelyonce.jdbc.mysql.statement.RunningStatements;
+import io.effectivelyonce.jdbc.mysql.statement.CancellableStatements;
+import io.effectivelyonce.jdbc.mysql.statement.HiddenTriggerWarning;
 import io.effectivelyonce.jdbc.table.ColumnTypeRules;
 import io.effectivelyonce.jdbc.table.DeletedRowsTable;
 import io.effectivelyonce.jdbc.table.TableModeContext;
@@ -20,8 +20,8 @@ public final class MySqlTableMode {
             Connection connection,
             ConnectionFactory others,
             TableConfig config,
-            RunningStatements running,
-            HiddenTriggers hiddenTriggers) {
+            CancellableStatements running,
+            HiddenTriggerWarning hiddenTriggers) {
         SqlRunner runner = new SqlRunner(connection, running);
         MySqlTableCatalog catalog = new MySqlTableCatalog(connection, hiddenTriggers);
         ColumnTypeRules columns = new MySqlColumnTypeRules();

@@ -1,7 +1,7 @@
 package io.effectivelyonce.jdbc.mysql.table;
 
 import io.effectivelyonce.database.Sql;
-import io.effectivelyonce.jdbc.mysql.statement.RunningStatements;
+import io.effectivelyonce.jdbc.mysql.statement.CancellableStatements;
 import io.effectivelyonce.jdbc.mysql.value.Collations;
 import io.effectivelyonce.jdbc.mysql.value.PacketLimit;
 import java.sql.Connection;
@@ -15,10 +15,10 @@ import java.util.function.ToLongFunction;
 final class SqlRunner {
     private final Connection connection;
 
-    private final RunningStatements running;
+    private final CancellableStatements running;
     private PacketLimit packets;
 
-    SqlRunner(Connection connection, RunningStatements running) {
+    SqlRunner(Connection connection, CancellableStatements running) {
         this.running = running;
         this.connection = connection;
     }

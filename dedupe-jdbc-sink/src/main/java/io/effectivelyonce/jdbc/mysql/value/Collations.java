@@ -11,7 +11,7 @@ import java.util.Map;
 
 /** Asks the server which texts are equal in a column's collation. By default, {@code Abc} and {@code abc} are. */
 public record Collations(Connection connection, PacketLimit packets) {
-    private static final int MOST_VALUES = 500;
+    private static final int MAX_VALUES = 500;
 
     /** This many bytes are reserved for the function calls around each value in the query. */
     private static final int EXPRESSION = 300;
@@ -41,7 +41,7 @@ public record Collations(Connection connection, PacketLimit packets) {
         String trim = pads(type) ? "TRIM(TRAILING " + weight.formatted("' '") + " FROM " : "(";
         String item = trim + weight.formatted("?") + ") AS w";
         for (List<String> part :
-                packets.split(List.copyOf(forms.keySet()), MOST_VALUES, text -> EXPRESSION + MySqlValues.size(text))) {
+                packets.split(List.copyOf(forms.keySet()), MAX_VALUES, text -> EXPRESSION + MySqlValues.size(text))) {
             Sql.RowUser weights = row -> {
                 for (int i = 0; i < part.size(); i++) {
                     forms.put(

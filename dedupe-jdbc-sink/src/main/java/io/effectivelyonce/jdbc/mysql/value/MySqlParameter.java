@@ -191,7 +191,7 @@ public record MySqlParameter(MySqlType type, Use use, String placeholder) {
             return value instanceof String text ? timeTypeOf(text) : MySqlType.UNKNOWN;
         }
         boolean converts = switch (type.family()) {
-            case BYTES, GEOMETRY -> MySqlBytes.isUuidFor(type, value);
+            case BYTES, GEOMETRY -> MySqlBytesEncoder.isUuidFor(type, value);
             case TEXT, OTHER ->
                 !ConnectValues.isBytes(value)
                         && !LogicalType.of(selected.schema()).isTemporal();
@@ -201,9 +201,9 @@ public record MySqlParameter(MySqlType type, Use use, String placeholder) {
     }
 
     private MySqlType timeTypeOf(String text) {
-        if (MySqlTimes.isTimestamp(text)) {
+        if (MySqlTimeEncoder.isTimestamp(text)) {
             return type.family() == MySqlType.Family.TIME ? DATETIME : type;
         }
-        return type.family() == MySqlType.Family.TIME && MySqlTimes.isTimeOfDay(text) ? type : MySqlType.UNKNOWN;
+        return type.family() == MySqlType.Family.TIME && MySqlTimeEncoder.isTimeOfDay(text) ? type : MySqlType.UNKNOWN;
     }
 }

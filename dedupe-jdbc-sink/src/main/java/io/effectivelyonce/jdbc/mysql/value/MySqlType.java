@@ -129,10 +129,10 @@ public record MySqlType(
         }
         SelectedValue value = name.equals("json") ? selected : MySqlValues.unwrapped(selected);
         return switch (family) {
-            case INTEGER, DECIMAL, FLOAT -> MySqlNumbers.of(value, this, warnings);
-            case DATE, DATETIME, TIME -> MySqlTimes.of(value, this, warnings);
-            case BYTES, GEOMETRY -> new String(MySqlBytes.of(value, this), StandardCharsets.ISO_8859_1);
-            case TEXT, OTHER -> MySqlTexts.of(value, this, decodesJson, warnings);
+            case INTEGER, DECIMAL, FLOAT -> MySqlNumberEncoder.of(value, this, warnings);
+            case DATE, DATETIME, TIME -> MySqlTimeEncoder.of(value, this, warnings);
+            case BYTES, GEOMETRY -> new String(MySqlBytesEncoder.of(value, this), StandardCharsets.ISO_8859_1);
+            case TEXT, OTHER -> MySqlTextEncoder.of(value, this, decodesJson, warnings);
         };
     }
 

@@ -28,7 +28,7 @@ final class PostgresClaimsCleaner implements ClaimsCleaner {
     private final TableName claims;
     private final RetentionConfig retention;
     private final String consumer;
-    private final HorizonTable horizon;
+    private final RetentionCutoffTable cutoffTable;
     private final AdvisoryLock lock;
     private final DailyPartitions days;
     private volatile Optional<LocalDate> cutoff = Optional.empty();
@@ -39,7 +39,7 @@ final class PostgresClaimsCleaner implements ClaimsCleaner {
         this.claims = claims;
         this.retention = retention;
         this.consumer = consumer;
-        this.horizon = new HorizonTable(claims, retention, consumer);
+        this.cutoffTable = new RetentionCutoffTable(claims, retention, consumer);
         this.lock = new AdvisoryLock(claims);
         this.days = new DailyPartitions(claims);
     }
@@ -63,10 +63,10 @@ final class PostgresClaimsCleaner implements ClaimsCleaner {
 
     private boolean deleteExpired(Connection connection) throws SQLException {
         // The cutoff is committed before any claim is deleted, so that every later claim sees it.
-        if (!lock.tryRun(connection, () -> horizon.advance(connection))) {
+        if (!lock.tryRun(connection, () -> cutoffTable.advance(connection))) {
             return false;
         }
-        cutoff = horizon.ownCutoff(connection);
+        cutoff = cutoffTable.ownCutoff(connection);
         if (cutoff.isEmpty() || cutoff.equals(cleanedBefore)) {
             return true;
         }
@@ -87,7 +87,7 @@ final class PostgresClaimsCleaner implements ClaimsCleaner {
     }
 
     private boolean tablesExist(Connection connection) throws SQLException {
-        return Catalog.exists(connection, claims) && Catalog.exists(connection, horizon.table());
+        return Catalog.exists(connection, claims) && Catalog.exists(connection, cutoffTable.table());
     }
 
     private void prepareDays(Connection connection) throws SQLException {

@@ -34,11 +34,11 @@ public final class PostgresClaimsTable extends ClaimsTable {
     /** Days are sent as numbers, which the server doesn't have to parse. */
     private static final String DAY = "date '1970-01-01' + day";
 
-    private final Optional<HorizonTable> horizon;
+    private final Optional<RetentionCutoffTable> cutoffTable;
 
     public PostgresClaimsTable(ClaimsConfig config) {
         super(config, new PostgresDatabase());
-        this.horizon = HorizonTable.of(config);
+        this.cutoffTable = RetentionCutoffTable.of(config);
     }
 
     @Override
@@ -48,7 +48,7 @@ public final class PostgresClaimsTable extends ClaimsTable {
                 + (config.retention().isPresent() ? "event_day date NOT NULL, " : "")
                 + "processed_at timestamptz NOT NULL DEFAULT now(), PRIMARY KEY (" + keyColumns() + "))"
                 + (config.daily() ? " PARTITION BY RANGE (event_day)" : "");
-        return horizon.map(table -> List.of(claims, table.definition())).orElse(List.of(claims));
+        return cutoffTable.map(table -> List.of(claims, table.definition())).orElse(List.of(claims));
     }
 
     private String keyColumns() {
@@ -89,12 +89,12 @@ public final class PostgresClaimsTable extends ClaimsTable {
      * was deleted.
      */
     private String thenCutoffQuery() {
-        return horizon.map(table -> "; " + table.cutoffQuery()).orElse("");
+        return cutoffTable.map(table -> "; " + table.cutoffQuery()).orElse("");
     }
 
     /** Returns the query for the retention cutoff with this SQL expression for the consumer, or nothing if claims are kept forever. */
     public Optional<String> cutoffQuery(String consumerSql) {
-        return horizon.map(table -> table.cutoffQuery(consumerSql));
+        return cutoffTable.map(table -> table.cutoffQuery(consumerSql));
     }
 
     /** Returns the SQL of {@link #lookUp}, followed by the query for the retention cutoff. Its parameters are those of {@link #claim}. */
@@ -131,16 +131,16 @@ public final class PostgresClaimsTable extends ClaimsTable {
 
     @Override
     protected void complete(Connection connection) throws SQLException {
-        if (horizon.isPresent()) {
-            horizon.get().begin(connection);
+        if (cutoffTable.isPresent()) {
+            cutoffTable.get().begin(connection);
         }
     }
 
     @Override
     protected Optional<LocalDate> cutoff(Connection connection) throws SQLException {
-        return horizon.isEmpty()
+        return cutoffTable.isEmpty()
                 ? Optional.empty()
-                : Sql.text(connection, horizon.get().cutoffQuery(), config.consumer())
+                : Sql.text(connection, cutoffTable.get().cutoffQuery(), config.consumer())
                         .map(LocalDate::parse);
     }
 

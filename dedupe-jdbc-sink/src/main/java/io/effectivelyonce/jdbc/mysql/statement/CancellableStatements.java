@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Executes statements with a time limit, and lets another thread cancel them. The class is thread-safe. */
-public final class RunningStatements {
+public final class CancellableStatements {
     private final Map<Connection, Statement> running = new ConcurrentHashMap<>();
 
     /** Executes one statement, and returns the number of rows that it has affected or returned. */

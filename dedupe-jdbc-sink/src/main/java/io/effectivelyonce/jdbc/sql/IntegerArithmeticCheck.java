@@ -8,8 +8,8 @@ import java.util.TreeSet;
  * Finds the parameters that are used in arithmetic with an integer literal, as in {@code :price * 2}. PostgreSQL gives such a
  * parameter the literal's type, whatever value is bound.
  */
-public final class IntegerArithmetic {
-    private IntegerArithmetic() {}
+public final class IntegerArithmeticCheck {
+    private IntegerArithmeticCheck() {}
 
     /** Returns the indexes of those parameters in the statement's list of parameters, from 0. */
     public static Set<Integer> in(ParsedSql sql) {

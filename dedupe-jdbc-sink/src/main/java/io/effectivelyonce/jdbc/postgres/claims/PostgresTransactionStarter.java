@@ -5,7 +5,7 @@ import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.SqlStateClassifier;
-import io.effectivelyonce.jdbc.claims.TransactionStart;
+import io.effectivelyonce.jdbc.claims.TransactionStarter;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
@@ -29,7 +29,7 @@ import java.util.function.Consumer;
  * Begins a PostgreSQL transaction: applies the settings, stores offsets, claims events and reads the retention cutoff. Everything is sent
  * as one message, because a transaction pooler could pass separate messages to different server connections.
  */
-public final class BeginStatement implements TransactionStart {
+public final class PostgresTransactionStarter implements TransactionStarter {
     /**
      * Makes the server check deferrable constraints after each statement of a batch. If they were checked at commit, an event could be
      * accepted only because of a later event in its batch, or make the whole batch fail. An event that violates a constraint only
@@ -46,7 +46,7 @@ public final class BeginStatement implements TransactionStart {
     private final Map<String, PreparedStatement> prepared;
     private final boolean writes;
 
-    public BeginStatement(Connection connection, JdbcSinkConfig config, Map<String, String> moreSettings)
+    public PostgresTransactionStarter(Connection connection, JdbcSinkConfig config, Map<String, String> moreSettings)
             throws SQLException {
         this.connection = connection;
         this.settings = new TransactionSettings(connection, config.timeZone(), moreSettings);
@@ -58,7 +58,7 @@ public final class BeginStatement implements TransactionStart {
         this.writes = true;
     }
 
-    private BeginStatement(BeginStatement writing) {
+    private PostgresTransactionStarter(PostgresTransactionStarter writing) {
         this.connection = writing.connection;
         this.settings = writing.settings;
         this.claims = writing.claims;
@@ -70,8 +70,8 @@ public final class BeginStatement implements TransactionStart {
     }
 
     /** Returns an instance that only reads offsets and claims. For that instance, an id that has no claim counts as new. */
-    public TransactionStart withoutWrites() {
-        return new BeginStatement(this);
+    public TransactionStarter withoutWrites() {
+        return new PostgresTransactionStarter(this);
     }
 
     public TransactionSettings settings() {

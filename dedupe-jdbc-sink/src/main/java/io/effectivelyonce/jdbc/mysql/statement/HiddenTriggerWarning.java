@@ -16,16 +16,16 @@ import org.slf4j.LoggerFactory;
  * Logs one warning for each table whose triggers the catalog may hide, because the sink's user lacks the grant TRIGGER. The class is
  * thread-safe.
  */
-public final class HiddenTriggers {
-    private static final Logger LOG = LoggerFactory.getLogger(HiddenTriggers.class);
+public final class HiddenTriggerWarning {
+    private static final Logger LOG = LoggerFactory.getLogger(HiddenTriggerWarning.class);
 
     private final Set<TableName> warned = ConcurrentHashMap.newKeySet();
 
-    public void warn(Connection connection, Collection<CatalogTable> tables) throws SQLException {
+    public void warn(Connection connection, Collection<TableCatalogEntry> tables) throws SQLException {
         List<TableName> hidden = tables.stream()
-                .filter(table ->
-                        !table.showsTriggers() && table.sharedStates().findAny().isEmpty())
-                .map(CatalogTable::name)
+                .filter(table -> !table.showsTriggers()
+                        && table.batchRestrictions().findAny().isEmpty())
+                .map(TableCatalogEntry::name)
                 .filter(warned::add)
                 .toList();
         if (!hidden.isEmpty()) {

@@ -23,34 +23,37 @@ import java.util.stream.Stream;
  * @param plain the parsed statement if it names one table and has no subquery
  * @param tables the tables and views that the statement names; the first is the one that a plain statement changes
  */
-record Footprint(StatementConfig config, Expression all, Optional<TableStatement> plain, List<CatalogTable> tables) {
+record MySqlStatementFootprint(
+        StatementConfig config, Expression all, Optional<TableStatement> plain, List<TableCatalogEntry> tables) {
 
-    static Footprint of(Connection connection, StatementConfig config, MySqlGrants grants) throws SQLException {
+    static MySqlStatementFootprint of(Connection connection, StatementConfig config, MySqlGrants grants)
+            throws SQLException {
         Expression all = config.sql().expression();
-        List<CatalogTable> tables = new ArrayList<>();
-        for (NamedTable table : all.has(0, "CALL") ? List.<NamedTable>of() : NamedTable.in(all)) {
-            CatalogTable.read(connection, table.name(), grants).ifPresent(tables::add);
+        List<TableCatalogEntry> tables = new ArrayList<>();
+        for (TableReference table : all.has(0, "CALL") ? List.<TableReference>of() : TableReference.in(all)) {
+            TableCatalogEntry.read(connection, table.name(), grants).ifPresent(tables::add);
         }
-        return new Footprint(config, all, TableStatement.find(config.sql()).filter(any -> tables.size() == 1), tables);
+        return new MySqlStatementFootprint(
+                config, all, TableStatement.find(config.sql()).filter(any -> tables.size() == 1), tables);
     }
 
     /** Returns the statement's only table if the catalog proves that writing to that table has no side effects. */
-    Optional<CatalogTable> plainTable() {
-        return plain.map(any -> tables.get(0)).filter(CatalogTable::isPlain);
+    Optional<TableCatalogEntry> plainTable() {
+        return plain.map(any -> tables.get(0)).filter(TableCatalogEntry::isPlain);
     }
 
     /**
      * Returns the reasons for which this statement may read or change more than its text shows. Any such reason keeps all statements from
      * being combined or reordered.
      */
-    Stream<BatchRestriction> sharedStates() {
+    Stream<BatchRestriction> batchRestrictions() {
         List<BatchRestriction> found = new ArrayList<>();
         // A full-text search finds only committed rows.
         if (all.calls().contains("against") || all.names().contains("innodb_trx")) {
             found.add(new BatchRestriction(Need.OWN_TRANSACTION, this + " reads what only a commit changes"));
         }
-        unknownCode().ifPresent(code -> found.add(CatalogTable.ownStatements(this + " " + code)));
-        return Stream.concat(found.stream(), tables.stream().flatMap(CatalogTable::sharedStates));
+        unknownCode().ifPresent(code -> found.add(TableCatalogEntry.ownStatements(this + " " + code)));
+        return Stream.concat(found.stream(), tables.stream().flatMap(TableCatalogEntry::batchRestrictions));
     }
 
     /** Describes how the statement may use session state or run the user's stored code. The text is worded to follow the statement's name. */
@@ -59,7 +62,7 @@ record Footprint(StatementConfig config, Expression all, Optional<TableStatement
             return Optional.of("calls a procedure");
         }
         // The target table of an INSERT is skipped, because its name also stands before a parenthesis.
-        int first = all.has(0, "INSERT", "REPLACE") ? StatementCheck.afterTarget(all) : 0;
+        int first = all.has(0, "INSERT", "REPLACE") ? MySqlStatementValidator.afterTarget(all) : 0;
         for (int i = first; i < all.size(); i++) {
             Token token = all.tokens().get(i);
             if (all.has(i, "@", "NEXTVAL", "CURRVAL") || (all.has(i, "VALUE") && all.has(i + 1, "FOR"))) {
@@ -67,7 +70,7 @@ record Footprint(StatementConfig config, Expression all, Optional<TableStatement
             }
             if (token.isName()
                     && all.has(i + 1, "(")
-                    && (all.has(i - 1, ".") || !HarmlessFunctions.contains(token.source()))) {
+                    && (all.has(i - 1, ".") || !BatchSafeFunctions.contains(token.source()))) {
                 return Optional.of("uses " + token.source() + "(), which isn't known to be harmless");
             }
         }
@@ -75,7 +78,7 @@ record Footprint(StatementConfig config, Expression all, Optional<TableStatement
     }
 
     static boolean readsClock(Expression part) {
-        return CatalogTable.CLOCK
+        return TableCatalogEntry.CLOCK
                 .matcher(part.tokens().stream()
                         .map(token -> (token.isName() ? " " : "") + token.source())
                         .collect(Collectors.joining()))
@@ -84,7 +87,7 @@ record Footprint(StatementConfig config, Expression all, Optional<TableStatement
 
     /** Returns the names in a part of the statement, in lower case because the server ignores the case of column names. */
     static Set<String> names(Expression part) {
-        return part.names().stream().map(Footprint::folded).collect(Collectors.toSet());
+        return part.names().stream().map(MySqlStatementFootprint::folded).collect(Collectors.toSet());
     }
 
     static String folded(String name) {

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** Tracks one partition's progress, and how much of that progress the database has confirmed. */
-final class StoredPartition<E> {
+final class PartitionOffsetState<E> {
     private static final String OWN_ROW = "";
 
     /** Says what the value in a row of the offsets table shows about lost commits. */
@@ -56,7 +56,7 @@ final class StoredPartition<E> {
 
     private boolean rewinding;
 
-    StoredPartition(PartitionAssignment assignment, long begin, InstantSource clock) {
+    PartitionOffsetState(PartitionAssignment assignment, long begin, InstantSource clock) {
         this.clock = clock;
         this.assignment = assignment;
         this.begin = begin;

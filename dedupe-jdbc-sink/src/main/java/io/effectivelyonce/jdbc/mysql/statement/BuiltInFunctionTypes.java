@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Knows the argument and result types of those built-in functions for which the server would otherwise convert a value silently. */
-final class MySqlFunctions {
+final class BuiltInFunctionTypes {
     static final MySqlType DECIMAL = MySqlType.of("decimal");
     static final MySqlType DATETIME = MySqlType.of("datetime(6)");
     static final MySqlType TEXT = MySqlType.of("longtext");
@@ -46,7 +46,7 @@ final class MySqlFunctions {
     private static final Set<String> CHANGE_JSON =
             names("json_array_append json_array_insert json_insert json_replace json_set");
 
-    private MySqlFunctions() {}
+    private BuiltInFunctionTypes() {}
 
     private static Set<String> names(String all) {
         return Set.of(all.split("\\s+"));
@@ -55,7 +55,7 @@ final class MySqlFunctions {
     /** Returns the type that a function needs for its argument at this index, or nothing if the function isn't known. */
     static Optional<MySqlParameter> argument(String function, int index) {
         if (COUNTS.contains(function + ":" + index)) {
-            return Optional.of(ExpressionTypes.COUNT);
+            return Optional.of(OperandTypes.COUNT);
         }
         if (READ_TIME.contains(function)) {
             return Optional.of(TIME);
@@ -97,7 +97,7 @@ final class MySqlFunctions {
      */
     static MySqlParameter amountOf(Expression unit) {
         if (unit.has(0, "MICROSECOND", "MINUTE", "HOUR", "DAY", "WEEK", "MONTH", "QUARTER", "YEAR")) {
-            return ExpressionTypes.COUNT;
+            return OperandTypes.COUNT;
         }
         return unit.has(0, "SECOND") ? NUMBER : MySqlParameter.UNKNOWN;
     }

@@ -24,21 +24,22 @@ import java.util.StringJoiner;
  * rolled back the claims. The server keeps only the last statement's warnings, so SHOW WARNINGS follows each statement for which an invalid
  * value might be only a warning.
  */
-final class Messages {
+final class MultiStatementSender {
 
     /** This many bytes are reserved for the separator, the time limit and the SHOW WARNINGS that are added to each statement. */
     private static final int OVERHEAD = 80;
 
     /** More statements in one round trip would save no time, and MySQL applies one time limit to all of them together. */
-    private static final int MOST_COMMANDS = 1_000;
+    private static final int MAX_STATEMENTS = 1_000;
 
     private final Connection connection;
     private final PacketLimit packets;
-    private final RunningStatements running;
+    private final CancellableStatements running;
     private final boolean mariaDb;
     private final Set<Integer> harmlessWarnings = new HashSet<>();
 
-    Messages(Connection connection, PacketLimit packets, RunningStatements running) throws SQLException {
+    MultiStatementSender(Connection connection, PacketLimit packets, CancellableStatements running)
+            throws SQLException {
         this.connection = connection;
         this.packets = packets;
         this.running = running;
@@ -46,24 +47,24 @@ final class Messages {
     }
 
     /** Sends each statement in a round trip of its own, so that an error names the statement that failed. */
-    void sendEach(List<Command> commands) throws DatabaseException {
-        for (Command command : commands) {
-            packets.check(size(command));
+    void sendEach(List<BoundStatement> bound) throws DatabaseException {
+        for (BoundStatement each : bound) {
+            packets.check(size(each));
             try {
-                command.rows().accept(running.execute(connection, command.sql()));
+                each.rows().accept(running.execute(connection, each.sql()));
             } catch (SQLException e) {
                 throw SqlStateClassifier.ofStatement(
-                        DatabaseKind.MYSQL, command.statement().nameFor(e), e);
+                        DatabaseKind.MYSQL, each.statement().nameFor(e), e);
             }
         }
     }
 
-    void sendTogether(List<Command> commands) throws DatabaseException {
+    void sendTogether(List<BoundStatement> bound) throws DatabaseException {
         int first = 0;
-        for (int next = 1; next <= commands.size(); next++) {
-            if (next == commands.size() || needsCount(commands.get(next - 1), commands.get(next))) {
-                for (List<Command> fitting :
-                        packets.split(commands.subList(first, next), MOST_COMMANDS, Messages::size)) {
+        for (int next = 1; next <= bound.size(); next++) {
+            if (next == bound.size() || needsCount(bound.get(next - 1), bound.get(next))) {
+                for (List<BoundStatement> fitting :
+                        packets.split(bound.subList(first, next), MAX_STATEMENTS, MultiStatementSender::size)) {
                     send(fitting);
                 }
                 first = next;
@@ -71,70 +72,71 @@ final class Messages {
         }
     }
 
-    private static long size(Command command) {
-        return OVERHEAD + MySqlValues.sqlSize(command.sql());
+    private static long size(BoundStatement each) {
+        return OVERHEAD + MySqlValues.sqlSize(each.sql());
     }
 
     /** Returns whether the next statement of an event may call ROW_COUNT(), whose value a SHOW WARNINGS between the two would overwrite. */
-    private boolean needsCount(Command one, Command next) {
+    private boolean needsCount(BoundStatement one, BoundStatement next) {
         return showsWarnings(one)
                 && next.statement().mayReadCount()
                 && next.statement().position() > one.statement().position();
     }
 
-    private boolean showsWarnings(Command command) {
-        return !command.statement().isStrict(mariaDb);
+    private boolean showsWarnings(BoundStatement each) {
+        return !each.statement().isStrict(mariaDb);
     }
 
-    private void send(List<Command> commands) throws DatabaseException {
-        if (commands.size() == 1) {
-            sendEach(commands);
+    private void send(List<BoundStatement> bound) throws DatabaseException {
+        if (bound.size() == 1) {
+            sendEach(bound);
             return;
         }
         try {
-            running.run(connection, text(commands), (message, text) -> execute(message, text, commands));
+            running.run(connection, text(bound), (message, text) -> execute(message, text, bound));
         } catch (SQLException e) {
-            MySqlStatement first = commands.get(0).statement();
-            boolean same = commands.stream().allMatch(command -> command.statement() == first);
+            MySqlStatement first = bound.get(0).statement();
+            boolean same = bound.stream().allMatch(each -> each.statement() == first);
             throw SqlStateClassifier.ofStatement(
                     DatabaseKind.MYSQL, same ? first.toString() : "one of the statements", e);
         }
     }
 
-    private String text(List<Command> commands) throws SQLException {
+    private String text(List<BoundStatement> bound) throws SQLException {
         // MariaDB's driver applies its time limit only to the first statement, so each further statement needs its own.
-        String limit =
-                mariaDb ? "SET STATEMENT max_statement_time=" + RunningStatements.seconds(connection) + " FOR " : "";
+        String limit = mariaDb
+                ? "SET STATEMENT max_statement_time=" + CancellableStatements.seconds(connection) + " FOR "
+                : "";
         StringJoiner text = new StringJoiner(";" + limit);
-        for (int i = 0; i < commands.size(); i++) {
-            text.add(commands.get(i).sql() + (isFollowedByWarnings(commands, i) ? ";SHOW WARNINGS" : ""));
+        for (int i = 0; i < bound.size(); i++) {
+            text.add(bound.get(i).sql() + (isFollowedByWarnings(bound, i) ? ";SHOW WARNINGS" : ""));
         }
         return text.toString();
     }
 
     /** The last statement needs no SHOW WARNINGS, because the driver fetches its warnings. */
-    private boolean isFollowedByWarnings(List<Command> commands, int index) {
-        return index < commands.size() - 1 && showsWarnings(commands.get(index));
+    private boolean isFollowedByWarnings(List<BoundStatement> bound, int index) {
+        return index < bound.size() - 1 && showsWarnings(bound.get(index));
     }
 
-    private int execute(Statement message, String text, List<Command> commands) throws SQLException {
+    private int execute(Statement message, String text, List<BoundStatement> bound) throws SQLException {
         boolean rows = message.execute(text);
-        for (int i = 0; i < commands.size(); i++) {
+        for (int i = 0; i < bound.size(); i++) {
             int affected = AffectedRows.of(message, rows);
             // The result sets of a procedure are skipped up to the update count that ends them.
-            while (rows && commands.get(i).statement().isCall()) {
+            while (rows && bound.get(i).statement().isCall()) {
                 rows = message.getMoreResults();
             }
-            if (isFollowedByWarnings(commands, i)) {
+            if (isFollowedByWarnings(bound, i)) {
                 message.getMoreResults();
                 checkWarnings(message);
-            } else if (i == commands.size() - 1) {
+            } else if (i == bound.size() - 1) {
                 ServerWarnings.throwMisread(message);
             }
-            commands.get(i).rows().accept(affected);
+            bound.get(i).rows().accept(affected);
             rows = message.getMoreResults();
         }
-        return commands.size();
+        return bound.size();
     }
 
     private void checkWarnings(Statement message) throws SQLException {

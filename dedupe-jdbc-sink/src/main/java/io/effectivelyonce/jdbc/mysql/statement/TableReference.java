@@ -13,11 +13,11 @@ import java.util.stream.Stream;
  *
  * @param alias the word after the name, which may be an alias
  */
-record NamedTable(TableName name, String alias) {
+record TableReference(TableName name, String alias) {
     /** Returns the table references in all clauses and subqueries of the statement, in order. */
-    static List<NamedTable> in(Expression all) {
-        List<NamedTable> tables = new ArrayList<>();
-        int target = StatementCheck.afterVerb(all);
+    static List<TableReference> in(Expression all) {
+        List<TableReference> tables = new ArrayList<>();
+        int target = MySqlStatementValidator.afterVerb(all);
         // For each depth of parentheses, this records whether a comma at that depth is followed by another table.
         BitSet listing = new BitSet();
         int depth = 0;
@@ -41,7 +41,7 @@ record NamedTable(TableName name, String alias) {
         return tables;
     }
 
-    static NamedTable at(Expression all, int first) {
+    static TableReference at(Expression all, int first) {
         int last = all.has(first + 1, ".") ? first + 2 : first;
         List<String> parts = Stream.of(first, last)
                 .distinct()
@@ -50,7 +50,7 @@ record NamedTable(TableName name, String alias) {
                 .map(token -> Character.isJavaIdentifierStart(token.source().charAt(0)) ? token.source() : token.name())
                 .toList();
         int next = last + (all.has(last + 1, "AS") ? 2 : 1);
-        return new NamedTable(
+        return new TableReference(
                 new TableName(parts, IdentifierSyntax.MYSQL),
                 next < all.size() ? all.tokens().get(next).name() : "");
     }

@@ -1,8 +1,8 @@
 package io.effectivelyonce.jdbc.mysql.statement;
 
-import static io.effectivelyonce.jdbc.mysql.statement.MySqlFunctions.DATETIME;
-import static io.effectivelyonce.jdbc.mysql.statement.MySqlFunctions.DECIMAL;
-import static io.effectivelyonce.jdbc.mysql.statement.MySqlFunctions.TEXT;
+import static io.effectivelyonce.jdbc.mysql.statement.BuiltInFunctionTypes.DATETIME;
+import static io.effectivelyonce.jdbc.mysql.statement.BuiltInFunctionTypes.DECIMAL;
+import static io.effectivelyonce.jdbc.mysql.statement.BuiltInFunctionTypes.TEXT;
 
 import io.effectivelyonce.jdbc.mysql.statement.MySqlSyntax.Call;
 import io.effectivelyonce.jdbc.mysql.value.MySqlParameter;
@@ -15,17 +15,17 @@ import java.util.List;
 import java.util.Optional;
 
 /** Derives the type that an operand must have from the other operands and from the type that is expected of the result. */
-final class ExpressionTypes {
+final class OperandTypes {
     private static final MySqlType BIGINT = MySqlType.of("bigint");
     static final MySqlParameter COUNT = new MySqlParameter(BIGINT, Use.PASSED);
 
     /** A factor may have a fraction even if the product goes into an integer column, because the product may still be whole. */
     static final MySqlParameter FACTOR = new MySqlParameter(DECIMAL, Use.DIRECT);
 
-    private final StatementCatalog catalog;
+    private final DeclaredTypes catalog;
     private final TypeProbe probe;
 
-    ExpressionTypes(StatementCatalog catalog, TypeProbe probe) {
+    OperandTypes(DeclaredTypes catalog, TypeProbe probe) {
         this.catalog = catalog;
         this.probe = probe;
     }
@@ -57,7 +57,7 @@ final class ExpressionTypes {
     MySqlParameter equal(List<Expression> operands) throws SQLException {
         MySqlParameter known = compared(operands);
         List<Expression> others =
-                operands.stream().filter(ExpressionTypes::hasOwnType).toList();
+                operands.stream().filter(OperandTypes::hasOwnType).toList();
         if (!known.isUnknown() || others.isEmpty()) {
             return known;
         }
@@ -112,7 +112,7 @@ final class ExpressionTypes {
 
     MySqlParameter summand(List<Expression> summands, MySqlParameter expected) {
         if (summands.stream().anyMatch(each -> each.has(0, "INTERVAL"))) {
-            return MySqlFunctions.TIME;
+            return BuiltInFunctionTypes.TIME;
         }
         // The destination of the sum decides the type, because a fraction is lost only when the sum is stored.
         MySqlType type = expected.type().isNumber()
@@ -177,10 +177,11 @@ final class ExpressionTypes {
                 firstType(arguments);
             case "if" -> firstType(arguments.subList(1, arguments.size()));
             case "cast" ->
-                Optional.of(MySqlFunctions.cast(call.inside().from(call.inside().find("AS") + 1)))
+                Optional.of(BuiltInFunctionTypes.cast(
+                                call.inside().from(call.inside().find("AS") + 1)))
                         .filter(cast -> !cast.isUnknown())
                         .map(MySqlParameter::type);
-            default -> MySqlFunctions.result(call.name());
+            default -> BuiltInFunctionTypes.result(call.name());
         };
     }
 }

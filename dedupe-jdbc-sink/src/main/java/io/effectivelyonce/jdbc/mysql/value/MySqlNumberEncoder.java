@@ -15,16 +15,16 @@ import java.util.regex.Pattern;
  * Encodes values for numeric columns. Ranges are checked here, because the server doesn't check the range of a key that it only searches
  * for.
  */
-final class MySqlNumbers {
-    private static final int MOST_DIGITS = 65;
-    private static final int MOST_PLACES = 30;
+final class MySqlNumberEncoder {
+    private static final int MAX_DIGITS = 65;
+    private static final int MAX_PLACES = 30;
 
     /** Calculating with more digits or a larger exponent could take minutes, and no column holds such a number. */
     private static final int LIMIT = 1_000;
 
     private static final Pattern LEADING_ZERO = Pattern.compile("-?0\\d");
 
-    private MySqlNumbers() {}
+    private MySqlNumberEncoder() {}
 
     static String of(SelectedValue selected, MySqlType type, Consumer<String> warnings) {
         BigDecimal number = number(selected, type);
@@ -122,10 +122,10 @@ final class MySqlNumbers {
     }
 
     private static BigDecimal decimal(BigDecimal number, MySqlType type, Consumer<String> warnings) {
-        int places = type.length() < 0 ? MOST_PLACES : Math.max(0, type.scale());
+        int places = type.length() < 0 ? MAX_PLACES : Math.max(0, type.scale());
         BigDecimal kept =
                 (number.scale() > places ? number.setScale(places, RoundingMode.HALF_UP) : number).stripTrailingZeros();
-        int wholeDigits = type.length() < 0 ? MOST_DIGITS - Math.max(0, kept.scale()) : type.length() - places;
+        int wholeDigits = type.length() < 0 ? MAX_DIGITS - Math.max(0, kept.scale()) : type.length() - places;
         if (kept.signum() != 0 && kept.precision() - kept.scale() > wholeDigits) {
             throw outOfRange(type);
         }
@@ -134,7 +134,7 @@ final class MySqlNumbers {
         }
         // If no column limits the scale, trailing zeros as in 1.50 are kept, because the number may become part of a
         // text.
-        return type.length() < 0 && number.scale() <= places && number.precision() <= MOST_DIGITS ? number : kept;
+        return type.length() < 0 && number.scale() <= places && number.precision() <= MAX_DIGITS ? number : kept;
     }
 
     /** A value for a float column is sent as the double that the stored float equals, because the server compares floats as doubles. */

@@ -16,7 +16,7 @@ import java.util.Set;
  * <p>In all methods, {@code offsets} is empty if there is no offsets table, and {@code alone} says that the transaction is for a single
  * event. The ids are sorted, and each has the day of its event if claims have a day.
  */
-public interface TransactionStart {
+public interface TransactionStarter {
     /**
      * The result of claiming a transaction's events.
      *

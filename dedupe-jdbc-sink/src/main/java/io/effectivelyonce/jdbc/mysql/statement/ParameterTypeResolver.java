@@ -24,7 +24,7 @@ import java.util.Optional;
  * <p>Each expression is visited with the type that its context expects. That type is passed from a column, comparison, routine or cast down
  * to the parameters. If the type is lost on the way, {@link MySqlParameter} sends the value in a safe form or rejects the record.
  */
-final class ParameterTypes {
+final class ParameterTypeResolver {
     private static final String[] CLAUSES = {
         "SELECT",
         "FROM",
@@ -59,20 +59,20 @@ final class ParameterTypes {
     };
 
     private final Expression whole;
-    private final StatementCatalog catalog;
+    private final DeclaredTypes catalog;
     private final TypeProbe probe;
-    private final ExpressionTypes types;
+    private final OperandTypes types;
     private final DerivedColumns derived;
     private final List<MySqlParameter> found;
 
     /** This is the innermost WITH clause around the part that is being visited. */
     private Expression with = Expression.NONE;
 
-    private ParameterTypes(Connection connection, Expression whole, int parameters) throws SQLException {
+    private ParameterTypeResolver(Connection connection, Expression whole, int parameters) throws SQLException {
         this.whole = whole;
-        this.catalog = new StatementCatalog(connection, whole);
+        this.catalog = new DeclaredTypes(connection, whole);
         this.probe = new TypeProbe(connection, catalog);
-        this.types = new ExpressionTypes(catalog, probe);
+        this.types = new OperandTypes(catalog, probe);
         this.derived = new DerivedColumns(probe);
         this.found = new ArrayList<>(Collections.nCopies(parameters, UNKNOWN));
     }
@@ -80,8 +80,8 @@ final class ParameterTypes {
     /** Returns how to bind each parameter, in the order of the parameters. */
     static List<MySqlParameter> of(Connection connection, ParsedSql sql) throws SQLException {
         Expression all = sql.expression();
-        ParameterTypes walk =
-                new ParameterTypes(connection, all, sql.parameters().size());
+        ParameterTypeResolver walk =
+                new ParameterTypeResolver(connection, all, sql.parameters().size());
         // The statement is visited twice, because it may use a subquery's columns before or after it defines them.
         walk.statement(all);
         walk.statement(all);
@@ -106,7 +106,7 @@ final class ParameterTypes {
     }
 
     private void insert(Expression all) throws SQLException {
-        int at = StatementCheck.afterTarget(all);
+        int at = MySqlStatementValidator.afterTarget(all);
         at = all.has(at, "PARTITION") ? all.after(at + 1) : at;
         List<String> columns = List.of();
         if (all.has(at, "(") && !MySqlSyntax.isQuery(all.from(at + 1))) {
@@ -182,14 +182,14 @@ final class ParameterTypes {
                     MySqlType column = catalog.assigned(part.part(0, equals));
                     visit(part.from(equals + 1), new MySqlParameter(column, Use.DIRECT));
                 } else if (clause.has(0, "USING") && part.has(0, "(") && part.has(part.size() - 1, ")")) {
-                    for (Expression name : ExpressionTypes.columns(part)) {
+                    for (Expression name : OperandTypes.columns(part)) {
                         visit(name, types.equal(List.of(name)));
                     }
                 } else {
                     if (clause.has(0, "FROM", "JOIN", "STRAIGHT_JOIN", "UPDATE", "USING")) {
                         derived.addTable(new Part(with, part));
                     }
-                    visit(part, clause.has(0, "LIMIT", "OFFSET") ? ExpressionTypes.COUNT : UNKNOWN);
+                    visit(part, clause.has(0, "LIMIT", "OFFSET") ? OperandTypes.COUNT : UNKNOWN);
                 }
             }
         }
@@ -266,7 +266,7 @@ final class ParameterTypes {
 
     private void comparison(List<Expression> operands, boolean equality) throws SQLException {
         int width = operands.stream()
-                .mapToInt(each -> ExpressionTypes.columns(each).size())
+                .mapToInt(each -> OperandTypes.columns(each).size())
                 .max()
                 .orElse(1);
         if (width == 1) {
@@ -281,7 +281,7 @@ final class ParameterTypes {
             int index = i;
             List<Expression> column = operands.stream()
                     .flatMap(each ->
-                            ExpressionTypes.columns(each).stream().skip(index).limit(1))
+                            OperandTypes.columns(each).stream().skip(index).limit(1))
                     .toList();
             columns.add(equality ? types.equal(column) : types.compared(column));
         }
@@ -296,11 +296,11 @@ final class ParameterTypes {
         if (summands.size() > 1) {
             visitAll(summands, types.summand(summands, expected));
         } else if (part.has(0, "INTERVAL")) {
-            visit(part.part(1, part.size() - 1), MySqlFunctions.amountOf(part.from(part.size() - 1)));
+            visit(part.part(1, part.size() - 1), BuiltInFunctionTypes.amountOf(part.from(part.size() - 1)));
         } else if (MySqlSyntax.factors(part).size() > 1) {
 
             for (Expression each : MySqlSyntax.factors(part)) {
-                visit(each.from(each.has(0, "-") ? 1 : 0), ExpressionTypes.FACTOR);
+                visit(each.from(each.has(0, "-") ? 1 : 0), OperandTypes.FACTOR);
             }
         } else if (part.has(0, "CASE") && part.after(0) == part.size()) {
             branches(part.part(1, part.size() - 1).split("WHEN", "THEN", "ELSE"), expected);
@@ -334,7 +334,7 @@ final class ParameterTypes {
      */
     private static MySqlParameter insideOf(Expression form, MySqlParameter expected) {
         if (form.contains("COLLATE")) {
-            return MySqlFunctions.STRING;
+            return BuiltInFunctionTypes.STRING;
         }
         if (form.contains("IS", "LIKE", "REGEXP", "RLIKE", "MEMBER")) {
             return UNKNOWN;
@@ -391,17 +391,17 @@ final class ParameterTypes {
                 int end = call.inside().find("AS", ",", "USING");
                 visit(
                         call.inside().part(0, end),
-                        MySqlFunctions.cast(call.inside().from(end + 1)));
+                        BuiltInFunctionTypes.cast(call.inside().from(end + 1)));
             }
             case "field" -> comparison(arguments, true);
-            case "extract" -> visit(first.from(first.find("FROM") + 1), MySqlFunctions.TIME);
+            case "extract" -> visit(first.from(first.find("FROM") + 1), BuiltInFunctionTypes.TIME);
             case "timestampadd" -> {
                 for (int i = 1; i < arguments.size(); i++) {
-                    visit(arguments.get(i), i == 1 ? MySqlFunctions.amountOf(first) : MySqlFunctions.TIME);
+                    visit(arguments.get(i), i == 1 ? BuiltInFunctionTypes.amountOf(first) : BuiltInFunctionTypes.TIME);
                 }
             }
             case "json_table" ->
-                visit(first, MySqlFunctions.argument(call.name(), 0).orElseThrow());
+                visit(first, BuiltInFunctionTypes.argument(call.name(), 0).orElseThrow());
             default ->
                 routine(
                         call,
@@ -412,7 +412,7 @@ final class ParameterTypes {
 
     /** Returns whether the result of a call becomes an integer, and may be one of the call's arguments. */
     private boolean mayReturnArgument(Expression part, Call call, MySqlParameter expected) throws SQLException {
-        return expected.becomesInteger() && !HarmlessFunctions.computes(call.name()) && probe.mayPassOnArgument(part);
+        return expected.becomesInteger() && !BatchSafeFunctions.computes(call.name()) && probe.mayPassOnArgument(part);
     }
 
     /** NULLIF tests its arguments for equality, and returns the first one if they differ. */
@@ -438,9 +438,10 @@ final class ParameterTypes {
     private void routine(Call call, boolean procedure, MySqlParameter otherwise) throws SQLException {
         List<Expression> arguments = call.arguments();
         for (int i = 0; i < arguments.size(); i++) {
-            Optional<MySqlParameter> known = procedure ? Optional.empty() : MySqlFunctions.argument(call.name(), i);
+            Optional<MySqlParameter> known =
+                    procedure ? Optional.empty() : BuiltInFunctionTypes.argument(call.name(), i);
             boolean hasParameter = arguments.get(i).tokens().stream().anyMatch(Token::isParameter);
-            boolean mayBeStored = known.isEmpty() && (procedure || !HarmlessFunctions.contains(call.name()));
+            boolean mayBeStored = known.isEmpty() && (procedure || !BatchSafeFunctions.contains(call.name()));
             List<MySqlType> declared = mayBeStored ? catalog.parameters(call.name(), procedure) : List.of();
             if (i < declared.size()) {
                 MySqlParameter expected = new MySqlParameter(declared.get(i), Use.PASSED);

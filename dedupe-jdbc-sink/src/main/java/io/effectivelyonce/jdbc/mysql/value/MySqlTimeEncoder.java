@@ -23,7 +23,7 @@ import org.apache.kafka.connect.data.Schema;
  * Encodes dates and times as text in UTC, because drivers shift Java's time types by the worker's time zone. Fractional digits that the
  * column lacks are cut off, because MySQL would round 23:59:59.7 to the next day.
  */
-final class MySqlTimes {
+final class MySqlTimeEncoder {
     private static final String ZONE = " ?(Z|[+-]\\d\\d(?::?\\d\\d)?)?";
     private static final Pattern MOMENT = Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)(?:[T ]([\\d:.]{5,18}))?" + ZONE);
     private static final Pattern TIME =
@@ -31,7 +31,7 @@ final class MySqlTimes {
     private static final Duration LONGEST = Duration.ofHours(839).minusSeconds(1);
     private static final int SECOND = 1_000_000_000;
 
-    private MySqlTimes() {}
+    private MySqlTimeEncoder() {}
 
     static String of(SelectedValue selected, MySqlType type, Consumer<String> warnings) {
         if (selected.value() instanceof Number
@@ -61,7 +61,7 @@ final class MySqlTimes {
 
     private static LocalDateTime moment(Schema schema, Object value, MySqlType type) {
         if (value instanceof String text) {
-            return IsoTimestamp.moment(text).map(MySqlTimes::inUtc).orElseGet(() -> parsed(text, type));
+            return IsoTimestamp.moment(text).map(MySqlTimeEncoder::inUtc).orElseGet(() -> parsed(text, type));
         }
         LogicalType logical = LogicalType.of(schema);
         if (logical == LogicalType.DATE) {

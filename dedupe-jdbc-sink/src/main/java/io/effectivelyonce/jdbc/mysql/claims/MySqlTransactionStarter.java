@@ -3,7 +3,7 @@ package io.effectivelyonce.jdbc.mysql.claims;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.SqlStateClassifier;
-import io.effectivelyonce.jdbc.claims.TransactionStart;
+import io.effectivelyonce.jdbc.claims.TransactionStarter;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
 import io.effectivelyonce.sink.event.EventId;
@@ -19,18 +19,18 @@ import java.util.Set;
  * Stores offsets and claims events with plain statements. Only a successful INSERT proves that an event is new: if another session has claimed
  * an id since it was looked up, the INSERT fails, and the transaction is repeated.
  */
-public final class MySqlTransactionStart implements TransactionStart {
+public final class MySqlTransactionStarter implements TransactionStarter {
     /** After this many failed claims in a row, the claims table itself may be the cause, so a new session is opened, which checks the table. */
-    private static final int MOST_ATTEMPTS = 50;
+    private static final int MAX_ATTEMPTS = 50;
 
     private final Connection connection;
-    private final Transactions transactions;
+    private final MySqlTransactionControl transactions;
     private final Optional<MySqlOffsetsTable> offsetsTable;
     private final Optional<MySqlClaimsTable> claimsTable;
     private final Optional<ClaimRows> claims;
     private int attempts;
 
-    public MySqlTransactionStart(Connection connection, JdbcSinkConfig config, Transactions transactions)
+    public MySqlTransactionStarter(Connection connection, JdbcSinkConfig config, MySqlTransactionControl transactions)
             throws SQLException {
         this.connection = connection;
         this.transactions = transactions;
@@ -58,8 +58,8 @@ public final class MySqlTransactionStart implements TransactionStart {
     @Override
     public ClaimedIds claim(Optional<OffsetUpdates> offsets, Map<EventId, Optional<LocalDate>> ids, boolean alone)
             throws SQLException, DatabaseException {
-        if (++attempts > MOST_ATTEMPTS) {
-            throw DatabaseException.outdated("the claim has failed " + MOST_ATTEMPTS + " times in a row");
+        if (++attempts > MAX_ATTEMPTS) {
+            throw DatabaseException.outdated("the claim has failed " + MAX_ATTEMPTS + " times in a row");
         }
         storeOffsets(offsets);
         Map<EventId, Optional<LocalDate>> fresh = new LinkedHashMap<>(ids);

@@ -22,22 +22,22 @@ import java.util.Optional;
  * <p>Daily partitions contain the claims of all consumers. With them the cutoff is stored under an empty consumer name, and applies to all
  * consumers.
  */
-final class HorizonTable {
+final class RetentionCutoffTable {
     private static final String ALL_CONSUMERS = "";
 
     private final TableName table;
     private final RetentionConfig retention;
     private final String consumer;
 
-    HorizonTable(TableName claims, RetentionConfig retention, String consumer) {
-        this.table = ClaimsTable.horizonOf(claims);
+    RetentionCutoffTable(TableName claims, RetentionConfig retention, String consumer) {
+        this.table = ClaimsTable.cutoffTableOf(claims);
         this.retention = retention;
         this.consumer = consumer;
     }
 
     /** Returns the cutoff table of this claims table, or nothing if claims are kept forever. */
-    static Optional<HorizonTable> of(ClaimsConfig claims) {
-        return claims.retention().map(how -> new HorizonTable(claims.table(), how, claims.consumer()));
+    static Optional<RetentionCutoffTable> of(ClaimsConfig claims) {
+        return claims.retention().map(how -> new RetentionCutoffTable(claims.table(), how, claims.consumer()));
     }
 
     TableName table() {

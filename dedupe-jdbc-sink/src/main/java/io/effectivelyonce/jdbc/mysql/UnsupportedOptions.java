@@ -14,8 +14,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** Finds the configured options that the sink can't support safely on MySQL and MariaDB. */
-final class RefusedOptions {
-    private RefusedOptions() {}
+final class UnsupportedOptions {
+    private UnsupportedOptions() {}
 
     /** Returns an error message with its remedy for each unsupported option, by the option's name. */
     static Map<String, String> problems(JdbcSinkConfig config) {

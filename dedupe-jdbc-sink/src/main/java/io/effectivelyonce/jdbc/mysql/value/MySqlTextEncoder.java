@@ -23,7 +23,7 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 
 /** Encodes values for text, JSON, enum and set columns. */
-final class MySqlTexts {
+final class MySqlTextEncoder {
     /** MySQL's latin1 consists of the characters of windows-1252 and five control characters. */
     private static final Charset LATIN1 = Charset.forName("windows-1252");
 
@@ -33,7 +33,7 @@ final class MySqlTexts {
     private static final Pattern JSON_TOKEN =
             Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"?|(?=[\\d.]{17})(\\d{1,99}(?:\\.\\d{1,99})?)");
 
-    private MySqlTexts() {}
+    private MySqlTextEncoder() {}
 
     static String of(SelectedValue selected, MySqlType type, boolean decodesJson, Consumer<String> warnings) {
         if (type.name().equals("set") && selected.value() instanceof List<?> members) {
@@ -92,7 +92,7 @@ final class MySqlTexts {
     }
 
     private static String uuid(String text, MySqlType type) {
-        if (!MySqlBytes.UUID_TEXT.matcher(text).matches()) {
+        if (!MySqlBytesEncoder.UUID_TEXT.matcher(text).matches()) {
             throw type.refusal("a text that is no UUID");
         }
         return text.toLowerCase(Locale.ROOT);

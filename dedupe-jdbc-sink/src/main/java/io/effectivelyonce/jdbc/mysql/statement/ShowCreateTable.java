@@ -14,10 +14,10 @@ import java.util.regex.Pattern;
  * Reads the result of SHOW CREATE TABLE. For a user who has grants only on columns the server refuses that statement, and the result is an
  * empty text.
  */
-public final class TableDefinitionText {
+public final class ShowCreateTable {
     private static final Pattern NEXT_NUMBER = Pattern.compile(" AUTO_INCREMENT=\\d+");
 
-    private TableDefinitionText() {}
+    private ShowCreateTable() {}
 
     /**
      * Reads the definition in a plain SQL mode, because modes such as ANSI change the quotes and leave out attributes. The session's mode

@@ -7,7 +7,7 @@ import java.util.Set;
  * Lists the built-in functions and keywords that neither run the user's stored code nor use session state. The server calls its built-in
  * function even if a stored function has the same name.
  */
-final class HarmlessFunctions {
+final class BatchSafeFunctions {
     private static final Set<String> KEYWORDS = words("""
             all and any as between binary by case char datetime decimal distinct div else exists from in interval join like mod not on or
             over partition row select set some then union using value values varchar when where xor""");
@@ -24,7 +24,7 @@ final class HarmlessFunctions {
             timestamp timestampadd timestampdiff to_base64 trim truncate ucase unhex unix_timestamp upper utc_date utc_time utc_timestamp uuid
             uuid_to_bin week weekday year yearweek""");
 
-    private HarmlessFunctions() {}
+    private BatchSafeFunctions() {}
 
     private static Set<String> words(String all) {
         return Set.of(all.split("\\s+"));

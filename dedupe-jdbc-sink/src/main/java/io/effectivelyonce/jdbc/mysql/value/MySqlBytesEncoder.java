@@ -10,11 +10,11 @@ import java.util.regex.Pattern;
 import org.apache.kafka.connect.data.Struct;
 
 /** Encodes values for binary, vector and geometry columns. */
-final class MySqlBytes {
+final class MySqlBytesEncoder {
     static final Pattern UUID_TEXT = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
     private static final int UUID_BYTES = 16;
 
-    private MySqlBytes() {}
+    private MySqlBytesEncoder() {}
 
     static byte[] of(SelectedValue selected, MySqlType type) {
         Object value = selected.value();

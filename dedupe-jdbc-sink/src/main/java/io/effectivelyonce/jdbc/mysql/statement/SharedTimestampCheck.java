@@ -14,12 +14,12 @@ import java.util.stream.IntStream;
  * Checks whether combined executions may all get the same value from {@code now(6)}. That is harmless only if the time is merely stored,
  * and no key or statement reads it.
  */
-final class StoredTimes {
-    private StoredTimes() {}
+final class SharedTimestampCheck {
+    private SharedTimestampCheck() {}
 
     /** Returns a restriction if a key, a trigger or a statement could notice that several rows have the same time. */
-    static Optional<BatchRestriction> noticed(List<Footprint> statements) {
-        for (Footprint writer : statements) {
+    static Optional<BatchRestriction> noticed(List<MySqlStatementFootprint> statements) {
+        for (MySqlStatementFootprint writer : statements) {
             Optional<BatchRestriction> found = writer.plain().flatMap(plain -> noticed(writer, plain, statements));
             if (found.isPresent()) {
                 return found;
@@ -29,10 +29,12 @@ final class StoredTimes {
     }
 
     private static Optional<BatchRestriction> noticed(
-            Footprint writer, TableStatement plain, List<Footprint> statements) {
-        CatalogTable table = writer.tables().get(0);
-        if (plain.insert().isPresent() && writer.plainTable().isEmpty() && Footprint.readsClock(writer.all())) {
-            return Optional.of(CatalogTable.ownStatements(writer
+            MySqlStatementFootprint writer, TableStatement plain, List<MySqlStatementFootprint> statements) {
+        TableCatalogEntry table = writer.tables().get(0);
+        if (plain.insert().isPresent()
+                && writer.plainTable().isEmpty()
+                && MySqlStatementFootprint.readsClock(writer.all())) {
+            return Optional.of(TableCatalogEntry.ownStatements(writer
                     + " stores fractions of a second, which a hidden trigger of " + table.name() + " could compare"));
         }
         Set<String> timed = timedColumns(plain, table);
@@ -44,39 +46,41 @@ final class StoredTimes {
                                 .filter(column -> reads(reader, column))
                                 .map(column -> reader + " reads the time in " + column))
                         .findFirst()
-                        .map(CatalogTable::ownStatements));
+                        .map(TableCatalogEntry::ownStatements));
     }
 
-    private static Set<String> timedColumns(TableStatement statement, CatalogTable table) {
+    private static Set<String> timedColumns(TableStatement statement, TableCatalogEntry table) {
         Set<String> timed = new TreeSet<>(table.timedColumns());
         statement.assignments().forEach((column, value) -> {
-            if (Footprint.readsClock(value)) {
-                timed.add(Footprint.folded(column));
+            if (MySqlStatementFootprint.readsClock(value)) {
+                timed.add(MySqlStatementFootprint.folded(column));
             }
         });
         statement.insert().ifPresent(insert -> {
             List<String> columns = insert.columns().isEmpty() ? table.visibleColumns() : insert.columns();
             IntStream.range(0, Math.min(columns.size(), insert.values().size()))
-                    .filter(i -> Footprint.readsClock(insert.values().get(i)))
-                    .forEach(i -> timed.add(Footprint.folded(columns.get(i))));
+                    .filter(i ->
+                            MySqlStatementFootprint.readsClock(insert.values().get(i)))
+                    .forEach(i -> timed.add(MySqlStatementFootprint.folded(columns.get(i))));
         });
         return timed;
     }
 
-    private static boolean reads(Footprint reader, String column) {
+    private static boolean reads(MySqlStatementFootprint reader, String column) {
         if (reader.plain().isEmpty()) {
             Expression all = reader.all();
-            return Footprint.names(all).contains(column)
+            return MySqlStatementFootprint.names(all).contains(column)
                     || IntStream.range(0, all.size()).anyMatch(i -> all.has(i, "*") && all.has(i - 1, "SELECT", "."));
         }
         TableStatement statement = reader.plain().get();
         List<Expression> read = new ArrayList<>(statement.expressions());
         statement.assignments().forEach((assigned, value) -> {
-            if (Footprint.folded(assigned).equals(column) && isCopy(value)) {
+            if (MySqlStatementFootprint.folded(assigned).equals(column) && isCopy(value)) {
                 read.remove(value);
             }
         });
-        return read.stream().anyMatch(each -> Footprint.names(each).contains(column));
+        return read.stream()
+                .anyMatch(each -> MySqlStatementFootprint.names(each).contains(column));
     }
 
     /**

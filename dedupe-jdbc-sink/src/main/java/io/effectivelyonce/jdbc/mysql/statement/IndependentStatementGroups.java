@@ -14,11 +14,11 @@ import java.util.stream.IntStream;
  * order of events, so that the executions of a statement become adjacent and can be combined. The groups are valid only if no statement has
  * hidden side effects.
  */
-final class StatementGroups {
+final class IndependentStatementGroups {
     /** This array maps each statement's position to the position of the first statement in its group. */
     private final int[] groups;
 
-    StatementGroups(List<Footprint> statements) {
+    IndependentStatementGroups(List<MySqlStatementFootprint> statements) {
         groups = IntStream.range(0, statements.size()).toArray();
         for (int one = 0; one < groups.length; one++) {
             for (int other = 0; other < groups.length; other++) {
@@ -33,7 +33,7 @@ final class StatementGroups {
         Arrays.setAll(groups, i -> groups[i] == Math.max(one, other) ? Math.min(one, other) : groups[i]);
     }
 
-    private static boolean mayAffect(Footprint one, Footprint other) {
+    private static boolean mayAffect(MySqlStatementFootprint one, MySqlStatementFootprint other) {
         if (one.plainTable().isEmpty() || other.plainTable().isEmpty()) {
             return true;
         }
@@ -48,16 +48,16 @@ final class StatementGroups {
      * Returns whether the statement may delete or change a key. That may cascade to other tables, through foreign keys that the catalog
      * hides from this user.
      */
-    private static boolean mayCascade(Footprint footprint) {
+    private static boolean mayCascade(MySqlStatementFootprint footprint) {
         TableStatement statement = footprint.plain().orElseThrow();
-        CatalogTable table = footprint.plainTable().orElseThrow();
+        TableCatalogEntry table = footprint.plainTable().orElseThrow();
         return statement.deletes()
                 || footprint.all().has(0, "REPLACE")
                 || statement.assignments().entrySet().stream()
                         .filter(assignment ->
                                 !assignment.getValue().column("").equals(Optional.of(assignment.getKey())))
                         .flatMap(assignment -> table.linesThatUse(assignment.getKey()))
-                        .anyMatch(line -> !CatalogTable.isCheck(line));
+                        .anyMatch(line -> !TableCatalogEntry.isCheck(line));
     }
 
     /** Returns whether the statement's group contains other statements, whose executions alternate with its own. */

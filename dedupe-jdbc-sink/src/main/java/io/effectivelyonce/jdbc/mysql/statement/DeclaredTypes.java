@@ -17,20 +17,20 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /** Looks up the declared types of the columns and routine parameters that one statement refers to. */
-final class StatementCatalog {
+final class DeclaredTypes {
     private static final String PARAMETERS = "SELECT dtd_identifier FROM information_schema.parameters"
             + " WHERE specific_schema = coalesce(?, database()) AND specific_name = ? AND routine_type = ?"
             + " ORDER BY ordinal_position";
 
     private final Connection connection;
     private final boolean beginsWithTarget;
-    private final Map<NamedTable, Map<String, MySqlType>> tables = new LinkedHashMap<>();
+    private final Map<TableReference, Map<String, MySqlType>> tables = new LinkedHashMap<>();
     private final Map<String, List<MySqlType>> routines = new TreeMap<>();
 
-    StatementCatalog(Connection connection, Expression statement) throws SQLException {
+    DeclaredTypes(Connection connection, Expression statement) throws SQLException {
         this.connection = connection;
         this.beginsWithTarget = statement.has(0, "INSERT", "REPLACE", "UPDATE") && !statement.has(1, "(");
-        for (NamedTable table : NamedTable.in(statement)) {
+        for (TableReference table : TableReference.in(statement)) {
             tables.put(table, MySqlType.ofColumns(connection, table.name()));
         }
     }
@@ -75,7 +75,7 @@ final class StatementCatalog {
 
     /** Returns the types of these columns of the INSERT's table. For an empty list, returns the types of all visible columns. */
     List<MySqlType> inserted(List<String> columns) throws SQLException {
-        NamedTable table = tables.keySet().iterator().next();
+        TableReference table = tables.keySet().iterator().next();
         List<String> names = columns.isEmpty() ? visibleColumns(table.name()) : columns;
         return names.stream()
                 .map(name -> tables.get(table).getOrDefault(name, MySqlType.UNKNOWN))
@@ -98,7 +98,7 @@ final class StatementCatalog {
     }
 
     /** Returns the table's alias as the expression spells it, or an empty text if the expression doesn't use the alias. */
-    private static String aliasIn(Expression expression, NamedTable table) {
+    private static String aliasIn(Expression expression, TableReference table) {
         return IntStream.range(0, expression.size())
                 .filter(i -> expression.has(i + 1, "."))
                 .mapToObj(expression.tokens()::get)
@@ -109,7 +109,8 @@ final class StatementCatalog {
     }
 
     boolean isStoredFunction(String name) throws SQLException {
-        return !HarmlessFunctions.contains(name) && !signature(name, "FUNCTION").isEmpty();
+        return !BatchSafeFunctions.contains(name)
+                && !signature(name, "FUNCTION").isEmpty();
     }
 
     /**

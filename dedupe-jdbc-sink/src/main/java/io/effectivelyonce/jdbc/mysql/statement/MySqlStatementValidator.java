@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.Optional;
 
 /** Checks that a configured statement can run on MySQL or MariaDB without breaking the sink's guarantees. */
-public final class StatementCheck {
+public final class MySqlStatementValidator {
     private static final String[] BEFORE_TABLE = {"LOW_PRIORITY", "HIGH_PRIORITY", "DELAYED", "QUICK", "INTO", "FROM"};
 
-    private StatementCheck() {}
+    private MySqlStatementValidator() {}
 
     /** Returns an error message with its remedy if the statement is unsafe. Throws an SQLException if the server refuses the statement. */
     public static Optional<String> problem(Connection connection, StatementConfig statement) throws SQLException {
@@ -42,7 +42,7 @@ public final class StatementCheck {
                             + " by itself, and this server has none, as in a Galera cluster; make it a stored function and write SELECT name(...), or configure its"
                             + " statements one by one");
         }
-        for (NamedTable table : NamedTable.in(all)) {
+        for (TableReference table : TableReference.in(all)) {
             Optional<String> problem = MySqlCatalog.engineProblem(connection, table.name());
             if (problem.isPresent()) {
                 return problem;
@@ -60,7 +60,7 @@ public final class StatementCheck {
                 || !all.tokens().get(at).isName()) {
             return Optional.empty();
         }
-        return Optional.of(NamedTable.at(all, at).name());
+        return Optional.of(TableReference.at(all, at).name());
     }
 
     /** Returns the index of the token after the name of the INSERT's table. */

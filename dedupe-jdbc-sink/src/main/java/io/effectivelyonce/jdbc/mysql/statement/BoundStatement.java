@@ -8,4 +8,4 @@ import java.util.function.IntConsumer;
  *
  * @param rows checks the number of rows that the statement has affected
  */
-record Command(MySqlStatement statement, String sql, IntConsumer rows) {}
+record BoundStatement(MySqlStatement statement, String sql, IntConsumer rows) {}

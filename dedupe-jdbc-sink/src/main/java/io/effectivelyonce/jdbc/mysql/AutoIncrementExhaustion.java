@@ -2,7 +2,7 @@ package io.effectivelyonce.jdbc.mysql;
 
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
-import io.effectivelyonce.jdbc.mysql.statement.StatementCheck;
+import io.effectivelyonce.jdbc.mysql.statement.MySqlStatementValidator;
 import io.effectivelyonce.jdbc.mysql.value.MySqlType;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.statement.StatementRun;
@@ -20,17 +20,18 @@ import java.util.Set;
  * Detects that an AUTO_INCREMENT column has run out of numbers. MySQL then reports a duplicate key for every new row, which is not the
  * fault of the records.
  */
-final class AutoIncrement {
+final class AutoIncrementExhaustion {
     private static final Map<String, Integer> BITS = Map.of("tinyint", 8, "smallint", 16, "mediumint", 24, "int", 32);
 
-    private AutoIncrement() {}
+    private AutoIncrementExhaustion() {}
 
     /** Returns whether a table that the event writes has an AUTO_INCREMENT column that has run out of numbers. */
     static boolean isUsedUp(Connection connection, Optional<RowChange> row, List<StatementRun> runs)
             throws SQLException {
         Set<TableName> tables = new HashSet<>();
         row.map(RowChange::table).ifPresent(tables::add);
-        runs.forEach(run -> StatementCheck.target(run.statement().sql()).ifPresent(tables::add));
+        runs.forEach(
+                run -> MySqlStatementValidator.target(run.statement().sql()).ifPresent(tables::add));
         for (TableName table : tables) {
             for (MySqlTableDescription.Column column : new MySqlTableDescription(connection, table).columns()) {
                 MySqlType type = MySqlType.of(column);

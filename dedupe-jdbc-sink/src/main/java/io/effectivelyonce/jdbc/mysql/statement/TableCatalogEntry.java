@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * @param definition the lines of SHOW CREATE TABLE in lower case; empty for a view, and for a user with grants on columns only
  * @param version a text that changes when the table is altered; it is read first, so that no later change can go unnoticed
  */
-public record CatalogTable(
+public record TableCatalogEntry(
         TableName name,
         String type,
         List<String> triggers,
@@ -54,16 +54,16 @@ public record CatalogTable(
     private static final Pattern PARENT = Pattern.compile("references (?:`(?:[^`]|``)+`\\.)?`((?:[^`]|``)+)`");
 
     /** Reads a table's entry. Returns nothing if there is no such table, as for the name of a common table expression. */
-    public static Optional<CatalogTable> read(Connection connection, TableName name, MySqlGrants grants)
+    public static Optional<TableCatalogEntry> read(Connection connection, TableName name, MySqlGrants grants)
             throws SQLException {
         Optional<String> type =
                 new MySqlTableDescription(connection, name).entry().map(MySqlTableDescription.Entry::type);
         if (type.isEmpty()) {
             return Optional.empty();
         }
-        String version = TableDefinitionText.version(connection, name);
-        String definition = type.get().endsWith("VIEW") ? "" : TableDefinitionText.full(connection, name);
-        return Optional.of(new CatalogTable(
+        String version = ShowCreateTable.version(connection, name);
+        String definition = type.get().endsWith("VIEW") ? "" : ShowCreateTable.full(connection, name);
+        return Optional.of(new TableCatalogEntry(
                 name,
                 type.get(),
                 MySqlCatalog.triggers(connection, name),
@@ -73,7 +73,7 @@ public record CatalogTable(
     }
 
     /** Returns the reasons, such as triggers, for which no write to this table may be combined with the writes of other events. */
-    public Stream<BatchRestriction> sharedStates() {
+    public Stream<BatchRestriction> batchRestrictions() {
         List<BatchRestriction> found = new ArrayList<>();
         if (type.equals("SYSTEM VERSIONED")) {
             // MariaDB may keep only one version of a row for each transaction.
@@ -95,14 +95,14 @@ public record CatalogTable(
         return DEFAULT.matcher(QUOTED.matcher(line).replaceAll("''"))
                 .results()
                 .flatMap(value -> CALL_OR_VARIABLE.matcher(value.group(1)).results())
-                .allMatch(word -> HarmlessFunctions.contains(word.group()));
+                .allMatch(word -> BatchSafeFunctions.contains(word.group()));
     }
 
     /** Returns whether the catalog proves that a write does nothing but change the table's rows and follow its foreign keys. */
     boolean isPlain() {
         return showsTriggers
                 && !definition.isEmpty()
-                && sharedStates().findAny().isEmpty();
+                && batchRestrictions().findAny().isEmpty();
     }
 
     /** Returns the columns that the server fills with the current time in fractions of a second. */

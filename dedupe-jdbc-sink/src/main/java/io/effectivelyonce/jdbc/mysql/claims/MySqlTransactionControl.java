@@ -17,7 +17,7 @@ import org.apache.kafka.connect.errors.ConnectException;
  * CALL, the sink uses XA transactions, in which the server refuses a commit or rollback by the procedure. These transactions are committed
  * in one phase, so none outlives its connection.
  */
-public final class Transactions {
+public final class MySqlTransactionControl {
     private static final String NO_ROLLBACK = " (warning 1196): a view, trigger or procedure writes to a table"
             + " without transactions, or creates a temporary table on MariaDB. Convert it with ALTER TABLE ... ENGINE=InnoDB"
             + " or use a permanent one,";
@@ -26,7 +26,7 @@ public final class Transactions {
     private final boolean callsProcedures;
     private Optional<String> xid = Optional.empty();
 
-    public Transactions(Connection connection, boolean callsProcedures) {
+    public MySqlTransactionControl(Connection connection, boolean callsProcedures) {
         this.connection = connection;
         this.callsProcedures = callsProcedures;
     }
