@@ -114,3 +114,4 @@ nav:
       - contributing/guarantee-tests.md
       - contributing/fault-runs.md
       - contributing/simulation.md
+      - contributing/benchmarks.md

@@ -25,7 +25,10 @@ class FiguresTest {
     @Test
     void theFiguresAndImagesAreThoseOfTheRecordedRun() throws IOException {
         FigureBlocks blocks = new FigureBlocks(Files.readString(TEMPLATE), FiguresTest::report);
-        for (Path page : List.of(Sources.ROOT.resolve("README.md"), DOCS.resolve("operating/performance.md"))) {
+        for (Path page : List.of(
+                Sources.ROOT.resolve("README.md"),
+                DOCS.resolve("operating/performance.md"),
+                DOCS.resolve("contributing/benchmarks.md"))) {
             assertThat(page).content().contains("<!-- figures: ");
             assertContent(page, blocks.renew(Files.readString(page)));
         }

@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
                 "Compares the JDBC sink with Debezium's, a hand-written consumer and the upper limits, in one run.")
 public final class JdbcBench implements Callable<Integer> {
     /** The methods of a task's threads: Connect's thread, which converts the records, and the threads that write them. */
-    private static final Pattern THREADS = Pattern.compile(".*[.](WorkerSinkTask[.]iteration|WriterThread[.]run)");
+    private static final Pattern THREADS = Pattern.compile(".*[.](WorkerSinkTask[.]iteration|BatchWriter[.]run)");
 
     @Mixin
     private BenchmarkOptions options;
