@@ -1,0 +1,131 @@
+package io.effectivelyonce.mysql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.database.DatabaseOptions;
+import io.effectivelyonce.localstack.mysql.MySqlVersion;
+import io.effectivelyonce.localstack.proxy.TcpProxy;
+import io.effectivelyonce.localstack.server.TestCertificates;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Logging in: passwords, TLS, and the choice of the writable host. */
+abstract class AbstractMySqlLoginsIT extends MySqlFixture {
+    AbstractMySqlLoginsIT(Servers servers) {
+        super(servers);
+    }
+
+    @Test
+    void theFirstLoginWorksWithAFreshArchiveWhoseDriverLogsNoValue() throws Exception {
+        String url = "jdbc:mysql://" + host(database) + "/" + database.name();
+
+        assertThat(new ShippedDriverProbe(url, user(), PASSWORD).output())
+                .contains("1062")
+                .doesNotContain("Private");
+    }
+
+    /** Java reads a file of host names only when it starts. */
+    @Test
+    void aHostWithAnUnderscoreIsReachedWithTls(@TempDir Path folder) throws Exception {
+        Path hosts = Files.writeString(folder.resolve("hosts"), "127.0.0.1 mysql_db\n");
+        String url = scheme + "//mysql_db:" + database.server().port() + "/" + database.name();
+        Process child = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-Djdk.net.hosts.file=" + hosts,
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        ShippedDriverProbe.class.getName(),
+                        url + "?sslMode=REQUIRED",
+                        user(),
+                        PASSWORD)
+                .redirectErrorStream(true)
+                .start();
+        assertThat(new String(child.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+                .contains("duplicate key");
+    }
+
+    @Test
+    void aFirstLoginWithoutTlsWorksOrNamesWhatItNeeds() throws SQLException {
+        String problem = problems(config(host(database), "useSSL=false")).getOrDefault(DatabaseOptions.URL, "none");
+
+        assertThat(problem).contains(version == MySqlVersion.MARIADB ? "none" : "allowPublicKeyRetrieval=true");
+        assertThat(isEncrypted(config(host(database), "useSSL=false&allowPublicKeyRetrieval=true")))
+                .isFalse();
+    }
+
+    @Test
+    void aWrongPasswordIsAProblemOfItsOptionAlsoBehindAReplica() {
+        database.run("ALTER USER " + user() + " IDENTIFIED BY 'another'");
+        Map<String, String> problems = problems(config(host(replicaWithoutTls) + "," + host(database), ""));
+
+        assertThat(problems).containsOnlyKeys(DatabaseOptions.USER, DatabaseOptions.PASSWORD);
+        assertThat(problems.toString()).contains("1045").doesNotContain(PASSWORD);
+    }
+
+    /** Several, because MySQL refuses them in different ways. */
+    @Test
+    void unknownUsersAreRefusedLogins() {
+        for (int i = 0; i < 8; i++) {
+            chooseNewUserName();
+            assertThat(failure(this::connect)).hasMessageContaining("login refused");
+        }
+    }
+
+    @Test
+    void tlsIsUsedIfOfferedAndCheckedAsFarAsTheUrlAsks() throws SQLException {
+        String trust = "&trustCertificateKeyStoreUrl="
+                + certificates.trustStore().toUri() + "&trustCertificateKeyStorePassword=" + TestCertificates.PASSWORD;
+
+        assertThat(isEncrypted(config(host(database), ""))).isTrue();
+        assertThat(isEncrypted(config(host(database), "sslMode=VERIFY_CA" + trust)))
+                .isTrue();
+        assertThat(isEncrypted(config("localhost:" + database.server().port(), "sslMode=verify-full" + trust)))
+                .isTrue();
+        assertThat(List.of(
+                        config(host(database), "sslMode=VERIFY_IDENTITY" + trust),
+                        config(host(database), "useSSL=true&verifyServerCertificate=true"),
+                        config(host(replicaWithoutTls), "sslMode=REQUIRED"),
+                        config(host(replicaWithoutTls), "requireSSL=true")))
+                .allSatisfy(config -> assertThat(problems(config).get(DatabaseOptions.URL))
+                        .contains("TLS failed", "name its authority"));
+    }
+
+    @Test
+    void theFirstWritableHostIsUsedAlthoughTheUserCouldWriteToTheReplica() throws SQLException {
+        try (TcpProxy down = new TcpProxy(database.server().port())) {
+            down.disconnect();
+            String hosts = host(replicaWithoutTls) + ",127.0.0.1:" + down.port();
+            try (Connection connection = ConnectionFactory.connect(config(hosts + "," + host(database), ""))) {
+                assertThat(MySqlSessions.value(connection, "@@port"))
+                        .isEqualTo(Integer.toString(database.server().port()));
+            }
+            assertThat(problems(config(hosts, "")).get(DatabaseOptions.URL))
+                    .contains("accepts no writes", "name the primary");
+        }
+    }
+
+    @Test
+    void mariaDbIsRecognisedWhateverVersionItGreetsWith() throws SQLException {
+        try (Connection connection = replicaWithoutTls.connection()) {
+            assertThat(connection.getMetaData().getDatabaseProductVersion()).isEqualTo("5.5.30-proxy");
+            assertThat(MySqlSessions.isMariaDb(connection)).isTrue();
+        }
+    }
+
+    @Test
+    void aUserAtTheLimitOfConnectionsWaits() throws SQLException {
+        database.run("ALTER USER " + user() + " WITH MAX_CONNECTIONS_PER_HOUR 2");
+        connect().close();
+
+        assertThat(failure(this::connect)).hasMessageContaining("1226 (too many connections");
+    }
+}
