@@ -228,8 +228,8 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
         if (!update.isMarker()) {
             return true;
         }
-        // The clock of an earlier owner may have been ahead. This transaction then fails, and the next one writes a
-        // higher marker.
+        // Markers are clock values, and the clock of the partition's previous owner may have been ahead.
+        // This transaction then fails, and the next one writes a higher marker.
         partition.noteMarker(before.orElse(-1));
         return update.next().orElse(Long.MAX_VALUE) > before.orElse(-1);
     }
