@@ -108,6 +108,7 @@ nav:
   - Contribute:
       - contributing/README.md
       - contributing/design.md
+      - contributing/invariants.md
       - contributing/batching.md
       - contributing/evidence.md
       - contributing/stored-formats.md
