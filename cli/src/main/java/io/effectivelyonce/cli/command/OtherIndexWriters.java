@@ -6,7 +6,7 @@ import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.Sink;
-import io.effectivelyonce.core.config.OptionText;
+import io.effectivelyonce.core.config.RawOptions;
 import java.net.URLEncoder;
 import java.util.List;
 import java.util.Locale;
@@ -40,13 +40,13 @@ final class OtherIndexWriters {
     }
 
     private static boolean mayWrite(Map<String, String> config, String index) {
-        if (OptionText.list(config, "topic.index.map").stream().anyMatch(pair -> pair.endsWith(":" + index))) {
+        if (RawOptions.list(config, "topic.index.map").stream().anyMatch(pair -> pair.endsWith(":" + index))) {
             return true;
         }
         String format = config.getOrDefault("index.name.format", "${topic}").strip();
         String topics = config.containsKey("transforms") || !config.containsKey("topics")
                 ? config.containsKey("transforms") ? ".*" : config.getOrDefault("topics.regex", ".*")
-                : OptionText.list(config, "topics").stream().map(Pattern::quote).collect(Collectors.joining("|"));
+                : RawOptions.list(config, "topics").stream().map(Pattern::quote).collect(Collectors.joining("|"));
         String pattern = Pattern.compile("\\$\\{[^}]*}|[^$]+|\\$")
                 .matcher(format)
                 .results()

@@ -10,7 +10,7 @@ import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.ReportRow;
-import io.effectivelyonce.cli.sink.OffsetMove;
+import io.effectivelyonce.cli.sink.OffsetMover;
 import io.effectivelyonce.cli.sink.SinkOffsets;
 import io.effectivelyonce.cli.status.RemovedRecords;
 import java.time.Instant;
@@ -79,7 +79,7 @@ final class ReplayCommand extends AbstractRepairCommand {
         }
         steps.store(replayed);
         if (!moved.isEmpty()) {
-            OffsetMove.to(moved.stream().map(OffsetRange::first).toList(), sink);
+            OffsetMover.to(moved.stream().map(OffsetRange::first).toList(), sink);
         }
         report.note(
                 sink.connect().restore(sink.connector())

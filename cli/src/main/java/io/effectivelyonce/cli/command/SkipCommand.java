@@ -9,7 +9,7 @@ import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
-import io.effectivelyonce.cli.sink.OffsetMove;
+import io.effectivelyonce.cli.sink.OffsetMover;
 import io.effectivelyonce.cli.sink.SinkOffsets;
 import io.effectivelyonce.cli.sink.SinkOffsets.ReadProgress;
 import io.effectivelyonce.cli.status.RemovedRecords;
@@ -168,7 +168,7 @@ final class SkipCommand extends AbstractRepairCommand {
             evidence.assess(earlier).forEach(this::write);
         }
         RecordPosition next = new RecordPosition(position.partition(), position.offset() + 1);
-        repairs(evidence).skip(record, () -> OffsetMove.to(List.of(next), sink));
+        repairs(evidence).skip(record, () -> OffsetMover.to(List.of(next), sink));
     }
 
     private void write(RecordEvidence record) {

@@ -3,7 +3,7 @@ package io.effectivelyonce.cli.connect;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.Texts;
-import io.effectivelyonce.core.config.OptionText;
+import io.effectivelyonce.core.config.RawOptions;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.source.PollingOutboxSourceConnector;
 import java.util.LinkedHashMap;
@@ -31,7 +31,7 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
     }
 
     public String className() {
-        return OptionText.text(config, "connector.class");
+        return RawOptions.text(config, "connector.class");
     }
 
     /** Returns whether the connector is outbox-source, which polls an outbox table. */
@@ -50,15 +50,15 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
 
     /** Returns the options of the connector's first transform whose class name has this ending. */
     public Optional<Map<String, String>> transform(String typeEnding) {
-        return OptionText.list(config, "transforms").stream()
+        return RawOptions.list(config, "transforms").stream()
                 .map(name -> ConfigFiles.under("transforms." + name + ".", config))
-                .filter(options -> OptionText.text(options, "type").endsWith(typeEnding))
+                .filter(options -> RawOptions.text(options, "type").endsWith(typeEnding))
                 .findFirst();
     }
 
     /** Returns the name of a sink's consumer group, in which references to config providers are not resolved. */
     public String group() {
-        String own = OptionText.text(config, "consumer.override.group.id");
+        String own = RawOptions.text(config, "consumer.override.group.id");
         return own.isEmpty() ? "connect-" + name() : own;
     }
 

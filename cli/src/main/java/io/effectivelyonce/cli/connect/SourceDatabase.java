@@ -2,7 +2,7 @@ package io.effectivelyonce.cli.connect;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.effectivelyonce.core.config.OptionText;
+import io.effectivelyonce.core.config.RawOptions;
 import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseKind;
@@ -50,7 +50,7 @@ public final class SourceDatabase {
         Map<String, String> tls = ConfigFiles.under("database.", debezium);
         tls.putAll(ConfigFiles.under("driver.", debezium));
         tls.keySet().removeIf(key -> !key.startsWith("ssl"));
-        String database = URLEncoder.encode(OptionText.text(debezium, "database.dbname"), UTF_8);
+        String database = URLEncoder.encode(RawOptions.text(debezium, "database.dbname"), UTF_8);
         return login("postgresql", "5432", database, tls, debezium);
     }
 
@@ -68,7 +68,7 @@ public final class SourceDatabase {
 
     private static ConnectionConfig login(
             String scheme, String defaultPort, String database, Map<String, String> tls, Map<String, String> debezium) {
-        String url = "jdbc:" + scheme + "://" + OptionText.text(debezium, "database.hostname") + ":"
+        String url = "jdbc:" + scheme + "://" + RawOptions.text(debezium, "database.hostname") + ":"
                 + debezium.getOrDefault("database.port", defaultPort) + "/" + database;
         Optional<String> user = Optional.ofNullable(debezium.get("database.user"));
         Optional<Password> password =

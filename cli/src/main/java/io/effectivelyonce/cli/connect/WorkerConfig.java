@@ -1,7 +1,7 @@
 package io.effectivelyonce.cli.connect;
 
 import io.effectivelyonce.cli.output.CommandException;
-import io.effectivelyonce.core.config.OptionText;
+import io.effectivelyonce.core.config.RawOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -43,7 +43,7 @@ public final class WorkerConfig {
         this.bootstrap = bootstrap;
         this.plugins = new Plugins(
                 pluginPath.isEmpty()
-                        ? OptionText.list(props, "plugin.path").stream()
+                        ? RawOptions.list(props, "plugin.path").stream()
                                 .map(Path::of)
                                 .toList()
                         : pluginPath,
@@ -52,13 +52,13 @@ public final class WorkerConfig {
                                 file.map(config -> config.toAbsolutePath().resolveSibling("..")).stream())
                         .map(home -> home.resolve("libs"))
                         .toList());
-        for (String name : OptionText.list(props, "config.providers")) {
+        for (String name : RawOptions.list(props, "config.providers")) {
             Map<String, String> own = ConfigFiles.under("config.providers." + name + ".", props);
             providers.put(
                     name,
                     plugins.create(
                             ConfigProvider.class,
-                            OptionText.text(own, "class"),
+                            RawOptions.text(own, "class"),
                             provider -> provider.configure(ConfigFiles.under("param.", own))));
         }
     }

@@ -5,7 +5,7 @@ import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.EventSearch;
-import io.effectivelyonce.core.config.OptionText;
+import io.effectivelyonce.core.config.RawOptions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +35,7 @@ public record OutboxTopics(Connector connector, Map<String, String> router, Clus
 
     /** Returns the topics to which Connect has seen the connector write, and those that the router's options name literally. */
     public Set<String> names() {
-        Set<String> topics = new TreeSet<>(List.of(OptionText.text(router, "route.topic.replacement"), quarantine()));
+        Set<String> topics = new TreeSet<>(List.of(RawOptions.text(router, "route.topic.replacement"), quarantine()));
         topics.removeIf(topic -> topic.isEmpty() || topic.contains("$"));
         if (connector.status().isPresent()) {
             try {
@@ -50,7 +50,7 @@ public record OutboxTopics(Connector connector, Map<String, String> router, Clus
 
     /** Returns the topic for invalid rows, or an empty string if the router has none. */
     public String quarantine() {
-        return OptionText.text(router, "quarantine.topic");
+        return RawOptions.text(router, "quarantine.topic");
     }
 
     /** Returns the event id of the row behind a record, also in the quarantine topic. It removes the quotes that JsonConverter puts around headers. */

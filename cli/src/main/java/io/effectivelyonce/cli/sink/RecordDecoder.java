@@ -3,7 +3,7 @@ package io.effectivelyonce.cli.sink;
 import io.effectivelyonce.cli.connect.ConfigFiles;
 import io.effectivelyonce.cli.connect.WorkerConfig;
 import io.effectivelyonce.cli.output.CommandException;
-import io.effectivelyonce.core.config.OptionText;
+import io.effectivelyonce.core.config.RawOptions;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.json.ExactJsonConverter;
 import java.util.Arrays;
@@ -46,7 +46,7 @@ final class RecordDecoder {
                     options.put("converter.type", "header");
                     plugin.configure(options);
                 });
-        this.transforms = OptionText.list(config, "transforms").stream()
+        this.transforms = RawOptions.list(config, "transforms").stream()
                 .map(this::transform)
                 .toList();
     }
@@ -160,7 +160,7 @@ final class RecordDecoder {
         boolean negate = Boolean.parseBoolean(options.remove("negate"));
         Transformation<SinkRecord> transform = plugins.create(
                 Transformation.class,
-                OptionText.text(options, "type"),
+                RawOptions.text(options, "type"),
                 options,
                 plugin -> plugin.config(),
                 plugin -> plugin.configure(options));
@@ -174,7 +174,7 @@ final class RecordDecoder {
         Map<String, String> options = ConfigFiles.under("predicates." + name + ".", config);
         return plugins.create(
                 Predicate.class,
-                OptionText.text(options, "type"),
+                RawOptions.text(options, "type"),
                 options,
                 plugin -> plugin.config(),
                 plugin -> plugin.configure(options));

@@ -7,7 +7,7 @@ import io.effectivelyonce.cli.kafka.KafkaAdmin;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.TopicReader;
 import io.effectivelyonce.cli.output.CommandException;
-import io.effectivelyonce.core.config.OptionText;
+import io.effectivelyonce.core.config.RawOptions;
 import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.sink.inspect.InspectorProvider;
 import io.effectivelyonce.sink.inspect.SinkInspector;
@@ -61,7 +61,7 @@ public final class Sink implements AutoCloseable {
 
     /** Returns the option's value with config providers resolved, or an empty text if the option isn't set. */
     public String option(String key) {
-        return worker().resolve(key, OptionText.text(connector.config(), key));
+        return worker().resolve(key, RawOptions.text(connector.config(), key));
     }
 
     /** Returns whether the sink's connector class defines an option of this name. */
@@ -117,7 +117,7 @@ public final class Sink implements AutoCloseable {
     public List<String> topics() {
         String pattern = option("topics.regex");
         return pattern.isEmpty()
-                ? OptionText.list(Map.of("topics", option("topics")), "topics")
+                ? RawOptions.list(Map.of("topics", option("topics")), "topics")
                 : admin().topics().stream()
                         .filter(Pattern.compile(pattern).asMatchPredicate())
                         .sorted()

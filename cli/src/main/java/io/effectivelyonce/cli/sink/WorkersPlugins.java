@@ -4,7 +4,7 @@ import io.effectivelyonce.cli.connect.ConnectClient;
 import io.effectivelyonce.cli.connect.PluginVersions;
 import io.effectivelyonce.cli.connect.Plugins;
 import io.effectivelyonce.cli.output.CommandException;
-import io.effectivelyonce.core.config.OptionText;
+import io.effectivelyonce.core.config.RawOptions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,7 +40,7 @@ final class WorkersPlugins {
             Map<String, String> options,
             Function<T, ConfigDef> definition,
             Consumer<T> configure) {
-        String pinned = OptionText.text(options, PINNED);
+        String pinned = RawOptions.text(options, PINNED);
         Plugins.Loaded<T> loaded = plugins.load(kind, name, pinned);
         String type = loaded.type();
         if (!loaded.bundled()) {

@@ -5,7 +5,7 @@ import io.effectivelyonce.cli.connect.SourceDatabase;
 import io.effectivelyonce.cli.connect.WorkerConfig;
 import io.effectivelyonce.cli.kafka.KafkaAdmin;
 import io.effectivelyonce.cli.output.CommandException;
-import io.effectivelyonce.core.config.OptionText;
+import io.effectivelyonce.core.config.RawOptions;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -63,7 +63,7 @@ final class ConnectorServers {
 
     /** Returns the URL's servers as in {@code a:5432, b:6432}. It is empty if this machine lacks a secret that the URL refers to. */
     private String addresses(String option) {
-        String url = CommandException.valueOr(() -> worker.resolve(option, OptionText.text(config, option)), "");
+        String url = CommandException.valueOr(() -> worker.resolve(option, RawOptions.text(config, option)), "");
         return AUTHORITY
                 .matcher(url)
                 .results()

@@ -3,7 +3,7 @@ package io.effectivelyonce.cli.status;
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.SourceDatabase;
 import io.effectivelyonce.cli.connect.WorkerConfig;
-import io.effectivelyonce.core.config.OptionText;
+import io.effectivelyonce.core.config.RawOptions;
 import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.ConnectionFactory;
@@ -76,12 +76,12 @@ final class DebeziumHealth {
                 patterns(options, options.containsKey(SNAPSHOT_TABLES) ? SNAPSHOT_TABLES : "table.include.list");
         List<String> grants =
                 Sql.texts(connection, MISSING_GRANTS, tables, options.getOrDefault("slot.name", "debezium"));
-        return grants.isEmpty() || OptionText.text(options, "snapshot.mode").matches("(?i)no_data|never")
+        return grants.isEmpty() || RawOptions.text(options, "snapshot.mode").matches("(?i)no_data|never")
                 ? RUNNING
                 : Health.stuck("its role may not read a table for the snapshot", "run " + String.join("; ", grants));
     }
 
     private static String[] patterns(Map<String, String> options, String list) {
-        return OptionText.list(options, list).toArray(String[]::new);
+        return RawOptions.list(options, list).toArray(String[]::new);
     }
 }

@@ -2,7 +2,7 @@ package io.effectivelyonce.cli.status;
 
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
-import io.effectivelyonce.cli.sink.OffsetMove;
+import io.effectivelyonce.cli.sink.OffsetMover;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.core.config.Misspellings;
 import io.effectivelyonce.core.metrics.WaitCause;
@@ -107,7 +107,7 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, boolean 
             if (written.isBefore(backlog.overdue)
                     && backlog.recentNote(first.partition()).isEmpty()) {
                 Optional<Instant> move = Optional.ofNullable(backlog.commits.get(first.partition()))
-                        .flatMap(OffsetMove::timeOf)
+                        .flatMap(OffsetMover::timeOf)
                         .filter(time -> time.plus(TASK_START).isAfter(backlog.overdue));
                 if (move.isEmpty()) {
                     return Optional.of(uncommitted(first, false).withSince(written));

@@ -9,7 +9,7 @@ import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Sink;
-import io.effectivelyonce.core.config.OptionText;
+import io.effectivelyonce.core.config.RawOptions;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.KafkaException;
@@ -49,7 +49,7 @@ final class UnsettledEvents {
             count(Notice.Kind.SKIPPED, "skipped records that are not settled", "verify", skips);
         }
         Optional<Long> inDoubt =
-                OptionText.text(sink.connector().config(), DELIVERY_URL).isEmpty()
+                RawOptions.text(sink.connector().config(), DELIVERY_URL).isEmpty()
                         ? Optional.of(0L)
                         : count(Notice.Kind.UNKNOWN, "requests in doubt", "unknown list", this::requestsInDoubt);
         inDoubt.ifPresent(count -> status.gauges.put(ConnectorStatus.Gauge.REQUESTS_IN_DOUBT, count));

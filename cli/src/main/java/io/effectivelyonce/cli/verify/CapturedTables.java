@@ -3,7 +3,7 @@ package io.effectivelyonce.cli.verify;
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.SourceDatabase;
 import io.effectivelyonce.cli.connect.WorkerConfig;
-import io.effectivelyonce.core.config.OptionText;
+import io.effectivelyonce.core.config.RawOptions;
 import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.OnDemandConnection;
 import java.util.List;
@@ -20,13 +20,13 @@ record CapturedTables(Connector debezium, WorkerConfig worker) {
     /** Returns whether a name passes Debezium's lists for its kind, such as {@code table.include.list} and {@code table.exclude.list}. */
     static boolean passes(Map<String, String> options, String kind, Object name) {
         Predicate<String> matches = pattern -> name.toString().matches("(?i)" + pattern);
-        List<String> included = OptionText.list(options, kind + ".include.list");
+        List<String> included = RawOptions.list(options, kind + ".include.list");
         return (included.isEmpty() || included.stream().anyMatch(matches))
-                && OptionText.list(options, kind + ".exclude.list").stream().noneMatch(matches);
+                && RawOptions.list(options, kind + ".exclude.list").stream().noneMatch(matches);
     }
 
     String topicPrefix() {
-        return worker.resolve("topic.prefix", OptionText.text(debezium.config(), "topic.prefix")) + ".";
+        return worker.resolve("topic.prefix", RawOptions.text(debezium.config(), "topic.prefix")) + ".";
     }
 
     ConnectionConfig login() {

@@ -4,7 +4,7 @@ import io.effectivelyonce.cli.connect.ConfigFiles;
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.sink.Sink;
-import io.effectivelyonce.core.config.OptionText;
+import io.effectivelyonce.core.config.RawOptions;
 import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.TableName;
 import java.util.ArrayList;
@@ -57,7 +57,7 @@ record FollowedTable(
     static FollowedTable of(Sink sink, String topic, List<Connector> connectors) {
         for (String option : CHANGES_COPY) {
             refuseIf(
-                    !OptionText.text(sink.connector().config(), option).isEmpty(),
+                    !RawOptions.text(sink.connector().config(), option).isEmpty(),
                     sink.name() + " has the option " + option);
         }
         refuseIf(sink.option("delete.mode").equalsIgnoreCase("soft"), sink.name() + " has delete.mode=soft");
@@ -66,7 +66,7 @@ record FollowedTable(
         for (String option : debezium.config().keySet()) {
             refuseIf(CHANGES_ROWS.matcher(option).matches(), debezium + " has the option " + option);
         }
-        String skipped = OptionText.text(debezium.config(), "skipped.operations");
+        String skipped = RawOptions.text(debezium.config(), "skipped.operations");
         refuseIf(skipped.matches(".*\\b[cud]\\b.*"), debezium + " leaves out changes by skipped.operations");
         boolean unwraps = debezium.transform(UNWRAP).isPresent()
                 || sink.connector().transform(UNWRAP).isPresent();
@@ -98,9 +98,9 @@ record FollowedTable(
     /** Returns the topic's name after the connector's transforms. Throws if a transform does more than unwrap change events or rename topics. */
     static String routed(Connector connector, String topic) {
         String routed = topic;
-        for (String name : OptionText.list(connector.config(), "transforms")) {
+        for (String name : RawOptions.list(connector.config(), "transforms")) {
             Map<String, String> options = ConfigFiles.under("transforms." + name + ".", connector.config());
-            String type = OptionText.text(options, "type");
+            String type = RawOptions.text(options, "type");
             if (type.endsWith("RegexRouter") && !options.containsKey("predicate")) {
                 Matcher match = Pattern.compile(options.get("regex")).matcher(routed);
                 routed = match.matches() ? match.replaceFirst(options.get("replacement")) : routed;
@@ -125,7 +125,7 @@ record FollowedTable(
 
     /** Returns whether Debezium and the sink both pass on this column, and don't encode its bytes as text. */
     boolean carries(SqlTable.Column column) {
-        List<String> fields = OptionText.list(sink.connector().config(), "fields.whitelist");
+        List<String> fields = RawOptions.list(sink.connector().config(), "fields.whitelist");
         String binaryMode = debezium.config().getOrDefault("binary.handling.mode", "bytes");
         return CapturedTables.passes(debezium.config(), "column", source + "." + column.name())
                 && (fields.isEmpty() || fields.contains(column.name()))
@@ -134,7 +134,7 @@ record FollowedTable(
 
     /** Returns the advice on making Debezium publish all rows again. Deleting its offsets does that only if its snapshot options allow it. */
     String snapshotAdvice() {
-        if (!OptionText.text(debezium.config(), "snapshot.mode").matches("(?i)|initial|always|when_needed")
+        if (!RawOptions.text(debezium.config(), "snapshot.mode").matches("(?i)|initial|always|when_needed")
                 || debezium.config().containsKey("snapshot.include.collection.list")) {
             return "let " + debezium + " take an incremental snapshot of " + source
                     + ". Deleting its offsets may send nothing, because of its options snapshot.*";

@@ -6,7 +6,7 @@ import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.cli.verify.SqlTable.Column;
 import io.effectivelyonce.cli.verify.SqlTable.TableRow;
-import io.effectivelyonce.core.config.OptionText;
+import io.effectivelyonce.core.config.RawOptions;
 import io.effectivelyonce.sink.inspect.SearchCluster;
 import io.effectivelyonce.sink.json.JsonObjects;
 import io.effectivelyonce.sink.selector.CompositeId;
@@ -56,7 +56,7 @@ final class IndexCopyReader implements CopyReader {
     private static String index(Sink sink, String topic) {
         String format = sink.option("index.name.format");
         String lower = topic.toLowerCase(Locale.ROOT);
-        String index = OptionText.list(sink.connector().config(), "topic.index.map").stream()
+        String index = RawOptions.list(sink.connector().config(), "topic.index.map").stream()
                 .map(entry -> entry.split("\\s*:\\s*", 2))
                 .filter(entry -> entry[0].equals(topic))
                 .map(entry -> entry[1])

@@ -10,7 +10,7 @@ import io.effectivelyonce.cli.sink.EventSearch;
 import io.effectivelyonce.cli.verify.OutboxReader.OutboxEvent;
 import io.effectivelyonce.cli.verify.Tally.Example;
 import io.effectivelyonce.cli.verify.Tally.Grade;
-import io.effectivelyonce.core.config.OptionText;
+import io.effectivelyonce.core.config.RawOptions;
 import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.Database;
 import io.effectivelyonce.database.OnDemandConnection;
@@ -55,7 +55,7 @@ final class OutboxCheck {
     /** Returns whether the outbox has any row. */
     static boolean run(Verification run, Connector connector, Instant since, Tally tally) {
         if (connector.outboxRouter().isEmpty()
-                || OptionText.list(connector.config(), "transforms").size() != 1) {
+                || RawOptions.list(connector.config(), "transforms").size() != 1) {
             throw new CommandException(
                     "rows can be followed into topics only if an outbox router is the only transform");
         }
@@ -73,7 +73,7 @@ final class OutboxCheck {
         Optional<String> mark = SourceConfig.of(config)
                 .publishedColumn()
                 .filter(column -> !config.containsKey("published.assignments"));
-        SqlTable table = new SqlTable(database, kind.tableName(OptionText.text(config, "table.name")));
+        SqlTable table = new SqlTable(database, kind.tableName(RawOptions.text(config, "table.name")));
         OutboxReader reader = new OutboxReader(topics.router(), table, mark);
         if (reader.periodColumn.isPresent() && !reader.periodColumn.get().name().equalsIgnoreCase(mark.orElse(""))) {
             tally.leaveOut("single rows that were written before the period and marked in it");

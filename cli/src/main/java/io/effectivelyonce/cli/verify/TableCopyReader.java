@@ -5,8 +5,8 @@ import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.cli.verify.SqlTable.Column;
 import io.effectivelyonce.cli.verify.SqlTable.TableRow;
 import io.effectivelyonce.core.config.OptionGroup;
-import io.effectivelyonce.core.config.OptionText;
 import io.effectivelyonce.core.config.OptionValues;
+import io.effectivelyonce.core.config.RawOptions;
 import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.database.OnDemandConnection;
@@ -32,7 +32,7 @@ final class TableCopyReader implements CopyReader {
 
     TableCopyReader(FollowedTable followed, List<Column> sourceKey) {
         this.sink = followed.sink();
-        Set<String> fields = Set.copyOf(OptionText.list(sink.connector().config(), "pk.fields"));
+        Set<String> fields = Set.copyOf(RawOptions.list(sink.connector().config(), "pk.fields"));
         boolean hasSourceKey = fields.isEmpty()
                 ? sink.option("pk.mode").equalsIgnoreCase("record_key")
                 : fields.equals(sourceKey.stream().map(Column::name).collect(Collectors.toSet()));

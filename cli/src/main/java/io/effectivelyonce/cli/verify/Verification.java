@@ -9,7 +9,7 @@ import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.cli.verify.Tally.Grade;
-import io.effectivelyonce.core.config.OptionText;
+import io.effectivelyonce.core.config.RawOptions;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -113,7 +113,7 @@ public final class Verification {
 
     private boolean subscribes(Connector connector, String topic) {
         Map<String, String> options = cluster.worker().resolve(ConfigFiles.under("topics", connector.config()));
-        return OptionText.list(options, "").contains(topic) || topic.matches(OptionText.text(options, ".regex"));
+        return RawOptions.list(options, "").contains(topic) || topic.matches(RawOptions.text(options, ".regex"));
     }
 
     /** Compares the tables or indices of the first named connector with their sources, which the other names may give. Returns whether they are equal. */

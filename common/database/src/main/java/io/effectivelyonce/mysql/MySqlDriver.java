@@ -24,7 +24,7 @@ enum MySqlDriver {
             properties.setProperty("useBulkStmtsForInserts", "false");
             properties.setProperty("sslMode", (tls == TlsMode.PREFERRED ? TlsMode.REQUIRED : tls).inMariaDb);
             try {
-                return open(TlsServerName.usable(target.host(), tls), target, properties);
+                return open(InvalidSniHostWorkaround.usable(target.host(), tls), target, properties);
             } catch (SQLException e) {
                 // MariaDB's driver has no mode for optional TLS, so the connection is tried again without TLS.
                 if (tls == TlsMode.PREFERRED && String.valueOf(e.getMessage()).contains(NO_TLS)) {

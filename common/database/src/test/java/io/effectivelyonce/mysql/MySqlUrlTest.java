@@ -83,8 +83,9 @@ class MySqlUrlTest {
 
     @Test
     void aNameThatTlsCannotHaveIsRefusedOnlyIfTheCertificateMustHaveIt() throws SQLException {
-        assertThat(TlsServerName.usable("mysql_db:3306", TlsMode.DISABLED)).isEqualTo("mysql_db:3306");
-        assertThatThrownBy(() -> TlsServerName.usable("mysql_db:3306", TlsMode.VERIFY_IDENTITY))
+        assertThat(InvalidSniHostWorkaround.usable("mysql_db:3306", TlsMode.DISABLED))
+                .isEqualTo("mysql_db:3306");
+        assertThatThrownBy(() -> InvalidSniHostWorkaround.usable("mysql_db:3306", TlsMode.VERIFY_IDENTITY))
                 .hasMessageContainingAll("underscore", "VERIFY_CA");
     }
 }

@@ -3,7 +3,7 @@ package io.effectivelyonce.httpcommon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.core.config.OptionRules;
-import io.effectivelyonce.core.config.ValidatedConfig;
+import io.effectivelyonce.core.config.ValidationResult;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -16,7 +16,7 @@ class HttpSettingsValidatorTest {
             HttpSetting.PROXY_PASSWORD, "proxy.password");
 
     private static List<String> problems(String url, Map<String, String> config) {
-        ValidatedConfig validated = new ValidatedConfig(List.of());
+        ValidationResult validated = new ValidationResult(List.of());
         OptionRules rules = new OptionRules(validated.values(config), validated);
         HttpSettingsValidator.check(new HttpSettings(OPTIONS, config), rules, "http.url", List.of(url));
         return validated.config().configValues().stream()

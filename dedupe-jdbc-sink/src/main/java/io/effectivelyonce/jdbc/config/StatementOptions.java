@@ -4,7 +4,7 @@ import static org.apache.kafka.common.config.ConfigDef.NO_DEFAULT_VALUE;
 
 import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.core.config.OptionGroup;
-import io.effectivelyonce.core.config.OptionText;
+import io.effectivelyonce.core.config.RawOptions;
 import io.effectivelyonce.database.Database;
 import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.database.IdentifierSyntax;
@@ -131,7 +131,7 @@ public final class StatementOptions {
 
     /** Returns the names that {@code statements} lists, without those that cannot be part of the name of an option. */
     static List<String> names(Map<String, String> config) {
-        return OptionText.list(config, STATEMENTS).stream()
+        return RawOptions.list(config, STATEMENTS).stream()
                 .filter(name -> name.matches("[\\w-]+"))
                 .distinct()
                 .toList();

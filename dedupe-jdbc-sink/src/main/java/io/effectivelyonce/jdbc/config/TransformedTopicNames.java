@@ -1,6 +1,6 @@
 package io.effectivelyonce.jdbc.config;
 
-import io.effectivelyonce.core.config.OptionText;
+import io.effectivelyonce.core.config.RawOptions;
 import io.effectivelyonce.sink.config.RedriveOptions;
 import java.util.List;
 import java.util.Map;
@@ -25,8 +25,8 @@ final class TransformedTopicNames {
             return List.of();
         }
         try {
-            List<String> topics = OptionText.list(config, "topics");
-            for (String transform : OptionText.list(config, "transforms")) {
+            List<String> topics = RawOptions.list(config, "topics");
+            for (String transform : RawOptions.list(config, "transforms")) {
                 Optional<UnaryOperator<String>> renaming = renaming(config, "transforms." + transform + ".");
                 if (renaming.isEmpty()) {
                     return List.of();

@@ -15,8 +15,8 @@ import static io.effectivelyonce.elasticsearch.config.DocumentOptions.VERSION_FR
 import static io.effectivelyonce.elasticsearch.config.DocumentOptions.VERSION_HEADER;
 
 import io.effectivelyonce.core.config.OptionRules;
-import io.effectivelyonce.core.config.OptionText;
 import io.effectivelyonce.core.config.OptionValues;
+import io.effectivelyonce.core.config.RawOptions;
 import io.effectivelyonce.elasticsearch.client.AwsOptions;
 import io.effectivelyonce.elasticsearch.client.SecurityOptions;
 import io.effectivelyonce.elasticsearch.index.IndexOptions;
@@ -44,7 +44,7 @@ final class ConfigValidator {
 
     /** Returns the topics that the records come from; empty if the configuration doesn't name them. */
     static List<String> topics(OptionValues values) {
-        return values.getBoolean(RedriveOptions.REDRIVE) ? List.of() : OptionText.list(values.configured(), "topics");
+        return values.getBoolean(RedriveOptions.REDRIVE) ? List.of() : RawOptions.list(values.configured(), "topics");
     }
 
     private static void checkVersionSource(OptionValues values, OptionRules rules) {

@@ -1,6 +1,6 @@
 package io.effectivelyonce.elasticsearch.config;
 
-import static io.effectivelyonce.core.config.OptionText.text;
+import static io.effectivelyonce.core.config.RawOptions.text;
 
 import io.effectivelyonce.core.RetryConfig;
 import io.effectivelyonce.core.config.ForeignOptions;

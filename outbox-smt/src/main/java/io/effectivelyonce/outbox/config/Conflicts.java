@@ -9,7 +9,7 @@ import static io.effectivelyonce.outbox.config.OutboxOptions.ROUTE_REPLACEMENT;
 
 import io.effectivelyonce.core.config.OptionRules;
 import io.effectivelyonce.core.config.OptionValues;
-import io.effectivelyonce.core.config.ValidatedConfig;
+import io.effectivelyonce.core.config.ValidationResult;
 import io.effectivelyonce.outbox.row.ColumnPlacement;
 import java.util.HashMap;
 import java.util.List;
@@ -22,12 +22,12 @@ public final class Conflicts {
     private Conflicts() {}
 
     /** Returns the broken rules by option. Some of the parsed values may be invalid on their own. */
-    public static ValidatedConfig in(Map<String, ?> parsed) {
+    public static ValidationResult in(Map<String, ?> parsed) {
         // A recommender doesn't get the configuration as it was written, so an option with a value counts as set.
         Map<String, String> set = new HashMap<>();
         parsed.forEach((key, value) -> set.put(key, Objects.toString(value, "")));
         OptionValues values = new OptionValues(set, parsed);
-        ValidatedConfig problems = new ValidatedConfig(List.of());
+        ValidationResult problems = new ValidationResult(List.of());
         OptionRules rules = new OptionRules(values, problems);
 
         rules.ifSet(PARTITION_BY).requires(PARTITION_COUNT, "set it to the number of partitions of the topics");

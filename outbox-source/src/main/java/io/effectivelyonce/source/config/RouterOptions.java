@@ -1,6 +1,6 @@
 package io.effectivelyonce.source.config;
 
-import io.effectivelyonce.core.config.OptionText;
+import io.effectivelyonce.core.config.RawOptions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,16 +20,16 @@ public record RouterOptions(String prefix, Map<String, String> options) {
             Map.of(ID, "id", KEY, "aggregateid", PAYLOAD, "payload", ROUTE, "aggregatetype");
 
     static Optional<RouterOptions> of(Map<String, String> props) {
-        return OptionText.list(props, "transforms").stream()
+        return RawOptions.list(props, "transforms").stream()
                 .findFirst()
                 .map(name -> "transforms." + name + ".")
-                .filter(prefix -> OptionText.text(props, prefix + "type").endsWith("OutboxEventRouter"))
+                .filter(prefix -> RawOptions.text(props, prefix + "type").endsWith("OutboxEventRouter"))
                 .map(prefix -> new RouterOptions(
                         prefix,
                         props.keySet().stream()
                                 .filter(key -> key.startsWith(prefix))
                                 .collect(Collectors.toUnmodifiableMap(
-                                        key -> key.substring(prefix.length()), key -> OptionText.text(props, key)))));
+                                        key -> key.substring(prefix.length()), key -> RawOptions.text(props, key)))));
     }
 
     /** The column that one of the four options names. */

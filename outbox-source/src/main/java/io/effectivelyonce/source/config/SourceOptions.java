@@ -4,9 +4,9 @@ import io.effectivelyonce.core.RetryConfig;
 import io.effectivelyonce.core.config.ForeignOptions;
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.core.config.OptionRules;
-import io.effectivelyonce.core.config.OptionText;
 import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.core.config.ParsingValidator;
+import io.effectivelyonce.core.config.RawOptions;
 import io.effectivelyonce.core.connector.ConnectorOptions;
 import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.database.TableName;
@@ -191,7 +191,7 @@ public final class SourceOptions extends ConnectorOptions {
             rules.refuse(
                     ASSIGNMENTS, "would never run, because " + RETENTION + "=0 deletes the rows; remove one of them");
         }
-        if (OptionText.list(values.configured(), "transforms").isEmpty()) {
+        if (RawOptions.list(values.configured(), "transforms").isEmpty()) {
             rules.report(
                     TABLE,
                     "its rows would be marked without becoming events; add"

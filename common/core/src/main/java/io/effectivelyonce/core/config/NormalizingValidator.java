@@ -18,7 +18,7 @@ public interface NormalizingValidator extends ConfigDef.Validator {
      */
     static String normalize(ConfigKey option, String value) {
         if (option.type == ConfigDef.Type.LIST) {
-            return String.join(",", OptionText.split(value));
+            return String.join(",", RawOptions.split(value));
         }
         return option.validator instanceof NormalizingValidator spelling
                 ? spelling.normalize(value.trim())

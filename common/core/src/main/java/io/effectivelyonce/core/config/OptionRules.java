@@ -12,10 +12,10 @@ import java.util.stream.Stream;
  */
 public final class OptionRules {
     private final OptionValues values;
-    private final ValidatedConfig validated;
+    private final ValidationResult validated;
 
     /** @param validated has the problems that the definitions of single options have found, and receives the problems of the rules */
-    public OptionRules(OptionValues values, ValidatedConfig validated) {
+    public OptionRules(OptionValues values, ValidationResult validated) {
         this.values = values;
         this.validated = validated;
     }

@@ -54,7 +54,7 @@ public final class OptionValues {
 
     /** Returns whether the user has set the key to a value that isn't empty. A default doesn't count. */
     public boolean isSet(String key) {
-        return !OptionText.text(configured, key).isEmpty();
+        return !RawOptions.text(configured, key).isEmpty();
     }
 
     /** Returns whether the value of the key, or its default, is one of these words, in upper or lower case. */
@@ -71,7 +71,7 @@ public final class OptionValues {
         if (value instanceof List<?>) {
             return String.join(",", getList(key));
         }
-        return value == null ? OptionText.text(configured, key) : value.toString();
+        return value == null ? RawOptions.text(configured, key) : value.toString();
     }
 
     /** Returns the {@link #text} of a key unless that text is empty. */

@@ -6,7 +6,7 @@ import io.effectivelyonce.core.config.NormalizingValidator;
 import io.effectivelyonce.core.config.OptionRules;
 import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.core.config.UnresolvedReferences;
-import io.effectivelyonce.core.config.ValidatedConfig;
+import io.effectivelyonce.core.config.ValidationResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -93,7 +93,7 @@ public abstract class ConnectorOptions {
      */
     public final OptionValues parse(Map<String, String> configured) {
         Map<String, String> props = normalize(configured);
-        ValidatedConfig validated = new ValidatedConfig(definitions(props).validate(props));
+        ValidationResult validated = new ValidationResult(definitions(props).validate(props));
         OptionValues values = validated.values(props);
         addProblems(values, validated);
         validated.throwProblems();
@@ -103,7 +103,7 @@ public abstract class ConnectorOptions {
     /** Checks each option, then their combination, and then the servers, unless {@code connection.validate} is false. */
     public final Config validate(Map<String, String> configured, UnaryOperator<Map<String, String>> serverProblems) {
         Map<String, String> props = normalize(configured);
-        ValidatedConfig validated = new ValidatedConfig(definitions(props).validate(props));
+        ValidationResult validated = new ValidationResult(definitions(props).validate(props));
         OptionValues values = validated.values(props);
         addProblems(values, validated);
         validated.problems(misspellings(values).in(props));
@@ -118,7 +118,7 @@ public abstract class ConnectorOptions {
         return validated.config();
     }
 
-    private void addProblems(OptionValues values, ValidatedConfig validated) {
+    private void addProblems(OptionValues values, ValidationResult validated) {
         Map<String, String> props = values.configured();
         UnresolvedReferences.in(props, values.definedKeys()::contains).forEach(validated::problemInstead);
         props.keySet().forEach(key -> foreign().problem(key, props).ifPresent(why -> validated.problem(key, why)));

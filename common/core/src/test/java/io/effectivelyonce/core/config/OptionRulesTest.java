@@ -17,7 +17,7 @@ class OptionRulesTest {
             .define("days", ConfigDef.Type.INT, 7, Importance.LOW, "");
 
     private static List<String> problems(Map<String, String> config) {
-        ValidatedConfig validated = new ValidatedConfig(DEFINITIONS.validate(config));
+        ValidationResult validated = new ValidationResult(DEFINITIONS.validate(config));
         OptionRules rules = new OptionRules(validated.values(config), validated);
         rules.requireTogether("user", "password");
         rules.ifSet("token").excludes("user");

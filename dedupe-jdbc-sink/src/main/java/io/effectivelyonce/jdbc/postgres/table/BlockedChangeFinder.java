@@ -87,7 +87,7 @@ public final class BlockedChangeFinder {
     public List<RowChange> removeOutdated(List<RowChange> changes) throws SQLException, DatabaseException {
         List<RowChange> removed = new ArrayList<>();
         for (List<RowChange> group : byTable(changes)) {
-            removed.addAll(new OutdatedRowRemover(connection, config)
+            removed.addAll(new UniqueValueReleaser(connection, config)
                     .remove(definitions.of(group.get(0).table()), group));
         }
         return removed;

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Reads keys that have no definition in the plugin, such as Connect's own keys or those of another connector. */
-public final class OptionText {
-    private OptionText() {}
+public final class RawOptions {
+    private RawOptions() {}
 
     /** Returns the value without spaces around it; empty if the option isn't set. */
     public static String text(Map<String, String> props, String key) {

@@ -20,7 +20,7 @@ import java.util.Optional;
  * rows that swap values may belong to different tasks, so no single transaction could write both. The change stays pending and inserts the
  * row again, also after a crash.
  */
-final class OutdatedRowRemover {
+final class UniqueValueReleaser {
     /** Finds the rules and triggers that a DELETE would fire (bit 8 of {@code tgtype}), including those of foreign keys. */
     private static final String DELETE_HAS_EFFECTS = """
             SELECT FROM to_regclass(?) AS own JOIN pg_class c ON c.oid = own OR c.oid IN (SELECT relid FROM pg_partition_tree(own))
@@ -31,7 +31,7 @@ final class OutdatedRowRemover {
     private final TableConfig config;
     private final TableConfig.Guard guard;
 
-    OutdatedRowRemover(Connection connection, TableConfig config) {
+    UniqueValueReleaser(Connection connection, TableConfig config) {
         this.connection = connection;
         this.config = config;
         this.guard = config.guard().orElseThrow();

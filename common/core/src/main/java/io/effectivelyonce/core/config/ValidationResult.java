@@ -14,10 +14,10 @@ import org.apache.kafka.common.config.ConfigValue;
  * Collects the response to {@code PUT /connector-plugins/CLASS/config/validate}: the problems that the option definitions have found, and
  * those that only the plugin can find, each under the key that causes it.
  */
-public final class ValidatedConfig {
+public final class ValidationResult {
     private final Map<String, ConfigValue> byKey = new LinkedHashMap<>();
 
-    public ValidatedConfig(List<ConfigValue> fromDefinitions) {
+    public ValidationResult(List<ConfigValue> fromDefinitions) {
         fromDefinitions.forEach(value -> byKey.put(value.name(), value));
     }
 

@@ -8,13 +8,13 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigValue;
 import org.junit.jupiter.api.Test;
 
-class ValidatedConfigTest {
+class ValidationResultTest {
     private static final ConfigDef DEFINITIONS = new ConfigDef()
             .define("batch.size", ConfigDef.Type.INT, 5000, ConfigDef.Importance.LOW, "how many")
             .define("connection.url", ConfigDef.Type.STRING, ConfigDef.Importance.HIGH, "where");
 
-    private final ValidatedConfig validated =
-            new ValidatedConfig(DEFINITIONS.validate(Map.of("batch.size", "many", "connection.url", "jdbc:x")));
+    private final ValidationResult validated =
+            new ValidationResult(DEFINITIONS.validate(Map.of("batch.size", "many", "connection.url", "jdbc:x")));
 
     @Test
     void problemsFoundByTheDefinitionsAreKept() {
@@ -58,7 +58,7 @@ class ValidatedConfigTest {
 
     @Test
     void aConfigurationWithoutErrorsHasNoProblems() {
-        assertThat(new ValidatedConfig(List.of(new ConfigValue("a"))).hasProblems())
+        assertThat(new ValidationResult(List.of(new ConfigValue("a"))).hasProblems())
                 .isFalse();
     }
 

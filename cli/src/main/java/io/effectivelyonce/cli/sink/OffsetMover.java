@@ -14,11 +14,11 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
  * Moves the offsets of a stopped sink, and writes the time of the move into their commit metadata. That note tells {@code status} that a
  * replay is the reason for the lag, and the tasks' next commit replaces it.
  */
-public final class OffsetMove {
+public final class OffsetMover {
     private static final String NOTE = "eo1 MOVED ";
     private static final Pattern NOTED = Pattern.compile(NOTE + "(\\d{1,12})");
 
-    private OffsetMove() {}
+    private OffsetMover() {}
 
     public static void to(List<RecordPosition> targets, Sink sink) {
         sink.connect().moveOffsets(sink.name(), targets);

@@ -10,8 +10,8 @@ import javax.net.ssl.SNIHostName;
  * Works around host names that Java refuses as TLS server names (SNI), such as {@code mysql_db} in Docker Compose. MariaDB's driver can't
  * connect to such a name with TLS.
  */
-final class TlsServerName {
-    private TlsServerName() {}
+final class InvalidSniHostWorkaround {
+    private InvalidSniHostWorkaround() {}
 
     /** Returns the host with its port. The IP address replaces a name that isn't valid in TLS. */
     static String usable(String host, TlsMode tls) throws SQLException {
