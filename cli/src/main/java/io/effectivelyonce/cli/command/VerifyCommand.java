@@ -32,7 +32,9 @@ final class VerifyCommand extends AbstractCommand {
             description = "Where the range begins, such as 6h or beginning. Default: 1d.")
     Optional<Instant> since = Optional.empty();
 
-    @Option(names = "--rows", description = "Compare the sink's tables or indices with the tables that they follow.")
+    @Option(
+            names = "--rows",
+            description = "Compare the sink's tables or indices with the tables that they are copied from.")
     boolean rows;
 
     @Option(names = "--rate", paramLabel = "N", description = "Check at most this many records or rows a second.")

@@ -28,7 +28,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /** Checks the records that a sink has received or handled in a period, and all older records that are still unsettled. */
 final class SinkCheck {
-    /** If more keys of a followed table have changed than this, all rows of the table are compared. */
+    /** If more keys than this have changed in a table that the sink copies, the whole table is compared instead of those keys. */
     private static final int MOST_KEYS = 100_000;
 
     private final Verification run;

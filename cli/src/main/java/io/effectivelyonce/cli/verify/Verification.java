@@ -74,7 +74,7 @@ public final class Verification {
                 uncheckedConnectors.add(connector + " (" + omissions(connector) + ")");
             } else {
                 throw CommandException.usage(connector + " is neither a sink of Effectively Once nor the source of an"
-                        + " outbox; to check a followed table, name its sink and add --rows");
+                        + " outbox; to check a copied table, name its sink and add --rows");
             }
         }
         report.table("connectors", rows(connectors, "connector", RECORD_COUNTS));

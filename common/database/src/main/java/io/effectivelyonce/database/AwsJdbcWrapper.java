@@ -52,7 +52,8 @@ public final class AwsJdbcWrapper {
                         .map(String::strip)
                         .filter(LOGINS::contains)
                         .collect(Collectors.joining(",")));
-        // These two properties also enable plugins, or keep closed connections in a pool.
+        // These are removed because a profile could enable other plugins, and a pool would keep closed connections
+        // open.
         all.remove("wrapperProfileName");
         all.remove("connectionPoolType");
         return all;

@@ -1,2 +1,2 @@
-/** Time and sort key of an event. */
+/** Reads an event's time, which decides whether the event is too old, and the key by which a statement's executions are sorted. */
 package io.effectivelyonce.jdbc.event;

@@ -52,7 +52,7 @@ public final class EventIdExtractor {
     /**
      * Returns the record's id; empty if one of its fields is missing, null or empty, or if no selector is configured.
      *
-     * @throws RecordException if records of another partition have the same ids
+     * @throws RecordException if the id is built from the record's position in Kafka, and records of another partition would get the same ids
      */
     public Optional<EventId> read(SinkRecord record) {
         ofCoordinates.ifPresent(ids -> ids.validate(record));

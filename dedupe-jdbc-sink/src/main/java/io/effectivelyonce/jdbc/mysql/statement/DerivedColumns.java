@@ -140,7 +140,8 @@ final class DerivedColumns {
                 .anyMatch(token -> token.parameter() == parameter);
     }
 
-    /** Returns a way of binding that protects values of the expected type and rejects nothing that the server would store exactly. */
+    /** Returns how to bind a parameter that probably goes into a time, text or enum column, so that the server can't silently change its
+     * value. The binding rejects no value that the server would store exactly. Empty for other types. */
     private static Optional<MySqlParameter> safeFor(MySqlType type) {
         if (type.isTime()) {
             return Optional.of(new MySqlParameter(type, Use.TIME));
