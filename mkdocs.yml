@@ -23,6 +23,7 @@ not_in_nav: |
 
 hooks: [.github/mkdocs_hooks.py]
 plugins: [search]
+extra_css: [site.css]
 theme:
   name: material
   font: false
