@@ -132,9 +132,8 @@ public final class VersionExtractor {
 
     private BigInteger whole(BigDecimal decimal) {
         if (decimal.precision() - (long) decimal.scale() > MAX_DIGITS) {
-            throw invalid(
-                    "is out of range"); // This is checked before the number is expanded, because 1E+999999999 has a
-                                        // billion digits.
+            // This is checked before the number is expanded, because 1E+999999999 has a billion digits.
+            throw invalid("is out of range");
         }
         try {
             return decimal.toBigIntegerExact();
