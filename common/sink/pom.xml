@@ -127,6 +127,7 @@
               <skip>false</skip>
               <includes>
                 <include>io/effectivelyonce/sink/config/ForeignOptionsSection*</include>
+                <include>io/effectivelyonce/sink/config/ManualPage*</include>
                 <include>io/effectivelyonce/sink/config/Option*</include>
                 <include>io/effectivelyonce/sink/simulation/**</include>
                 <include>io/effectivelyonce/sink/testing/**</include>
