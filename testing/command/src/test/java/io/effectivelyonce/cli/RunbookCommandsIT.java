@@ -59,7 +59,7 @@ class RunbookCommandsIT extends AbstractCommandIT {
         run(printed(TROUBLESHOOTING, "trace")).exits(0).prints("failed", "it stops its task", "23514");
 
         String plan = run(printed(DEAD_LETTERS, "skip")).exits(0).out();
-        run(plan.substring(plan.indexOf("skip ")).strip()).exits(0);
+        run(plan.substring(plan.lastIndexOf("skip ")).strip()).exits(0);
         awaitStatus("idle");
         assertThat(amounts()).containsExactly("1", "2");
 
