@@ -32,7 +32,7 @@ public final class OptionValues {
     /**
      * Parses the options that the definitions contain, without checking their combination.
      *
-     * @throws ConfigException if one of these options is invalid
+     * @throws org.apache.kafka.common.config.ConfigException if one of these options is invalid
      */
     public static OptionValues parse(ConfigDef definitions, Map<String, String> configured) {
         return new OptionValues(configured, definitions.parse(configured));
