@@ -33,7 +33,7 @@ final class AcknowledgeCommand extends AbstractRepairCommand {
         if (execute.confirms("stop reporting these offsets as lost, which brings no record back", report)) {
             steps.requireDecisions();
             steps.store(lost.stream()
-                    .map(gap -> Decision.acknowledged(gap, author()))
+                    .map(gap -> Decision.aboutLoss(Decision.Kind.ACKNOWLEDGED, gap, author()))
                     .toList());
         }
         return ExitCodes.OK;

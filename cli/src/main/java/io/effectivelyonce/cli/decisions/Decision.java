@@ -19,7 +19,8 @@ import java.util.UUID;
  * @param record the record's {@link DeadLetter#identity}; empty for a request in doubt, of which only the event id is known
  * @param author is empty if version 0.2.0 stored the decision
  * @param value the corrected value that replaces the record's value
- * @param claim the sink's consumer name, with the time of the claim that a dismissal wrote or that {@code reapply} removed
+ * @param consumer the name under which the sink recorded events at that time
+ * @param claimedAt the time of the claim that a dismissal wrote or that {@code reapply} removed
  * @param queueEnds the end offsets of the dead letter queue at that time, which show whether a dead letter is newer than the decision
  * @param removed the lost offsets, if the decision is about a loss and not about one record
  * @param reason the error with which the sink rejected the record when the CLI wrote it
@@ -33,7 +34,8 @@ public record Decision(
         Instant at,
         Optional<Author> author,
         Optional<byte[]> value,
-        Optional<Claim> claim,
+        Optional<String> consumer,
+        Optional<Instant> claimedAt,
         Map<String, Long> queueEnds,
         Optional<OffsetRange> removed,
         Optional<String> reason) {
@@ -64,9 +66,6 @@ public record Decision(
     /** The operator who made a decision, with the reason that they gave. */
     public record Author(String name, String note) {}
 
-    /** A row in the sink's table of claims or deliveries, with the time at which it was written if that is known. */
-    public record Claim(String consumer, Optional<Instant> at) {}
-
     /** Returns a new decision that is yet to be carried out. */
     public static Decision intended(
             Kind kind,
@@ -85,18 +84,10 @@ public record Decision(
                 Optional.of(author),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 queueEnds,
                 Optional.empty(),
                 Optional.empty());
-    }
-
-    /** Returns the finding that Kafka removed these offsets before the sink had processed them. */
-    public static Decision lost(OffsetRange removed) {
-        return aboutLoss(Kind.LOST, removed, new Author("", ""));
-    }
-
-    public static Decision acknowledged(OffsetRange removed, Author author) {
-        return aboutLoss(Kind.ACKNOWLEDGED, removed, author);
     }
 
     /** Returns the decision that a request in doubt was carried out by the service, or was not. */
@@ -106,7 +97,8 @@ public record Decision(
                 .done();
     }
 
-    private static Decision aboutLoss(Kind kind, OffsetRange gap, Author author) {
+    /** Returns the finding that Kafka removed these offsets before the sink had processed them, or the acknowledgement of that loss. */
+    public static Decision aboutLoss(Kind kind, OffsetRange gap, Author author) {
         return intended(kind, Optional.empty(), Optional.empty(), Instant.now(), author, Map.of())
                 .finished(kind, Optional.of(gap), Optional.empty());
     }
@@ -117,23 +109,26 @@ public record Decision(
 
     /** Returns the decision that replaces this write after the sink has rejected it. The corrected value is not kept. */
     public Decision rejected(String why) {
-        return with(Optional.empty(), Optional.empty()).finished(Kind.REJECTED, removed, Optional.of(why));
+        return with(Optional.empty(), Optional.empty(), Optional.empty())
+                .finished(Kind.REJECTED, removed, Optional.of(why));
     }
 
     private Decision finished(Kind as, Optional<OffsetRange> gap, Optional<String> why) {
-        return new Decision(key, as, true, record, eventId, at, author, value, claim, queueEnds, gap, why);
+        return new Decision(
+                key, as, true, record, eventId, at, author, value, consumer, claimedAt, queueEnds, gap, why);
     }
 
     public Decision withValue(byte[] corrected) {
-        return with(Optional.of(corrected), claim);
+        return with(Optional.of(corrected), consumer, claimedAt);
     }
 
-    public Decision withClaim(Optional<Claim> row) {
-        return with(value, row);
+    public Decision withClaim(Optional<String> name, Optional<Instant> time) {
+        return with(value, name, time);
     }
 
-    private Decision with(Optional<byte[]> bytes, Optional<Claim> row) {
-        return new Decision(key, kind, finished, record, eventId, at, author, bytes, row, queueEnds, removed, reason);
+    private Decision with(Optional<byte[]> bytes, Optional<String> name, Optional<Instant> time) {
+        return new Decision(
+                key, kind, finished, record, eventId, at, author, bytes, name, time, queueEnds, removed, reason);
     }
 
     public boolean isFinishedWriteOrDismissal() {
@@ -160,11 +155,9 @@ public record Decision(
     /** Describes the decision without the corrected value, which may be confidential. */
     @Override
     public String toString() {
+        String note = author.map(Author::note).orElse("");
         return Texts.word(kind) + (finished ? "" : " (interrupted)")
                 + author.map(known -> " by " + known.name()).orElse("") + " at " + at.truncatedTo(ChronoUnit.SECONDS)
-                + author.map(Author::note)
-                        .filter(note -> !note.isEmpty())
-                        .map(note -> ": " + note)
-                        .orElse("");
+                + (note.isEmpty() ? "" : ": " + note);
     }
 }

@@ -42,8 +42,8 @@ final class DecisionFormat {
         decision.record().ifPresent(record -> json.put("record", record));
         decision.eventId().ifPresent(id -> json.put("id", id));
         decision.author().ifPresent(author -> json.put("by", author.name()).put("note", author.note()));
-        decision.claim().ifPresent(claim -> json.put("consumer", claim.consumer()));
-        decision.claim().flatMap(Decision.Claim::at).ifPresent(at -> json.put("claimed", at.toString()));
+        decision.consumer().ifPresent(consumer -> json.put("consumer", consumer));
+        decision.claimedAt().ifPresent(at -> json.put("claimed", at.toString()));
         decision.removed()
                 .ifPresent(gap -> json.put("from", gap.first().toString()).put("until", gap.until()));
         decision.reason().ifPresent(reason -> json.put("reason", reason));
@@ -65,13 +65,10 @@ final class DecisionFormat {
         }
         String key = String.valueOf(Texts.of(record.key()));
         Matcher old = OLD_KEY.matcher(key);
-        if (old.matches()) {
-            return Optional.of(old)
-                    .filter(parts -> parts.group(2).equals(connector))
-                    .map(parts -> object(key, upgraded(parts.group(1), record), record));
-        }
+
         try {
-            JsonNode json = JSON.readTree(record.value());
+            JsonNode json =
+                    old.matches() ? upgraded(old.group(1), old.group(2), record) : JSON.readTree(record.value());
             return json.required("connector").asText().equals(connector)
                     ? Optional.of(object(key, json, record))
                     : Optional.empty();
@@ -83,10 +80,11 @@ final class DecisionFormat {
     private static Decision object(String key, JsonNode json, ConsumerRecord<byte[], byte[]> record) {
         Map<String, Long> ends = new HashMap<>();
         json.path("queue").forEachEntry((partition, end) -> ends.put(partition, end.asLong()));
+        String kind = json.path("decision").asText().toUpperCase(Locale.ROOT).replace('-', '_');
+        long until = json.path("until").asLong();
         return new Decision(
                 key,
-                Decision.Kind.valueOf(
-                        json.path("decision").asText().toUpperCase(Locale.ROOT).replace('-', '_')),
+                Decision.Kind.valueOf(kind),
                 json.path("finished").asBoolean(),
                 text(json, "record"),
                 text(json, "id"),
@@ -94,16 +92,12 @@ final class DecisionFormat {
                 text(json, "by")
                         .map(by -> new Decision.Author(by, json.path("note").asText())),
                 Optional.ofNullable(record.headers().lastHeader(VALUE)).map(Header::value),
-                text(json, "consumer")
-                        .map(consumer -> new Decision.Claim(
-                                consumer, text(json, "claimed").map(Instant::parse))),
+                text(json, "consumer"),
+                text(json, "claimed").map(Instant::parse),
                 Map.copyOf(ends),
                 text(json, "from")
                         .flatMap(RecordPosition::parse)
-                        .map(first -> new OffsetRange(
-                                first.partition(),
-                                first.offset(),
-                                json.path("until").asLong())),
+                        .map(first -> new OffsetRange(first.partition(), first.offset(), until)),
                 text(json, "reason"));
     }
 
@@ -112,15 +106,16 @@ final class DecisionFormat {
     }
 
     /** Returns the JSON form of a decision that version 0.2.0 stored as one word. */
-    private static JsonNode upgraded(String identity, ConsumerRecord<byte[], byte[]> record) {
+    private static JsonNode upgraded(String identity, String connector, ConsumerRecord<byte[], byte[]> record) {
         String word = Texts.of(record.value());
         String kind = switch (word) {
             case "redriven" -> word;
             case "dismissing", "dismissed" -> "dismissed";
             case "reapplying" -> "reapplied";
-            default -> throw new IllegalArgumentException();
+            default -> "unknown";
         };
         return JSON.createObjectNode()
+                .put("connector", connector)
                 .put("decision", kind)
                 .put("finished", !word.endsWith("ing"))
                 .put("record", identity)

@@ -6,6 +6,7 @@ import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Texts;
+import io.effectivelyonce.cli.sink.InspectedRecord;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.cli.sink.SinkOffsets;
 import io.effectivelyonce.sink.RecordException;
@@ -78,26 +79,32 @@ final class ConfigHistory {
         return history;
     }
 
-    /** Adds to a record's evidence what the earlier configurations say about an effect that the target lacks. */
-    void explain(RecordEvidence record) {
-        Finding finding = record.inspected().evidence().finding();
-        record.filteredEarlier = UNWRITTEN.contains(finding) && filtered(record.raw());
+    /** Returns what the earlier configurations say about a passed record whose effect the target lacks. */
+    Optional<Judgement> judge(InspectedRecord record, SinkOffsets offsets) {
+        Finding finding = record.evidence().finding();
+        if (UNWRITTEN.contains(finding) && filtered(record.raw())) {
+            return Judgement.is(RecordState.FILTERED, "the configuration of its time excluded it");
+        }
         // A sink that begins at the end of its topics passes the records that arrive while it starts.
-        record.hadDeliveryTable = finding == Finding.UNCOVERED
-                && record.sink.offsets().reset().equals(SinkOffsets.EARLIEST)
-                && record.raw().timestamp() > deliveryTableSince;
+        if (finding == Finding.UNCOVERED
+                && offsets.reset().equals(SinkOffsets.EARLIEST)
+                && record.raw().timestamp() > deliveryTableSince) {
+            String doubt = ", but the sink had the table by then; it was passed without an effect, or rows were lost";
+            return Optional.of(Judgement.cannotKnow(record.evidence().reason() + doubt, Judgement.Gap.MISSING));
+        }
+        return Optional.empty();
     }
 
     /** Returns whether an earlier configuration was in force at the record's timestamp, and filters the record out. */
     private boolean filtered(ConsumerRecord<byte[], byte[]> raw) {
+        Map.Entry<Long, Sink> then = replaced.higherEntry(raw.timestamp());
         try {
-            return Optional.ofNullable(replaced.higherEntry(raw.timestamp()))
-                    .map(Map.Entry::getValue)
-                    .map(then -> then.records()
+            return then != null
+                    && then.getValue()
+                            .records()
                             .decode(raw)
-                            .map(then.inspector()::filters)
-                            .orElse(true))
-                    .orElse(false);
+                            .map(then.getValue().inspector()::filters)
+                            .orElse(true);
         } catch (CommandException | RecordException e) {
             return false;
         }

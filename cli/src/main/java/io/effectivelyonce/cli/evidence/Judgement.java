@@ -3,6 +3,7 @@ package io.effectivelyonce.cli.evidence;
 import io.effectivelyonce.cli.deadletters.Rejection;
 import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.decisions.Decision.Kind;
+import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.Finding;
 import java.util.Optional;
 
@@ -32,7 +33,7 @@ public record Judgement(RecordState state, String why, Gap gap) {
 
     private static Optional<Judgement> byTarget(RecordEvidence record) {
         String shown = record.target().reason();
-        Optional<String> readError = record.sink.decisions().readError();
+        Optional<String> readError = record.sink().decisions().readError();
         if (readError.isPresent()
                 && !record.shows(Finding.IN_DOUBT)
                 && !(record.target().finding().isDone() && record.consumer().isEmpty())) {
@@ -49,28 +50,14 @@ public record Judgement(RecordState state, String why, Gap gap) {
 
     /** The claim or version that the target has may come from a dismissal, from another record with the same id, or from this record. */
     private static Optional<Judgement> byClaim(RecordEvidence record) {
+        Evidence target = record.target();
         return record.dismissalOfClaim()
                 .flatMap(dismissal -> is(RecordState.DISMISSED, dismissal.toString()))
                 .or(() -> record.dismissalWithin(RecordEvidence.CLOCK_SKEW)
                         .flatMap(near ->
                                 is(RecordState.CANNOT_KNOW, "its claim may stand for the record that was " + near)))
-                .or(() -> switch (record.sharedId) {
-                    case SAME_VALUE -> is(RecordState.DUPLICATE, "");
-                    case OTHER_VALUE ->
-                        is(
-                                RecordState.CONFLICTING,
-                                "it was dropped as a duplicate, but an earlier record with its id has another value");
-                    case REPAIRED_BY_OTHER ->
-                        is(
-                                RecordState.SUPERSEDED,
-                                "it had no effect, and was sent again under its id with another value");
-                    case NONE ->
-                        is(
-                                RecordState.APPLIED,
-                                record.target().at().isPresent()
-                                        ? ""
-                                        : record.target().reason());
-                });
+                .or(() -> record.context().bySharedId)
+                .or(() -> is(RecordState.APPLIED, target.at().isPresent() ? "" : target.reason()));
     }
 
     private static Optional<Judgement> byDecisions(RecordEvidence record) {
@@ -98,7 +85,7 @@ public record Judgement(RecordState state, String why, Gap gap) {
             return Optional.empty();
         }
         String shown = record.target().reason();
-        Optional<String> failure = record.sink.source().failure(record.inspected());
+        Optional<String> failure = record.sink().source().failure(record.inspected());
         if (failure.isPresent()) {
             return is(RecordState.FAILED, "it stops its task: " + failure.get());
         }
@@ -116,17 +103,13 @@ public record Judgement(RecordState state, String why, Gap gap) {
         if (skip.isPresent()) {
             return new Judgement(RecordState.NOT_APPLIED, skip.get().toString(), Gap.MISSING);
         }
-        if (record.filteredEarlier) {
-            return new Judgement(RecordState.FILTERED, "the configuration of its time excluded it", Gap.NONE);
-        }
-        if (record.hadDeliveryTable) {
-            return cannotKnow(
-                    shown + ", but the sink had the table by then; it was passed without an effect, or rows were lost",
-                    Gap.MISSING);
+        if (record.context().byConfigHistory.isPresent()) {
+            return record.context().byConfigHistory.get();
         }
         return switch (record.target().finding()) {
             case ABSENT, ABSENT_OR_DELETED ->
-                record.later
+                record.context()
+                        .later
                         .filter(later -> record.shows(Finding.ABSENT_OR_DELETED)
                                 && later.position().isPresent())
                         .flatMap(later -> is(RecordState.SUPERSEDED, shown + ", and " + later))
@@ -147,11 +130,11 @@ public record Judgement(RecordState state, String why, Gap gap) {
         };
     }
 
-    private static Optional<Judgement> is(RecordState state, String why) {
+    static Optional<Judgement> is(RecordState state, String why) {
         return Optional.of(new Judgement(state, why, Gap.NONE));
     }
 
-    private static Judgement cannotKnow(String why, Gap gap) {
+    static Judgement cannotKnow(String why, Gap gap) {
         return new Judgement(RecordState.CANNOT_KNOW, why, gap);
     }
 }

@@ -1,5 +1,7 @@
 package io.effectivelyonce.cli.evidence;
 
+import io.effectivelyonce.cli.evidence.RecordEvidence.Context;
+import io.effectivelyonce.cli.evidence.RecordEvidence.Later;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.sink.inspect.Finding;
@@ -7,7 +9,6 @@ import io.effectivelyonce.sink.inspect.WriteSet;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -52,10 +53,10 @@ final class LaterRecordSearch {
         if (writes.isEmpty()) {
             return false;
         }
-        record.overwrites = true;
-        record.later = Optional.empty();
-        added.add(record);
-        Candidate candidate = new Candidate(record, writes.get().version());
+        record.context().overwrites = true;
+        record.context().later = Optional.empty();
+        Candidate candidate = new Candidate(record.withoutValue(), writes.get().version());
+        added.add(candidate.record());
         Map<Object, List<Candidate>> byName =
                 candidates.computeIfAbsent(record.position().partition(), absent -> new HashMap<>());
         Stream.concat(writes.get().overwrites().stream(), Stream.of(keyOf(record.raw())))
@@ -69,7 +70,7 @@ final class LaterRecordSearch {
     }
 
     /**
-     * Searches the topics, and returns the records that were added since the last search, each with its result.
+     * Searches the topics, and returns the records that were added since the last search, each with its result and without its value.
      *
      * @param writtenAfter the records that don't count as later records, because the CLI is going to write them afterwards
      */
@@ -84,7 +85,7 @@ final class LaterRecordSearch {
                 long offset = each.record().raw().offset();
                 first = Math.min(first, each.version().isPresent() ? 0 : offset);
                 if (offset + 1 < all.from()) {
-                    each.record().later = Optional.of(new RecordEvidence.Later(Optional.empty(), false));
+                    each.record().context().later = Optional.of(new Later(Optional.empty(), false));
                 }
             }
             sink.source().read(List.of(all.notBefore(first)), batch -> compare(batch, byName, writtenAfter));
@@ -122,19 +123,16 @@ final class LaterRecordSearch {
     /** The search for a candidate stops once a consumed record is found that writes the same key. */
     private void note(RecordEvidence other, WriteSet writes, Map<Object, List<Candidate>> byName) {
         boolean unread = other.state() == RecordState.NOT_READ_YET;
-        Optional<RecordEvidence.Later> later =
-                Optional.of(new RecordEvidence.Later(Optional.of(other.position()), unread));
+        Optional<Later> later = Optional.of(new Later(Optional.of(other.position()), unread));
         for (Object name : writes.touches()) {
-            for (Iterator<Candidate> each = byName.getOrDefault(name, List.of()).iterator(); each.hasNext(); ) {
-                Candidate candidate = each.next();
-                if (candidate.precedes(other, writes)
-                        && (!unread || candidate.record().later.isEmpty())) {
-                    candidate.record().later = later;
-                    if (!unread) {
-                        each.remove();
-                    }
+            byName.getOrDefault(name, new ArrayList<>()).removeIf(candidate -> {
+                Context context = candidate.record().context();
+                boolean found = candidate.precedes(other, writes) && (!unread || context.later.isEmpty());
+                if (found) {
+                    context.later = later;
                 }
-            }
+                return found && !unread;
+            });
         }
     }
 }

@@ -4,8 +4,10 @@ import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.decisions.Decisions;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -41,7 +43,7 @@ public final class LostOffsets {
             if (heldRecords.test(part)) {
                 open.add(part);
                 if (certain) {
-                    toKeep.add(Decision.lost(part));
+                    toKeep.add(Decision.aboutLoss(Decision.Kind.LOST, part, new Decision.Author("", "")));
                 }
             }
         }
@@ -69,19 +71,17 @@ public final class LostOffsets {
     public List<OffsetRange> open() {
         open.sort(Comparator.comparing((OffsetRange gap) -> gap.partition().toString())
                 .thenComparingLong(OffsetRange::from));
-        List<OffsetRange> joined = new ArrayList<>();
+        Deque<OffsetRange> joined = new ArrayDeque<>();
         for (OffsetRange gap : open) {
-            int last = joined.size() - 1;
-            if (last >= 0
-                    && joined.get(last).partition().equals(gap.partition())
-                    && joined.get(last).until() == gap.from()) {
-                joined.set(
-                        last, new OffsetRange(gap.partition(), joined.get(last).from(), gap.until()));
-            } else {
-                joined.add(gap);
-            }
+            OffsetRange last = joined.peekLast();
+            boolean follows = last != null && last.partition().equals(gap.partition()) && last.until() == gap.from();
+            joined.add(
+                    follows
+                            ? new OffsetRange(
+                                    gap.partition(), joined.removeLast().from(), gap.until())
+                            : gap);
         }
-        return joined;
+        return List.copyOf(joined);
     }
 
     /** Returns the losses that must be stored as decisions, because the next task's first commit erases them from the offsets. */

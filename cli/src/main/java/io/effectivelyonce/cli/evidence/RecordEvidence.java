@@ -21,16 +21,36 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 /**
  * The evidence about one record in one sink: what the target shows, the record's dead letter, the operators' decisions about it, and
  * whether its offset is committed. {@link Judgement}, {@link ReplayEffect} and {@link RepairAdvice} draw the conclusions.
+ *
+ * @param inKafka is empty if only the id of the event is left, because Kafka has removed its record. The methods that need it then throw
+ * @param correction the value that an operator has given the record in place of its own
+ * @param target what the target shows of the record, with its corrected value if it has one
+ * @param decisions the decisions about the record or its event, the oldest first
  */
-public final class RecordEvidence {
+public record RecordEvidence(
+        SinkEvidence sink,
+        Optional<InspectedRecord> inKafka,
+        Optional<String> id,
+        Optional<byte[]> correction,
+        Evidence target,
+        List<Decision> decisions,
+        Optional<Rejection> rejection,
+        ReadProgress progress,
+        Context context) {
 
-    /** The result of comparing the record with an earlier record that has the same event id. */
-    enum SharedId {
-        NONE,
-        SAME_VALUE,
-        OTHER_VALUE,
-        /** This record was rejected or skipped, and the producer sent the event again with another value. */
-        REPAIRED_BY_OTHER
+    /** What other records and earlier configurations add to a record's evidence. It is filled in after the record has been looked up. */
+    static final class Context {
+        /** {@link ConfigHistory} sets this if an earlier configuration explains why the target lacks the effect. */
+        Optional<Judgement> byConfigHistory = Optional.empty();
+
+        /** {@link SharedIdComparison} sets this if an earlier record has the same event id. */
+        Optional<Judgement> bySharedId = Optional.empty();
+
+        /** {@link LaterRecordSearch} sets this for a record whose order among the records of its key matters. */
+        boolean overwrites;
+
+        /** {@link LaterRecordSearch} sets this to the later record that this record would undo. */
+        Optional<Later> later = Optional.empty();
     }
 
     /**
@@ -52,69 +72,35 @@ public final class RecordEvidence {
 
     private static final Duration SAME_MOMENT = Duration.ofSeconds(2);
 
-    final SinkEvidence sink;
-
-    /** The decisions about the record or its event, the oldest first. */
-    private final List<Decision> decisions;
-
-    private final Evidence target;
-    private final Optional<String> id;
-    private final ReadProgress progress;
-    private Optional<InspectedRecord> inspected = Optional.empty();
-    private Optional<byte[]> correction = Optional.empty();
-    private Optional<Rejection> rejection = Optional.empty();
-
-    /** {@link ConfigHistory} sets this if the configuration at the record's time filtered the record out. */
-    boolean filteredEarlier;
-
-    /** {@link ConfigHistory} sets this if the record is older than all rows of the delivery table, but the sink had the table by then. */
-    boolean hadDeliveryTable;
-
-    /** {@link SharedIdComparison} sets this if an earlier record has the same event id. */
-    SharedId sharedId = SharedId.NONE;
-
-    /** {@link LaterRecordSearch} sets this for a record whose order among the records of its key matters. */
-    boolean overwrites;
-
-    /** {@link LaterRecordSearch} sets this to the later record that this record would undo. */
-    Optional<Later> later = Optional.empty();
-
     /** Collects the evidence for a record, with the value that an operator has given it in place of its own. */
-    RecordEvidence(SinkEvidence sink, InspectedRecord record, Optional<byte[]> correction) {
+    static RecordEvidence of(SinkEvidence sink, InspectedRecord record, Optional<byte[]> correction) {
         InspectedRecord corrected = correction
-                .map(value -> sink.source()
-                        .lookUp(List.of(RecordPosition.withValue(record.raw(), value)))
-                        .get(0))
+                .map(value -> RecordPosition.withValue(record.raw(), value))
+                .map(raw -> sink.source().lookUp(List.of(raw)).get(0))
                 .orElse(record);
         // The identity is a checksum of the record, which most sinks have nothing to compare with.
-        Optional<String> identity =
-                sink.decisions().all().isEmpty() && sink.queue().isEmpty()
-                        ? Optional.empty()
-                        : Optional.of(DeadLetter.identity(record.raw()));
-        this.sink = sink;
-        this.target = corrected.evidence();
-        this.id = record.id().or(corrected::id);
-        this.progress = sink.offsets().of(record.position());
-        this.decisions = sink.decisions().about(identity, id);
-        this.inspected = Optional.of(
-                new InspectedRecord(record.raw(), id, record.evidence(), record.unreadable(), corrected.content()));
-        this.correction = correction;
-        this.rejection = identity.flatMap(known -> sink.decisions().latestRejection(known, sink.queue()));
-        sink.source().configHistory().explain(this);
-    }
-
-    /** Collects the evidence for an event whose record Kafka has removed. The methods that need the record then throw. */
-    RecordEvidence(SinkEvidence sink, Evidence target, Optional<String> id, List<Decision> decisions) {
-        this.sink = sink;
-        this.target = target;
-        this.id = id;
-        this.progress = ReadProgress.EXPIRED;
-        this.decisions = decisions;
+        boolean needsIdentity =
+                !sink.decisions().all().isEmpty() || !sink.queue().isEmpty();
+        Optional<String> identity = needsIdentity ? Optional.of(DeadLetter.identity(record.raw())) : Optional.empty();
+        Optional<String> id = record.id().or(corrected::id);
+        Context context = new Context();
+        context.byConfigHistory = sink.source().configHistory().judge(record, sink.offsets());
+        return new RecordEvidence(
+                sink,
+                Optional.of(new InspectedRecord(
+                        record.raw(), id, record.evidence(), record.unreadable(), corrected.content())),
+                id,
+                correction,
+                corrected.evidence(),
+                sink.decisions().about(identity, id),
+                identity.flatMap(known -> sink.decisions().latestRejection(known, sink.queue())),
+                sink.offsets().of(record.position()),
+                context);
     }
 
     /** Returns the record with the value that it has in its topic. */
     public InspectedRecord inspected() {
-        return inspected.orElseThrow();
+        return inKafka.orElseThrow();
     }
 
     public ConsumerRecord<byte[], byte[]> raw() {
@@ -125,17 +111,9 @@ public final class RecordEvidence {
         return inspected().position();
     }
 
-    public Optional<String> id() {
-        return id;
-    }
-
     /** Returns the first cells of an output row about the record. */
     public ReportRow row() {
         return new ReportRow().cell("record", position()).cell("id", id);
-    }
-
-    public Optional<byte[]> correction() {
-        return correction;
     }
 
     /** Returns the record as the CLI would write it, that is, with its corrected value if it has one. */
@@ -143,17 +121,13 @@ public final class RecordEvidence {
         return correction.map(value -> RecordPosition.withValue(raw(), value)).orElse(raw());
     }
 
-    /** Frees the memory of the value, unless the decision that a replay stores about the record will need the value's checksum. */
-    void releaseValue() {
-        if (!isOutdatedByReplay()) {
-            inspected = inspected.map(InspectedRecord::withoutValue);
-            correction = Optional.empty();
-        }
-    }
-
-    /** Returns what the target shows of the record, with its corrected value if it has one. */
-    public Evidence target() {
-        return target;
+    /** Returns the evidence without the memory of the value, unless the decision that a replay stores will need the value's checksum. */
+    RecordEvidence withoutValue() {
+        Optional<InspectedRecord> small = inKafka.map(InspectedRecord::withoutValue);
+        return isOutdatedByReplay()
+                ? this
+                : new RecordEvidence(
+                        sink, small, id, Optional.empty(), target, decisions, rejection, progress, context);
     }
 
     /** Returns what the target shows of the record as a task would read it, without a correction. */
@@ -167,18 +141,6 @@ public final class RecordEvidence {
     /** Returns the consumer name under which the sink would record the event, or empty if the sink has no table or the event no id. */
     public Optional<String> consumer() {
         return id.flatMap(known -> sink.source().consumer());
-    }
-
-    public List<Decision> decisions() {
-        return decisions;
-    }
-
-    public Optional<Rejection> rejection() {
-        return rejection;
-    }
-
-    ReadProgress progress() {
-        return progress;
     }
 
     public Judgement judgement() {
@@ -266,20 +228,22 @@ public final class RecordEvidence {
     }
 
     private boolean hasIdAndConsumerOf(Decision decision) {
-        return decision.eventId().equals(id)
-                && decision.claim().map(Decision.Claim::consumer).equals(consumer());
+        return decision.eventId().equals(id) && decision.consumer().equals(consumer());
     }
 
     /** Returns whether the record had another event id when it was rejected or written. It may have had its effect under that id. */
     boolean hadAnotherId() {
-        Optional<String> rejectedAs = rejection.flatMap(Rejection::eventId);
-        return consumer().isPresent()
-                && (rejectedAs
-                                .filter(then -> !(id.orElseThrow() + ": ").startsWith(then + ": "))
-                                .isPresent()
-                        || hasDecision(each -> each.kind().writes()
-                                && !each.lacksDetails()
-                                && !each.eventId().equals(id)));
+        if (consumer().isEmpty()) {
+            return false;
+        }
+        String prefix = id.orElseThrow() + ": ";
+        return rejection
+                        .flatMap(Rejection::eventId)
+                        .filter(then -> !prefix.startsWith(then + ": "))
+                        .isPresent()
+                || hasDecision(each -> each.kind().writes()
+                        && !each.lacksDetails()
+                        && !each.eventId().equals(id));
     }
 
     /** Returns whether the sink has committed an offset behind the record, or Kafka has removed the record. */
@@ -318,8 +282,7 @@ public final class RecordEvidence {
         return last(decision -> decision.kind().writes() || decision.isFinishedWriteOrDismissal())
                 .filter(write -> !write.finished())
                 .filter(write -> !targetCovers(write)
-                        || (write.kind() == Kind.REAPPLIED
-                                && (write.claim().flatMap(Decision.Claim::at).isPresent() || write.lacksDetails())));
+                        || (write.kind() == Kind.REAPPLIED && (write.claimedAt().isPresent() || write.lacksDetails())));
     }
 
     /** Returns an interrupted dismissal that no other decision has followed. A skip doesn't count, because it changes no claim. */
@@ -375,12 +338,11 @@ public final class RecordEvidence {
     }
 
     private boolean mayHaveWrittenClaim(Decision dismissal, Duration tolerance) {
-        if (!dismissal.lacksDetails()
-                && !dismissal.claim().map(Decision.Claim::consumer).equals(consumer())) {
+        if (!dismissal.lacksDetails() && !dismissal.consumer().equals(consumer())) {
             return false;
         }
         if (dismissal.finished() && !dismissal.lacksDetails()) {
-            return dismissal.claim().flatMap(Decision.Claim::at).equals(target.at());
+            return dismissal.claimedAt().equals(target.at());
         }
         Instant latest = dismissal.at().plus(dismissal.finished() ? tolerance : CLOCK_SKEW.multipliedBy(10));
         return target.at().filter(latest::isBefore).isEmpty();

@@ -24,18 +24,21 @@ public record RepairAdvice(RecordEvidence record) {
     }
 
     private Optional<String> riskOfUndoing() {
-        return record.later.map(
-                later -> "it may undo a later event of its key: " + later
-                        + ". Compare both with preview. An event that adds something, such as a payment, is lost unless you force it");
+        return record.context()
+                .later
+                .map(
+                        later -> "it may undo a later event of its key: " + later
+                                + ". Compare both with preview. An event that adds something, such as a payment, is lost unless you force it");
     }
 
     private Optional<String> riskBeforeItIsRead() {
         boolean unread = record.state() == RecordState.NOT_READ_YET;
-        if (record.overwrites && !record.isPassed()) {
+        if (record.context().overwrites && !record.isPassed()) {
             return Optional.of(
                     "earlier records of its key may undo it: its offset is not committed; wait until the sink has passed it");
         }
-        if (record.sink.decisions().readError().isPresent() || (unread && record.progress() == ReadProgress.STARTING)) {
+        if (record.sink().decisions().readError().isPresent()
+                || (unread && record.progress() == ReadProgress.STARTING)) {
             return Optional.of(MAY_REPEAT + record.why());
         }
         // A missing claim proves nothing if the event ids have changed since a task wrote the record without committing
@@ -67,7 +70,7 @@ public record RepairAdvice(RecordEvidence record) {
 
     /** Returns the risk of removing the record's claim and writing the record a second time on purpose. */
     public Optional<String> riskOfRepeating() {
-        return record.sink
+        return record.sink()
                 .decisions()
                 .readError()
                 .or(this::riskOfUndoing)

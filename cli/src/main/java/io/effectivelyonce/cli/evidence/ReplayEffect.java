@@ -55,7 +55,7 @@ public enum ReplayEffect {
     }
 
     private static ReplayEffect ofInvalid(RecordEvidence record) {
-        if (!record.sink.source().toleratesErrors()) {
+        if (!record.sink().source().toleratesErrors()) {
             return STOP;
         }
         return record.rejection().isPresent() || !record.decisions().isEmpty() ? TRIED_AGAIN : UNREADABLE;
@@ -68,7 +68,7 @@ public enum ReplayEffect {
         if (record.hasDecision(decision -> decision.value().isPresent())) {
             return UNCORRECTED;
         }
-        if (record.sink.decisions().readError().isPresent()) {
+        if (record.sink().decisions().readError().isPresent()) {
             return MAY_REPEAT;
         }
         return switch (record.asRead().finding()) {
@@ -77,7 +77,8 @@ public enum ReplayEffect {
             case REPEATABLE -> record.asRead().protectedUntil().isPresent() ? RESENT_WITH_KEY : DUPLICATE;
             case OVERWRITES, ABSENT_OR_DELETED -> record.isUnread() ? FIRST : OVERWRITE;
             default ->
-                record.later.filter(later -> !later.unread()).isPresent() && record.state() != RecordState.CANNOT_KNOW
+                record.context().later.filter(later -> !later.unread()).isPresent()
+                                && record.state() != RecordState.CANNOT_KNOW
                         ? UNDO
                         : ofUnclaimed(record);
         };
@@ -115,7 +116,7 @@ public enum ReplayEffect {
     /** Returns the reason why the record would have this effect. */
     String why(RecordEvidence record) {
         return switch (this) {
-            case UNDO -> record.later.orElseThrow().toString();
+            case UNDO -> record.context().later.orElseThrow().toString();
             case DISMISSED -> record.dismissal().orElseThrow().toString();
             case UNCORRECTED ->
                 record.last(each -> each.value().isPresent()).orElseThrow().toString();

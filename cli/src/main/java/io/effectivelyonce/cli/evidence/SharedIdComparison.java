@@ -1,7 +1,6 @@
 package io.effectivelyonce.cli.evidence;
 
 import io.effectivelyonce.cli.decisions.Decision;
-import io.effectivelyonce.cli.evidence.RecordEvidence.SharedId;
 import io.effectivelyonce.cli.output.Texts;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -42,10 +41,18 @@ final class SharedIdComparison {
                 Objects.hash(Arrays.hashCode(record.corrected().value()), Texts.header(record.raw(), "eventType"));
         int converted = record.inspected().content();
         Content first = contents.putIfAbsent(record.id().orElseThrow(), new Content(written, converted));
-        if (first != null) {
-            SharedId differing = comesLast(record) ? SharedId.REPAIRED_BY_OTHER : SharedId.OTHER_VALUE;
-            record.sharedId =
-                    first.written() == written || first.converted() == converted ? SharedId.SAME_VALUE : differing;
+        if (first == null) {
+            return;
+        }
+        if (first.written() == written || first.converted() == converted) {
+            record.context().bySharedId = Judgement.is(RecordState.DUPLICATE, "");
+        } else if (comesLast(record)) {
+            record.context().bySharedId = Judgement.is(
+                    RecordState.SUPERSEDED, "it had no effect, and was sent again under its id with another value");
+        } else {
+            record.context().bySharedId = Judgement.is(
+                    RecordState.CONFLICTING,
+                    "it was dropped as a duplicate, but an earlier record with its id has another value");
         }
     }
 }

@@ -5,11 +5,13 @@ import io.effectivelyonce.cli.deadletters.DeadLetterQueue;
 import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.decisions.DecisionTopic;
 import io.effectivelyonce.cli.decisions.Decisions;
+import io.effectivelyonce.cli.evidence.RecordEvidence.Context;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.kafka.TopicReader;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.cli.sink.SinkOffsets;
+import io.effectivelyonce.cli.sink.SinkOffsets.ReadProgress;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.Finding;
 import java.time.Duration;
@@ -28,19 +30,14 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
  * Gathers the {@link RecordEvidence} for records of one sink. The sink's offsets, decisions and dead letters are read once, in this order
  * and before the target is queried, so every record below those offsets has its claim or its dead letter by then. Not thread-safe.
  */
-public final class SinkEvidence {
+public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions decisions, DeadLetterQueue queue) {
     /** This many offsets are read between two searches for later records, which bounds the memory of the records that wait for one. */
     private static final int SLICE = 50_000;
-
-    private final EvidenceSource source;
-    private final SinkOffsets offsets;
-    private final Decisions decisions;
-    private final DeadLetterQueue queue;
 
     /** Prepares for checking any records of the sink. */
     public SinkEvidence(Sink sink) {
         this(sink, original -> false);
-        queue.requireWhole();
+        queue().requireWhole();
     }
 
     /** Prepares for checking the wanted records, and keeps the contents of their dead letters. */
@@ -50,13 +47,6 @@ public final class SinkEvidence {
                 sink.offsets(),
                 DecisionTopic.read(sink),
                 DeadLetterQueue.read(sink, wanted));
-    }
-
-    SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions decisions, DeadLetterQueue queue) {
-        this.source = source;
-        this.offsets = offsets;
-        this.decisions = decisions;
-        this.queue = queue;
     }
 
     /** Returns the evidence that the sink's table alone has for an event, or empty if the table has no row. This needs no Kafka. */
@@ -72,22 +62,6 @@ public final class SinkEvidence {
     /** Returns the same evidence as if the sink had committed other offsets. */
     public SinkEvidence withOffsets(SinkOffsets assumed) {
         return new SinkEvidence(source, assumed, decisions, queue);
-    }
-
-    EvidenceSource source() {
-        return source;
-    }
-
-    public SinkOffsets offsets() {
-        return offsets;
-    }
-
-    public Decisions decisions() {
-        return decisions;
-    }
-
-    public DeadLetterQueue queue() {
-        return queue;
     }
 
     /** Returns the evidence for each record, in the order of the records. */
@@ -110,7 +84,7 @@ public final class SinkEvidence {
 
     /** Returns the evidence for the record as if it had this corrected value. */
     public RecordEvidence corrected(RecordEvidence original, byte[] value) {
-        return new RecordEvidence(this, original.inspected(), Optional.of(value));
+        return RecordEvidence.of(this, original.inspected(), Optional.of(value));
     }
 
     /** Returns the evidence that is left of an event whose records Kafka has removed, or empty if there is no row and no decision. */
@@ -131,7 +105,16 @@ public final class SinkEvidence {
                 id.isPresent() && source.consumer().isPresent()
                         ? new Evidence(Finding.NOT_APPLIED, "it has no claim")
                         : new Evidence(Finding.UNPROTECTED, "its record has expired"));
-        return Optional.of(new RecordEvidence(this, target, id, related));
+        return Optional.of(new RecordEvidence(
+                this,
+                Optional.empty(),
+                id,
+                Optional.empty(),
+                target,
+                related,
+                Optional.empty(),
+                ReadProgress.EXPIRED,
+                new Context()));
     }
 
     /** Returns the evidence for the wanted dead letters, open or not, in offset order. Without any, the target is not contacted. */
@@ -187,9 +170,7 @@ public final class SinkEvidence {
                 return;
             }
             ids.compare(record);
-            if (needsLater.test(record) && search.add(record)) {
-                record.releaseValue();
-            } else {
+            if (!needsLater.test(record) || !search.add(record)) {
                 action.accept(record);
             }
         };
@@ -213,7 +194,7 @@ public final class SinkEvidence {
     /** Returns the evidence that each record has by itself, before it is compared with other records. */
     List<RecordEvidence> gather(List<ConsumerRecord<byte[], byte[]>> records) {
         return source.lookUp(records).stream()
-                .map(record -> new RecordEvidence(this, record, decisions.correction(record.raw(), record.id())))
+                .map(record -> RecordEvidence.of(this, record, decisions.correction(record.raw(), record.id())))
                 .toList();
     }
 }

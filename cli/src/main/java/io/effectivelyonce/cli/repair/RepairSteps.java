@@ -1,6 +1,7 @@
 package io.effectivelyonce.cli.repair;
 
 import io.effectivelyonce.cli.decisions.Decision;
+import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.task.DetachedTask;
 import java.time.Instant;
 import java.util.List;

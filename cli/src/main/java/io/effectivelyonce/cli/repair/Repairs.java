@@ -16,17 +16,7 @@ import java.util.Optional;
  * Carries out an operator's decisions. Each is stored as unfinished before its first step. So if the CLI is killed between two steps, the
  * evidence still gives a true verdict, and a second run does no more than the first was to do.
  */
-public final class Repairs {
-
-    private final RepairSteps steps;
-    private final Decision.Author author;
-    private final Map<String, Long> queueEnds;
-
-    public Repairs(RepairSteps steps, Decision.Author author, Map<String, Long> queueEnds) {
-        this.steps = steps;
-        this.author = author;
-        this.queueEnds = queueEnds;
-    }
+public record Repairs(RepairSteps steps, Decision.Author author, Map<String, Long> queueEnds) {
 
     public static boolean succeeded(DetachedTask.Result result) {
         return result.outcome() != Outcome.REJECTED && result.outcome() != Outcome.FILTERED;
@@ -40,17 +30,15 @@ public final class Repairs {
     private Optional<String> dismiss(RecordEvidence record, Decision.Author by) {
         Decision dismissal = intended(Kind.DISMISSED, record, by);
         store(dismissal);
-        Optional<String> problem = Optional.empty();
-        Optional<Decision.Claim> claim = Optional.empty();
         try {
-            claim = record.consumer()
-                    .map(consumer ->
-                            new Decision.Claim(consumer, steps.claim(record.id().orElseThrow(), record.corrected())));
+            Optional<Instant> claimedAt =
+                    record.consumer().flatMap(any -> steps.claim(record.id().orElseThrow(), record.corrected()));
+            store(dismissal.withClaim(record.consumer(), claimedAt).done());
+            return Optional.empty();
         } catch (RecordException e) {
-            problem = Optional.of(e.getMessage());
+            store(dismissal.withClaim(Optional.empty(), Optional.empty()).done());
+            return Optional.of(e.getMessage());
         }
-        store(dismissal.withClaim(claim).done());
-        return problem;
     }
 
     /** Writes a record with its correction. Without force, a request is not sent once its idempotency key may have expired. */
@@ -79,10 +67,9 @@ public final class Repairs {
     /** Removes an event's claim and writes the record again. A rejected record gets its claim back, because its first outcome still holds. */
     public DetachedTask.Result repeat(RecordEvidence record, Instant appliedBefore) {
         String id = record.id().orElseThrow();
-        Decision decision = intended(Kind.REAPPLIED, record, author)
-                .withClaim(record.consumer()
-                        .map(consumer -> new Decision.Claim(
-                                consumer, record.target().at().or(() -> Optional.of(appliedBefore)))));
+        Instant claimedAt = record.target().at().orElse(appliedBefore);
+        Decision decision =
+                intended(Kind.REAPPLIED, record, author).withClaim(record.consumer(), Optional.of(claimedAt));
         store(decision);
         steps.removeClaim(id, appliedBefore);
         DetachedTask.Result result = steps.write(record.corrected(), Optional.empty());
@@ -119,8 +106,8 @@ public final class Repairs {
     }
 
     private Decision intended(Kind kind, RecordEvidence record, Decision.Author by) {
-        return Decision.intended(
-                        kind, Optional.of(DeadLetter.identity(record.raw())), record.id(), steps.now(), by, queueEnds)
-                .withClaim(record.consumer().map(consumer -> new Decision.Claim(consumer, Optional.empty())));
+        Optional<String> identity = Optional.of(DeadLetter.identity(record.raw()));
+        return Decision.intended(kind, identity, record.id(), steps.now(), by, queueEnds)
+                .withClaim(record.consumer(), Optional.empty());
     }
 }

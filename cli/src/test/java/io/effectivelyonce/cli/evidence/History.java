@@ -364,7 +364,7 @@ final class History {
         log.add("acknowledge " + gap.text());
         losses++;
         LongStream.range(gap.from(), gap.until()).forEach(givenUp::add);
-        sink.keep(List.of(Decision.acknowledged(gap, new Decision.Author("ann", ""))));
+        sink.keep(List.of(Decision.aboutLoss(Decision.Kind.ACKNOWLEDGED, gap, new Decision.Author("ann", ""))));
     }
 
     private static int event(RecordEvidence record) {
