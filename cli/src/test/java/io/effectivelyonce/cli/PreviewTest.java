@@ -35,6 +35,14 @@ class PreviewTest {
     }
 
     @Test
+    void aFilteredRecordIsToldWhetherItsTypeOrATransformIsTheReason() throws IOException {
+        preview("when.in=OrderPaid", "--header=eventType=OrderPlaced").exits(0).prints("filtered", "is in no when.in");
+        preview("transforms=drop\ntransforms.drop.type=org.apache.kafka.connect.transforms.Filter")
+                .exits(0)
+                .prints("filtered", "a transform drops it");
+    }
+
+    @Test
     void aSourceIsWrongUsage() throws IOException {
         preview("connector.class=PollingOutboxSourceConnector").exits(2).prints("is for the sinks", "use status");
     }

@@ -16,7 +16,6 @@ import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.sink.RecordException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -78,11 +77,9 @@ final class PreviewCommand extends AbstractCommand {
             report.field("outcome", effects.isPresent() ? "accepted" : "filtered");
             report.table("effects", effects.orElse(List.of()));
             if (effects.isEmpty()) {
-                report.table(
-                        "headers",
-                        Arrays.stream(record.headers().toArray())
-                                .map(PreviewCommand::row)
-                                .toList());
+                report.field("why", whyFiltered(sink, record));
+                List<Header> all = List.of(record.headers().toArray());
+                report.table("headers", all.stream().map(PreviewCommand::row).toList());
             }
             return ExitCodes.OK;
         } catch (RecordException e) {
@@ -94,6 +91,14 @@ final class PreviewCommand extends AbstractCommand {
             }
             return ExitCodes.ATTENTION;
         }
+    }
+
+    private static String whyFiltered(Sink sink, ConsumerRecord<byte[], byte[]> record) {
+        return sink.records()
+                .decode(record)
+                .map(decoded -> "its type, which when.from selects, is in no when.in"
+                        + (decoded.value() == null ? ", or the sink ignores this tombstone" : ""))
+                .orElse("a transform drops it");
     }
 
     private static ReportRow row(Header header) {
