@@ -27,21 +27,8 @@ final class DeadLetterSelection {
     @Option(names = "--all", description = "Every open dead letter.")
     boolean all;
 
-    private boolean incomplete;
-
     boolean isGiven() {
         return all || !reason.isEmpty() || !search.isEmpty();
-    }
-
-    void require() {
-        if (!isGiven()) {
-            throw CommandException.usage("choose dead letters with --id, --key, --record, --reason or --all");
-        }
-    }
-
-    /** Returns whether the queue has records without Connect's headers, which may be open dead letters that can't be identified. */
-    boolean wasIncomplete() {
-        return incomplete;
     }
 
     /** Reads the sink's evidence with the contents of the selected dead letters, and reports the dead letters that are left out. */
@@ -59,7 +46,7 @@ final class DeadLetterSelection {
                     + " the event, so they may have been rejected later, and may be open.");
         }
         if (evidence.queue().withoutHeaders() > 0) {
-            incomplete = true;
+
             report.note(evidence.queue().withoutHeaders() + " records in the queue of " + sink.name()
                     + " are left out, because they don't say where they come from."
                     + " Set errors.deadletterqueue.context.headers.enable=true, and replay.");
@@ -74,12 +61,16 @@ final class DeadLetterSelection {
                 .toList();
     }
 
-    /** Returns the selected dead letters for changing them. That is refused unless all earlier decisions can be read. */
-    List<RecordEvidence> toChange(SinkEvidence evidence) {
+    /** Reads like {@link #read}, for changing the selected dead letters. That is refused unless all earlier decisions can be read. */
+    SinkEvidence readToChange(Sink sink, Report report) {
+        if (!isGiven()) {
+            throw CommandException.usage("choose dead letters with --id, --key, --record, --reason or --all");
+        }
+        SinkEvidence evidence = read(sink, report);
         evidence.decisions().readError().ifPresent(why -> {
             throw CommandException.refused("nothing was changed: " + why);
         });
-        return of(evidence);
+        return evidence;
     }
 
     /** Reports that no selected dead letter is open. That is a success only if none was named, or an earlier run has closed them. */

@@ -23,10 +23,8 @@ final class DismissCommand extends AbstractRepairCommand {
 
     @Override
     int repair() {
-        selection.require();
-
-        SinkEvidence evidence = selection.read(sink, report);
-        List<RecordEvidence> chosen = Stream.concat(selection.toChange(evidence).stream(), withoutDeadLetter(evidence))
+        SinkEvidence evidence = selection.readToChange(sink, report);
+        List<RecordEvidence> chosen = Stream.concat(selection.of(evidence).stream(), withoutDeadLetter(evidence))
                 .toList();
         List<RecordEvidence> due = chosen.stream()
                 .filter(each -> each.isOpen()
@@ -55,7 +53,7 @@ final class DismissCommand extends AbstractRepairCommand {
     /** A record that is named with --record can be dismissed without a dead letter, for example if it was skipped. */
     private Stream<RecordEvidence> withoutDeadLetter(SinkEvidence evidence) {
         List<RecordPosition> named = new ArrayList<>(selection.search.recordPositions());
-        evidence.queue().deadLetters().forEach(queued -> named.remove(RecordPosition.of(queued.original())));
+        evidence.queue().originals().forEach(original -> named.remove(RecordPosition.of(original)));
         return named.stream()
                 .filter(position -> sink.topics().contains(position.partition().topic()))
                 .flatMap(position -> sink.reader().find(position).stream())

@@ -26,24 +26,14 @@ import org.apache.kafka.connect.errors.ConnectException;
  * The requests to the search cluster by which {@code move-index} copies and replaces an index. The new index has the UUID of the old one in
  * its {@code _meta}, so that a second run recognises the copy.
  */
-final class IndexMove {
+record IndexMove(SearchCluster cluster, String from, String to) {
+    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String MARK = "effectively_once_copy_of";
     private static final String WRITES = "effectively_once_copied_writes";
     private static final String CHANGES = "effectively_once_changes";
     private static final Pattern NO_REINDEX = Pattern.compile("POST /_reindex.*(\\b405\\b|no handler found)");
     private static final List<String> OWN_SETTINGS =
             List.of("uuid", "creation_date", "provided_name", "version", "blocks", "resize", "history");
-
-    private final ObjectMapper json = new ObjectMapper();
-    private final SearchCluster cluster;
-    private final String from;
-    private final String to;
-
-    IndexMove(SearchCluster cluster, String from, String to) {
-        this.cluster = cluster;
-        this.from = from;
-        this.to = to;
-    }
 
     /** Returns whether the old index's name is an alias of the new index. */
     boolean isReplaced() {
@@ -179,7 +169,7 @@ final class IndexMove {
 
     /** Lets the server copy the documents with {@code _reindex}. Returns the error, or an empty text if there was none. */
     private String reindex(long expected, Report report) {
-        ObjectNode body = json.createObjectNode().put("conflicts", "proceed");
+        ObjectNode body = JSON.createObjectNode().put("conflicts", "proceed");
         body.putObject("source").put("index", from);
         body.putObject("dest").put("index", to).put("version_type", "external").put("pipeline", "_none");
         String task = request("POST", "/_reindex?wait_for_completion=false", body)
@@ -244,13 +234,11 @@ final class IndexMove {
     }
 
     private JsonNode request(String method, String path, Object body) {
-        return cluster.ask(
-                        method, path, body == null ? "" : json.valueToTree(body).toString())
-                .<JsonNode>map(json::valueToTree)
-                .orElseGet(json::missingNode);
+        String json = body == null ? "" : JSON.valueToTree(body).toString();
+        return cluster.ask(method, path, json).<JsonNode>map(JSON::valueToTree).orElseGet(JSON::missingNode);
     }
 
-    private static String path(String index) {
+    static String path(String index) {
         return "/" + URLEncoder.encode(index, UTF_8);
     }
 }

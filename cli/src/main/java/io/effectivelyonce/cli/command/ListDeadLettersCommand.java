@@ -1,6 +1,5 @@
 package io.effectivelyonce.cli.command;
 
-import io.effectivelyonce.cli.deadletters.DeadLetter;
 import io.effectivelyonce.cli.evidence.RecordEvidence;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
 import io.effectivelyonce.cli.kafka.RecordPosition;
@@ -13,15 +12,15 @@ import io.effectivelyonce.cli.status.DeadLetterRetention;
 import io.effectivelyonce.cli.status.Notice;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 @Command(
         name = "list",
@@ -30,27 +29,17 @@ import picocli.CommandLine.Parameters;
             "  effectively-once dead-letters list",
             "  effectively-once dead-letters list sink-business --reason 23514 --values"
         })
-final class ListDeadLettersCommand extends AbstractCommand {
-    private record Open(DeadLetter deadLetter, RecordEvidence record) {
-
-        /** Returns the reason of the last rejection, which may have been that of a re-drive. */
-        String reason() {
-            return record.rejection().orElseThrow().reason();
-        }
-    }
-
-    @Parameters(paramLabel = "CONNECTOR", description = ALL_BY_DEFAULT)
-    List<String> connectors = new ArrayList<>();
+final class ListDeadLettersCommand extends AbstractQueryCommand {
+    /** The dead letters of a connector are counted by the reason of their last rejection, which may have been that of a re-drive. */
+    private record Cause(String connector, String reason) {}
 
     @Mixin
     DeadLetterSelection selection = new DeadLetterSelection();
 
-    @Option(names = "--values", description = VALUES)
-    boolean values;
-
     @Override
     int run(Cluster cluster, Report report) {
-        List<Open> open = new ArrayList<>();
+        Map<Cause, List<ConsumerRecord<byte[], byte[]>>> byCause = new LinkedHashMap<>();
+        List<ReportRow> events = new ArrayList<>();
         boolean known = true;
         for (Sink sink : cluster.sinks(connectors)) {
             SinkEvidence evidence = selection.read(sink, report);
@@ -63,49 +52,39 @@ final class ListDeadLettersCommand extends AbstractCommand {
             // With false, the notice is urgent only if Kafka has already removed dead letters.
             Optional<Notice> removed = DeadLetterRetention.of(sink, false).filter(Notice::urgent);
             removed.ifPresent(notice -> report.note(notice.text() + "."));
-            known &= removed.isEmpty();
-            chosen.stream()
-                    .filter(RecordEvidence::isOpen)
-                    .map(each -> new Open(evidence.queue().of(each.raw()).orElseThrow(), each))
-                    .forEach(open::add);
+            known &= removed.isEmpty() && evidence.queue().withoutHeaders() == 0;
+            for (RecordEvidence open :
+                    chosen.stream().filter(RecordEvidence::isOpen).toList()) {
+                Cause cause =
+                        new Cause(sink.name(), open.rejection().orElseThrow().reason());
+                byCause.computeIfAbsent(cause, absent -> new ArrayList<>()).add(open.raw());
+                String why = values ? evidence.queue().messageOf(open.raw()) : cause.reason();
+                ReportRow row = open.row()
+                        .cell("connector", sink.name())
+                        .cell("outcome", open.state())
+                        .below("why", why);
+                events.add(values ? open.inspected().addValuesTo(row) : row);
+            }
         }
-        report.field("open", open.size());
-        Map<List<String>, List<Open>> groups = new LinkedHashMap<>();
-        open.forEach(each -> groups.computeIfAbsent(
-                        List.of(each.deadLetter().connector(), each.reason()), absent -> new ArrayList<>())
-                .add(each));
-        List<ReportRow> reasons = groups.values().stream()
-                .sorted(Comparator.comparingInt(group -> -group.size()))
-                .map(ListDeadLettersCommand::summary)
+        report.field("open", events.size());
+        List<ReportRow> reasons = byCause.entrySet().stream()
+                .sorted(Comparator.comparingInt(group -> -group.getValue().size()))
+                .map(group -> summary(group.getKey(), group.getValue()))
                 .toList();
         report.table("reasons", reasons);
         if (selection.isGiven() || values) {
-            report.table("events", open.stream().map(this::row).toList());
+            report.table("events", events);
         }
-        return ExitCodes.okIf(open.isEmpty() && known && !selection.wasIncomplete());
+        return ExitCodes.okIf(events.isEmpty() && known);
     }
 
-    private static ReportRow summary(List<Open> group) {
-        DeadLetter oldest = group.stream()
-                .map(Open::deadLetter)
-                .min(Comparator.comparingLong(
-                        deadLetter -> deadLetter.original().timestamp()))
-                .orElseThrow();
+    private static ReportRow summary(Cause cause, List<ConsumerRecord<byte[], byte[]>> records) {
+        ConsumerRecord<?, ?> oldest = Collections.min(records, Comparator.comparingLong(ConsumerRecord::timestamp));
         return new ReportRow()
-                .cell("connector", oldest.connector())
-                .cell("open", group.size())
-                .cell("oldest", RecordPosition.of(oldest.original()))
-                .cell("time", Instant.ofEpochMilli(oldest.original().timestamp()))
-                .below("why", group.get(0).reason());
-    }
-
-    private ReportRow row(Open open) {
-
-        ReportRow row = open.record()
-                .row()
-                .cell("connector", open.deadLetter().connector())
-                .cell("outcome", open.record().state())
-                .below("why", values ? open.deadLetter().message() : open.reason());
-        return values ? open.record().inspected().addValuesTo(row) : row;
+                .cell("connector", cause.connector())
+                .cell("open", records.size())
+                .cell("oldest", RecordPosition.of(oldest))
+                .cell("time", Instant.ofEpochMilli(oldest.timestamp()))
+                .below("why", cause.reason());
     }
 }

@@ -16,25 +16,19 @@ import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 @Command(
         name = "decisions",
-        description = "Lists who dismissed, corrected, skipped or reapplied what, when and why.",
+        description =
+                "Lists who dismissed, corrected, skipped or reapplied what, when and why. With --values, shows the corrected values.",
         footer = {"  effectively-once decisions", "  effectively-once decisions sink-business --since 7d --values"})
-final class ListDecisionsCommand extends AbstractCommand {
-
-    @Parameters(paramLabel = "CONNECTOR", description = ALL_BY_DEFAULT)
-    List<String> connectors = new ArrayList<>();
+final class ListDecisionsCommand extends AbstractQueryCommand {
 
     @Option(
             names = "--since",
             paramLabel = "TIME",
             description = "Only decisions made from this time on, such as 2h or 3d.")
     Instant since = Instant.EPOCH;
-
-    @Option(names = "--values", description = "Also show the corrected values.")
-    boolean values;
 
     @Override
     int run(Cluster cluster, Report report) {

@@ -10,26 +10,19 @@ import io.effectivelyonce.sink.inspect.RequestsInDoubt;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 @Command(
         name = "list",
-        description = "Lists the requests that a service may or may not have carried out.",
+        description =
+                "Lists the requests that a service may or may not have carried out. With --values, shows their bodies as they were sent.",
         footer = "  effectively-once unknown list sink-emails --values")
-final class ListUnknownCommand extends AbstractCommand {
-    @Parameters(paramLabel = "CONNECTOR", description = NAME_OR_FILE + " Default: all with a delivery table.")
-    List<String> connectors = new ArrayList<>();
-
-    @Option(names = "--values", description = "Also show the bodies as they were sent.")
-    boolean values;
+final class ListUnknownCommand extends AbstractQueryCommand {
 
     @Override
     int run(Cluster cluster, Report report) {
         List<ReportRow> rows = new ArrayList<>();
         for (Sink sink : cluster.sinks(connectors)) {
             if (!connectors.isEmpty() || !sink.option("delivery.table").isEmpty()) {
-
                 requests(sink).list().forEach(request -> rows.add(row(sink, request)));
             }
         }

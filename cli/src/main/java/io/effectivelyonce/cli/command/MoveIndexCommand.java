@@ -8,6 +8,7 @@ import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.sink.inspect.SearchCluster;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -59,13 +60,10 @@ final class MoveIndexCommand extends AbstractCommand {
     @Override
     int run(Cluster cluster, Report report) {
         Sink sink = cluster.deployedSink(connector);
-        IndexMove copy = new IndexMove(
-                sink.inspector()
-                        .cluster()
-                        .orElseThrow(
-                                () -> new CommandException(connector + " writes no index; name an Elasticsearch sink")),
-                from,
-                to);
+        SearchCluster search = sink.inspector()
+                .cluster()
+                .orElseThrow(() -> new CommandException(connector + " writes no index; name an Elasticsearch sink"));
+        IndexMove copy = new IndexMove(search, from, to);
         Optional<JsonNode> changes = changesFile.map(ConfigFiles::json);
         boolean moved = hasMoved(sink);
         if (moved && copy.isReplaced()) {

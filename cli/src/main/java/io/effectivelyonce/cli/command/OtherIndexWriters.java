@@ -1,21 +1,19 @@
 package io.effectivelyonce.cli.command;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.core.config.RawOptions;
-import java.net.URLEncoder;
+import io.effectivelyonce.sink.inspect.SearchCluster;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.apache.kafka.common.KafkaException;
 
 /** Finds other connectors that may write an index, from the index options of the Elasticsearch and OpenSearch sinks. */
 final class OtherIndexWriters {
@@ -60,14 +58,10 @@ final class OtherIndexWriters {
 
     /** Returns whether the other sink's cluster has this very index. A cluster that can't be queried is assumed to have it. */
     private static boolean reaches(Sink other, String name, String uuid) {
-        try {
-            return other.inspector()
-                    .cluster()
-                    .flatMap(search -> search.ask("GET", "/" + URLEncoder.encode(name, UTF_8) + "/_settings", ""))
-                    .filter(settings -> settings.toString().contains(uuid))
-                    .isPresent();
-        } catch (CommandException | KafkaException e) {
-            return true;
-        }
+        Predicate<SearchCluster> hasIndex = search -> search.ask("GET", IndexMove.path(name) + "/_settings", "")
+                .toString()
+                .contains(uuid);
+        return CommandException.valueOr(
+                () -> other.inspector().cluster().filter(hasIndex).isPresent(), true);
     }
 }

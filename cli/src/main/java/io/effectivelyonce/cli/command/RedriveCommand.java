@@ -35,11 +35,10 @@ final class RedriveCommand extends AbstractWriteCommand {
 
     @Override
     int repair() {
-        selection.require();
-        Optional<byte[]> value = valueFile.map(ConfigFiles::bytes);
 
-        SinkEvidence evidence = selection.read(sink, report);
-        List<RecordEvidence> chosen = selection.toChange(evidence);
+        Optional<byte[]> value = valueFile.map(ConfigFiles::bytes);
+        SinkEvidence evidence = selection.readToChange(sink, report);
+        List<RecordEvidence> chosen = selection.of(evidence);
         List<RecordEvidence> open =
                 chosen.stream().filter(RecordEvidence::isOpen).toList();
         if (open.isEmpty()) {

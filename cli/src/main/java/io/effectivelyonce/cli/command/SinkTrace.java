@@ -9,7 +9,6 @@ import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.sink.EventSearch;
 import io.effectivelyonce.cli.sink.Sink;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -22,16 +21,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /** Makes the rows in which {@code trace} shows what became of the selected records in one sink. */
-final class SinkTrace {
-    private final Sink sink;
-    private final EventSearch search;
-    private final boolean values;
-
-    SinkTrace(Sink sink, EventSearch search, boolean values) {
-        this.sink = sink;
-        this.search = search;
-        this.values = values;
-    }
+record SinkTrace(Sink sink, EventSearch search, boolean values) {
 
     /** Returns a row for each record, and for each selected event of which only a dead letter, a decision or a claim is left. */
     List<ReportRow> rows(List<ConsumerRecord<byte[], byte[]>> found) {
@@ -41,19 +31,13 @@ final class SinkTrace {
                 sink,
                 original -> records.containsKey(RecordPosition.of(original))
                         || search.chooses(original, List.of(sink.records())));
-        evidence.queue()
-                .deadLetters()
-                .forEach(deadLetter ->
-                        records.putIfAbsent(RecordPosition.of(deadLetter.original()), deadLetter.original()));
+        evidence.queue().originals().forEach(original -> records.putIfAbsent(RecordPosition.of(original), original));
         List<ReportRow> rows = new ArrayList<>();
         Set<String> otherIds = new LinkedHashSet<>(search.ids(sink.records()));
         for (RecordEvidence each : evidence.assess(List.copyOf(records.values()))) {
-            ReportRow row = row(Optional.of(each.position()), each.id(), each)
-                    .below(
-                            "invalid",
-                            each.inspected()
-                                    .unreadable()
-                                    .filter(why -> !each.why().contains(why)))
+            Optional<String> unreadable = each.inspected().unreadable();
+            ReportRow row = row(Optional.of(each.position()), each)
+                    .below("invalid", unreadable.filter(why -> !each.why().contains(why)))
                     .below("first", new RepairAdvice(each).precaution(sink.name()))
                     .below("next", new RepairAdvice(each).remedy(sink.name()));
             rows.add(values ? each.inspected().addValuesTo(row) : row);
@@ -68,43 +52,40 @@ final class SinkTrace {
                             || decision.eventId().filter(otherIds::contains).isPresent())
                     && described.add(position.get())) {
                 evidence.expired(decision.record(), decision.eventId())
-                        .ifPresent(record -> rows.add(row(position, decision.eventId(), record)));
+                        .ifPresent(record -> rows.add(row(position, record)));
                 decision.eventId().ifPresent(otherIds::remove);
             }
         }
         otherIds.forEach(id -> evidence.expired(Optional.empty(), Optional.of(id))
-                .ifPresent(record -> rows.add(row(Optional.empty(), Optional.of(id), record))));
+                .ifPresent(record -> rows.add(row(Optional.empty(), record))));
         return rows;
     }
 
     /** Returns the row that says why the sink's servers could not be queried. */
     ReportRow failure(String reason) {
-        return row(Optional.empty(), Optional.empty(), RecordState.CANNOT_KNOW, Optional.empty(), reason);
+        return row(Optional.empty(), RecordState.CANNOT_KNOW)
+                .below("id", null)
+                .below("at", null)
+                .below("why", reason);
     }
 
-    private ReportRow row(Optional<RecordPosition> position, Optional<String> id, RecordEvidence record) {
+    private ReportRow row(Optional<RecordPosition> position, RecordEvidence record) {
         String why = record.why();
-        return row(position, id, record.state(), record.at(), why)
-                .below(
-                        "decisions",
-                        record.decisions().stream()
-                                .map(Decision::toString)
-                                .filter(decision -> !why.contains(decision))
-                                .collect(Collectors.joining("; ")));
+        String decisions = record.decisions().stream()
+                .map(Decision::toString)
+                .filter(decision -> !why.contains(decision))
+                .collect(Collectors.joining("; "));
+        return row(position, record.state())
+                .below("id", record.id())
+                .below("at", record.at())
+                .below("why", why)
+                .below("decisions", decisions);
     }
 
-    private ReportRow row(
-            Optional<RecordPosition> position,
-            Optional<String> id,
-            RecordState state,
-            Optional<Instant> at,
-            String why) {
+    private ReportRow row(Optional<RecordPosition> position, RecordState state) {
         return new ReportRow()
                 .cell("connector", sink.name())
                 .cell("record", position)
-                .cell("outcome", state)
-                .below("id", id)
-                .below("at", at)
-                .below("why", why);
+                .cell("outcome", state);
     }
 }

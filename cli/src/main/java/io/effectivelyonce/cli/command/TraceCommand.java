@@ -22,8 +22,6 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.KafkaException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 @Command(
         name = "trace",
@@ -32,17 +30,11 @@ import picocli.CommandLine.Parameters;
             "  effectively-once trace --key order-17",
             "  effectively-once trace sink-emails \\%n    --id 0197a3f0-7c1e-7d2a-9b44-3f5a6b7c8d9e --since 2d"
         })
-final class TraceCommand extends AbstractCommand {
+final class TraceCommand extends AbstractQueryCommand {
     private record Source(TopicReader reader, String topic) {}
-
-    @Parameters(paramLabel = "CONNECTOR", description = ALL_BY_DEFAULT)
-    List<String> connectors = new ArrayList<>();
 
     @Mixin
     EventSearch search = new EventSearch();
-
-    @Option(names = "--values", description = VALUES)
-    boolean values;
 
     private final List<ReportRow> rows = new ArrayList<>();
     private final Set<Sink> failed = new HashSet<>();

@@ -7,12 +7,9 @@ import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.verify.Verification;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 @Command(
         name = "verify",
@@ -22,9 +19,7 @@ import picocli.CommandLine.Parameters;
             "  effectively-once verify sink-business --since 7d --rate 5000",
             "  effectively-once verify sink-tables --rows"
         })
-final class VerifyCommand extends AbstractCommand {
-    @Parameters(paramLabel = "CONNECTOR", description = ALL_BY_DEFAULT)
-    List<String> connectors = new ArrayList<>();
+final class VerifyCommand extends AbstractQueryCommand {
 
     @Option(
             names = "--since",
@@ -39,9 +34,6 @@ final class VerifyCommand extends AbstractCommand {
 
     @Option(names = "--rate", paramLabel = "N", description = "Check at most this many records or rows a second.")
     Optional<Integer> rate = Optional.empty();
-
-    @Option(names = "--values", description = VALUES)
-    boolean values;
 
     @Override
     int run(Cluster cluster, Report report) {

@@ -5,6 +5,7 @@ import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.cli.sink.UnrecognisedRetry;
 import io.effectivelyonce.sink.task.DetachedTask;
 import io.effectivelyonce.sink.task.DetachedTask.Result;
 import java.nio.file.Path;
@@ -13,28 +14,19 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /**
  * Delivers the records of a file to a sink's real task, one by one, and then once more under new offsets. Nothing is written unless every
  * line can be read and the configuration is valid for the target.
+ *
+ * @param sink a sink whose configuration names the test's target
+ * @param timeout how long to wait for the outcome of each record
  */
-public final class ConnectorTester {
-    private final Sink sink;
-    private final Duration timeout;
-    private final Report report;
-    private final List<RecordResult> results = new ArrayList<>();
-
-    /**
-     * @param sink a sink whose configuration names the test's target
-     * @param timeout how long to wait for the outcome of each record
-     */
-    public ConnectorTester(Sink sink, Duration timeout, Report report) {
-        this.sink = sink;
-        this.timeout = timeout;
-        this.report = report;
-    }
+public record ConnectorTester(Sink sink, Duration timeout, Report report) {
 
     /** Prints the outcomes, and returns whether all were as expected. */
     public boolean run(Path file, boolean withRetries) {
@@ -42,56 +34,52 @@ public final class ConnectorTester {
         if (!isValid(false)) {
             return false;
         }
-        List<TestRecord> records = RecordsFile.read(file, sink);
+        List<TestRecord> records = new RecordsFile(file, sink).read();
         if (!isValid(true)) {
             return false;
         }
+        List<RecordResult> results = new ArrayList<>();
         try (DetachedTask task = sink.inspector().startTask(false)) {
-            deliverAll(task, records);
+            deliverAll(task, records, results);
             if (withRetries) {
-                retryAll(task);
+                retryAll(task, results);
             }
         } finally {
             report.table("records", results.stream().map(RecordResult::row).toList());
         }
-        return summarize(withRetries);
+        return summarize(results, withRetries);
     }
 
     private boolean isValid(boolean withServers) {
-        Map<String, String> problems = sink.problems(withServers);
+        List<ReportRow> problems = new ArrayList<>();
+        sink.problems(withServers)
+                .forEach((option, why) ->
+                        problems.add(new ReportRow().cell("option", option).below("why", why)));
         if (!problems.isEmpty()) {
-            report.table(
-                    "problems",
-                    problems.entrySet().stream()
-                            .map(problem -> new ReportRow()
-                                    .cell("option", problem.getKey())
-                                    .below("why", problem.getValue()))
-                            .toList());
+            report.table("problems", problems);
             report.note("The configuration is not valid for this target, so no record was delivered."
                     + " Its address and login are those of --target, --delivery-table, --user and the password.");
         }
         return problems.isEmpty();
     }
 
-    private void deliverAll(DetachedTask task, List<TestRecord> records) {
+    private void deliverAll(DetachedTask task, List<TestRecord> records, List<RecordResult> results) {
         Map<String, TestRecord> firstOfId = new HashMap<>();
         for (TestRecord record : records) {
             report.progress("delivering records", results.size(), records.size());
-            RecordResult result = new RecordResult(
-                    record, sink.records().id(record.record()), deliver(task, record, record.record()));
-            result.id().map(id -> firstOfId.putIfAbsent(id, record)).ifPresent(result::sharesIdWith);
-            results.add(result);
+            Optional<String> id = sink.records().id(record.record());
+            Optional<TestRecord> earlier = id.map(known -> firstOfId.putIfAbsent(known, record));
+            Result first = deliver(task, record, record.record());
+            results.add(new RecordResult(record, id, earlier, first, Optional.empty(), Optional.empty()));
         }
     }
 
-    private void retryAll(DetachedTask task) {
-        int done = 0;
-        for (RecordResult result : results) {
-            report.progress("delivering records again", done++, results.size());
-            TestRecord record = result.record();
-            result.retried(
-                    deliver(task, record, record.retry()),
-                    () -> sink.records().explainRetry(record.record(), record.retry()));
+    private void retryAll(DetachedTask task, List<RecordResult> results) {
+        for (int i = 0; i < results.size(); i++) {
+            report.progress("delivering records again", i, results.size());
+            TestRecord record = results.get(i).record();
+            Supplier<UnrecognisedRetry> cause = () -> sink.records().explainRetry(record.record(), record.retry());
+            results.set(i, results.get(i).retried(deliver(task, record, record.retry()), cause));
         }
     }
 
@@ -110,7 +98,7 @@ public final class ConnectorTester {
         return sink.secrets().mask(RecordPosition.removedFrom(message));
     }
 
-    private boolean summarize(boolean withRetries) {
+    private boolean summarize(List<RecordResult> results, boolean withRetries) {
         long unexpected =
                 results.stream().filter(result -> !result.isAsExpected()).count();
         long repeated = results.stream().filter(RecordResult::isRepeated).count();

@@ -166,7 +166,7 @@ final class RecordLine {
         return parser.getLongValue();
     }
 
-    private static void require(boolean holds, String problemAndRemedy) {
+    static void require(boolean holds, String problemAndRemedy) {
         if (!holds) {
             throw new InvalidLineException(problemAndRemedy);
         }

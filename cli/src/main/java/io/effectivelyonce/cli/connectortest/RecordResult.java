@@ -9,54 +9,44 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The outcome of one record of a test, and the outcome of its second delivery. */
-final class RecordResult {
-    private final TestRecord record;
-    private final Optional<String> id;
-    private final Result first;
-    private Optional<Integer> conflictingLine = Optional.empty();
-    private Optional<Result> retry = Optional.empty();
-    private Optional<UnrecognisedRetry> repetition = Optional.empty();
+/**
+ * The outcome of one record of a test, and the outcome of its second delivery.
+ *
+ * @param earlier the first record of the file that has the same event id
+ * @param repetition why the sink took the second delivery for a new event, if it did
+ */
+record RecordResult(
+        TestRecord record,
+        Optional<String> id,
+        Optional<TestRecord> earlier,
+        Result first,
+        Optional<Result> retry,
+        Optional<UnrecognisedRetry> repetition) {
 
-    RecordResult(TestRecord record, Optional<String> id, Result first) {
-        this.record = record;
-        this.id = id;
-        this.first = first;
-    }
-
-    TestRecord record() {
-        return record;
-    }
-
-    Optional<String> id() {
-        return id;
-    }
-
-    /** Notes a duplicate whose value differs from the first record with its id, because that is probably a different event, which is lost. */
-    void sharesIdWith(TestRecord earlier) {
-        if (first.outcome() == Outcome.DUPLICATE
-                && !Arrays.equals(earlier.record().value(), record.record().value())) {
-            conflictingLine = Optional.of(earlier.line());
-        }
+    /** Returns whether the record is a duplicate with another value than the first of its id. That is probably a different event, which is lost. */
+    private boolean conflicts() {
+        return first.outcome() == Outcome.DUPLICATE
+                && earlier.isPresent()
+                && !Arrays.equals(
+                        earlier.get().record().value(), record.record().value());
     }
 
     /**
-     * Stores the outcome of the second delivery. If the sink applies or rejects an event that it had already processed, it has not
+     * Adds the outcome of the second delivery. If the sink applies or rejects an event that it had already processed, it has not
      * recognised the duplicate. A constraint that rejects the second delivery only hides that fault.
      */
-    void retried(Result result, Supplier<UnrecognisedRetry> cause) {
-        retry = Optional.of(result);
+    RecordResult retried(Result result, Supplier<UnrecognisedRetry> cause) {
         boolean wasDone = first.outcome() != Outcome.REJECTED && first.outcome() != Outcome.FILTERED;
-        if (wasDone && (result.outcome() == Outcome.APPLIED || result.outcome() == Outcome.REJECTED)) {
-            repetition = Optional.of(cause.get());
-        }
+        boolean isNew = result.outcome() == Outcome.APPLIED || result.outcome() == Outcome.REJECTED;
+        Optional<UnrecognisedRetry> found = wasDone && isNew ? Optional.of(cause.get()) : Optional.empty();
+        return new RecordResult(record, id, earlier, first, Optional.of(result), found);
     }
 
     /** A line without the field expect passes unless its record is rejected, or dropped for the id of another event. */
     boolean isAsExpected() {
         return record.expected()
                 .map(first.outcome()::equals)
-                .orElse(first.outcome() != Outcome.REJECTED && conflictingLine.isEmpty());
+                .orElse(first.outcome() != Outcome.REJECTED && !conflicts());
     }
 
     /** Returns whether the second delivery had a second effect or was rejected. */
@@ -81,8 +71,8 @@ final class RecordResult {
     }
 
     private String why() {
-        if (conflictingLine.isPresent() && !isAsExpected()) {
-            return "it has the event id of line " + conflictingLine.get()
+        if (conflicts() && !isAsExpected()) {
+            return "it has the event id of line " + earlier.orElseThrow().line()
                     + " but another value, so it was dropped; set event.id.from to an id that each event has for itself";
         }
         boolean known = first.outcome() == Outcome.DUPLICATE || first.outcome() == Outcome.STALE;

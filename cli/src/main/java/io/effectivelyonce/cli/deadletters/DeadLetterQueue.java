@@ -5,7 +5,6 @@ import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.sink.RecordException;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,7 +24,6 @@ public final class DeadLetterQueue {
     private final String connector;
     private final Map<String, DeadLetter> deadLetters = new LinkedHashMap<>();
     private final Map<String, Rejection> rejections = new HashMap<>();
-    private final Map<String, String> reasons = new HashMap<>();
     private final Map<String, Long> ends = new HashMap<>();
     private long withoutHeaders;
     private boolean whole = true;
@@ -55,10 +53,11 @@ public final class DeadLetterQueue {
 
     private void add(ConsumerRecord<byte[], byte[]> queued, Predicate<ConsumerRecord<byte[], byte[]>> wanted) {
         Optional<DeadLetter> read = DeadLetter.of(queued);
-        withoutHeaders += read.isEmpty() ? 1 : 0;
-        read.filter(deadLetter -> deadLetter.connector().equals(connector))
-                .ifPresent(
-                        deadLetter -> add(deadLetter, RecordPosition.of(queued), wanted.test(deadLetter.original())));
+        if (read.isEmpty()) {
+            withoutHeaders++;
+        } else if (read.get().connector().equals(connector)) {
+            add(read.get(), RecordPosition.of(queued), wanted.test(read.get().original()));
+        }
     }
 
     public void add(DeadLetter deadLetter, RecordPosition queuedAt, boolean wanted) {
@@ -70,27 +69,23 @@ public final class DeadLetterQueue {
             throw new CommandException(connector + " has more than " + MOST + " dead letters; begin at a later time");
         }
         if (wanted || rejections.size() < MOST_REJECTIONS || rejections.containsKey(identity)) {
-            rejections.merge(
-                    identity,
-                    new Rejection(
-                            queuedAt,
-                            reasons.computeIfAbsent(deadLetter.reason(), reason -> reason),
-                            deadLetter.eventId(),
-                            1,
-                            RecordException.saysProbablyDelivered(deadLetter.message())),
-                    Rejection::followedBy);
+            boolean inDoubt = RecordException.saysProbablyDelivered(deadLetter.message());
+            // Most dead letters have the same few reasons, which are kept in memory only once.
+            Rejection last = new Rejection(queuedAt, deadLetter.reason().intern(), deadLetter.eventId(), 1, inDoubt);
+            rejections.merge(identity, last, Rejection::followedBy);
         } else {
             whole = false;
         }
     }
 
-    /** Returns the dead letters whose original record is wanted. */
-    public Collection<DeadLetter> deadLetters() {
-        return deadLetters.values();
+    /** Returns the wanted records that have a dead letter, as the connector read them. */
+    public List<ConsumerRecord<byte[], byte[]>> originals() {
+        return deadLetters.values().stream().map(DeadLetter::original).toList();
     }
 
-    public Optional<DeadLetter> of(ConsumerRecord<byte[], byte[]> original) {
-        return Optional.ofNullable(deadLetters.get(DeadLetter.identity(original)));
+    /** Returns the whole error of a wanted record's last dead letter, which may contain values. */
+    public String messageOf(ConsumerRecord<byte[], byte[]> original) {
+        return deadLetters.get(DeadLetter.identity(original)).message();
     }
 
     /** Returns what the dead letters say of the record with this {@link DeadLetter#identity}. */

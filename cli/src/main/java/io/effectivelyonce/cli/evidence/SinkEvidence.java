@@ -1,6 +1,5 @@
 package io.effectivelyonce.cli.evidence;
 
-import io.effectivelyonce.cli.deadletters.DeadLetter;
 import io.effectivelyonce.cli.deadletters.DeadLetterQueue;
 import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.decisions.DecisionTopic;
@@ -119,8 +118,7 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
 
     /** Returns the evidence for the wanted dead letters, open or not, in offset order. Without any, the target is not contacted. */
     public List<RecordEvidence> deadLetters() {
-        List<ConsumerRecord<byte[], byte[]>> originals = queue.deadLetters().stream()
-                .map(DeadLetter::original)
+        List<ConsumerRecord<byte[], byte[]>> originals = queue.originals().stream()
                 .sorted(Comparator.comparingLong(ConsumerRecord::offset))
                 .toList();
         return originals.isEmpty() ? List.of() : assess(originals);

@@ -1,0 +1,15 @@
+package io.effectivelyonce.cli.command;
+
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** A subcommand that only reads, from any number of connectors. It hides the contents of records unless the operator asks for them. */
+abstract class AbstractQueryCommand extends AbstractCommand {
+    @Parameters(paramLabel = "CONNECTOR", description = ALL_BY_DEFAULT)
+    List<String> connectors = new ArrayList<>();
+
+    @Option(names = "--values", description = VALUES)
+    boolean values;
+}
