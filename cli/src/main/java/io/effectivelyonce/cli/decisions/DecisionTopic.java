@@ -118,18 +118,17 @@ public final class DecisionTopic implements AutoCloseable {
 
     /** Returns once Kafka has acknowledged all of the decisions. */
     public void write(List<Decision> decisions) {
-        prepare();
-        decisions.stream()
-                .map(decision -> producer.send(DecisionFormat.record(topic, sink.name(), decision)))
-                .toList()
-                .forEach(sink.admin()::result);
+        send(decisions.stream().map(decision -> DecisionFormat.record(topic, sink.name(), decision)));
     }
 
     /** Removes a decision that could not be carried out. */
     public void withdraw(Decision decision) {
+        send(Stream.of(new ProducerRecord<>(topic, decision.key().getBytes(UTF_8), null)));
+    }
+
+    private void send(Stream<ProducerRecord<byte[], byte[]>> records) {
         prepare();
-        sink.admin()
-                .result(producer.send(new ProducerRecord<>(topic, decision.key().getBytes(UTF_8), null)));
+        records.map(producer::send).toList().forEach(sink.admin()::result);
     }
 
     @Override

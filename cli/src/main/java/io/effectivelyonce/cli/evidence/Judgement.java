@@ -3,6 +3,7 @@ package io.effectivelyonce.cli.evidence;
 import io.effectivelyonce.cli.deadletters.Rejection;
 import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.decisions.Decision.Kind;
+import io.effectivelyonce.cli.evidence.RecordEvidence.Later;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.Finding;
 import java.util.Optional;
@@ -106,14 +107,13 @@ public record Judgement(RecordState state, String why, Gap gap) {
         if (record.context().byConfigHistory.isPresent()) {
             return record.context().byConfigHistory.get();
         }
+        Optional<Later> later = record.context().later;
         return switch (record.target().finding()) {
-            case ABSENT, ABSENT_OR_DELETED ->
-                record.context()
-                        .later
-                        .filter(later -> record.shows(Finding.ABSENT_OR_DELETED)
-                                && later.position().isPresent())
-                        .flatMap(later -> is(RecordState.SUPERSEDED, shown + ", and " + later))
-                        .orElse(new Judgement(RecordState.NOT_APPLIED, shown, Gap.MISSING));
+            case ABSENT -> new Judgement(RecordState.NOT_APPLIED, shown, Gap.MISSING);
+            case ABSENT_OR_DELETED ->
+                later.flatMap(Later::position).isPresent()
+                        ? new Judgement(RecordState.SUPERSEDED, shown + ", and " + later.get(), Gap.NONE)
+                        : new Judgement(RecordState.NOT_APPLIED, shown, Gap.MISSING);
             case DELETED -> new Judgement(RecordState.APPLIED, shown, Gap.NONE);
             case FILTERED -> new Judgement(RecordState.FILTERED, "", Gap.NONE);
             case NOT_APPLIED ->

@@ -75,11 +75,8 @@ public final class LostOffsets {
         for (OffsetRange gap : open) {
             OffsetRange last = joined.peekLast();
             boolean follows = last != null && last.partition().equals(gap.partition()) && last.until() == gap.from();
-            joined.add(
-                    follows
-                            ? new OffsetRange(
-                                    gap.partition(), joined.removeLast().from(), gap.until())
-                            : gap);
+            long from = follows ? joined.removeLast().from() : gap.from();
+            joined.add(new OffsetRange(gap.partition(), from, gap.until()));
         }
         return List.copyOf(joined);
     }

@@ -24,11 +24,9 @@ public record RepairAdvice(RecordEvidence record) {
     }
 
     private Optional<String> riskOfUndoing() {
-        return record.context()
-                .later
-                .map(
-                        later -> "it may undo a later event of its key: " + later
-                                + ". Compare both with preview. An event that adds something, such as a payment, is lost unless you force it");
+        String advice =
+                ". Compare both with preview. An event that adds something, such as a payment, is lost unless you force it";
+        return record.context().later.map(later -> "it may undo a later event of its key: " + later + advice);
     }
 
     private Optional<String> riskBeforeItIsRead() {

@@ -14,7 +14,6 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Writes the output of a subcommand, either as text while it runs or as one JSON object at its end. Progress goes to standard error. */
@@ -78,14 +77,16 @@ public final class Report implements AutoCloseable {
         }
         List<String> headings = rows.get(0).headings();
         int[] widths = headings.stream().mapToInt(String::length).toArray();
-        rows.stream()
-                .map(ReportRow::texts)
-                .forEach(texts -> Arrays.setAll(
-                        widths, i -> Math.max(widths[i], texts.get(i).length())));
-        separate();
-        print(aligned(headings, widths));
         for (ReportRow row : rows) {
-            print(aligned(row.texts(), widths));
+            List<String> texts = row.texts();
+            Arrays.setAll(widths, i -> Math.max(widths[i], texts.get(i).length()));
+        }
+        String format =
+                Arrays.stream(widths).mapToObj(width -> "%-" + width + "s").collect(Collectors.joining("  "));
+        separate();
+        print(format.formatted(headings.toArray()).stripTrailing());
+        for (ReportRow row : rows) {
+            print(format.formatted(row.texts().toArray()).stripTrailing());
             row.linesBelow()
                     .forEach(line ->
                             printWrapped(line, "    ", SENTENCE.matcher(line).lookingAt()));
@@ -116,14 +117,6 @@ public final class Report implements AutoCloseable {
     public void error(String message) {
         members.put("error", message);
         err.println("effectively-once: " + Texts.escaped(message));
-    }
-
-    private static String aligned(List<String> texts, int[] widths) {
-        return IntStream.range(0, widths.length)
-                .mapToObj(
-                        i -> texts.get(i) + " ".repeat(widths[i] - texts.get(i).length()))
-                .collect(Collectors.joining("  "))
-                .stripTrailing();
     }
 
     private void printWrapped(String line, String indent, boolean mayWrap) {
