@@ -19,7 +19,7 @@ public final class NightlyScript {
     private NightlyScript() {}
 
     /** Waits for a run without output, because a sink is behind between its start and its first commit. */
-    static void awaitSilence(ConnectWorker worker) {
+    public static void awaitSilence(ConnectWorker worker) {
         await().atMost(Duration.ofMinutes(3)).untilAsserted(() -> assertSilent(worker));
     }
 
@@ -28,7 +28,7 @@ public final class NightlyScript {
     }
 
     /** Runs the script on the worker's machine, in another time zone than the servers', and returns its output and its exit code. */
-    private static String run(ConnectWorker worker) throws IOException, InterruptedException {
+    public static String run(ConnectWorker worker) throws IOException, InterruptedException {
         Path root = Checkout.find().root();
         Map<String, String> variables = worker.commandEnvironment();
         String page = Files.readString(root.resolve("docs/operating/monitoring.md"));
