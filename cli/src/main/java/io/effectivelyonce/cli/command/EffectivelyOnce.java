@@ -2,7 +2,6 @@ package io.effectivelyonce.cli.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.effectivelyonce.cli.kafka.KafkaClassPreloader;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Texts;
@@ -96,7 +95,6 @@ public final class EffectivelyOnce {
     private EffectivelyOnce() {}
 
     public static void main(String[] arguments) {
-        KafkaClassPreloader.preloadProtocol();
         System.exit(run(new PrintWriter(System.out, true, UTF_8), new PrintWriter(System.err, true, UTF_8), arguments));
     }
 

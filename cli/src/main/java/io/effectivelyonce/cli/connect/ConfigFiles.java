@@ -1,17 +1,17 @@
 package io.effectivelyonce.cli.connect;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.cli.output.CommandException;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -25,7 +25,8 @@ import java.util.stream.Stream;
 public final class ConfigFiles {
     public static final int MOST_BYTES = 4 << 20;
 
-    private static final byte[] BYTE_ORDER_MARK = "\uFEFF".getBytes(UTF_8);
+    /** A worker reads properties as ISO 8859-1, in which the byte order mark of UTF-8 is these three characters. */
+    private static final String BYTE_ORDER_MARK = "\u00EF\u00BB\u00BF";
 
     private ConfigFiles() {}
 
@@ -70,12 +71,9 @@ public final class ConfigFiles {
 
     public static Map<String, String> properties(Path file) {
         Properties properties = new Properties();
-        byte[] bytes = bytes(file);
-        int first = Arrays.equals(Arrays.copyOf(bytes, BYTE_ORDER_MARK.length), BYTE_ORDER_MARK)
-                ? BYTE_ORDER_MARK.length
-                : 0;
+        String text = new String(bytes(file), ISO_8859_1).replaceFirst("^" + BYTE_ORDER_MARK, "");
         try {
-            properties.load(new ByteArrayInputStream(bytes, first, bytes.length - first));
+            properties.load(new StringReader(text));
         } catch (IOException | IllegalArgumentException e) {
             throw CommandException.unreadable(file, e);
         }

@@ -82,16 +82,15 @@ public final class ConnectClient {
 
     /** Stops a connector, and returns when its tasks have ended. */
     public void stop(String name) {
-        http.send("PUT", path(name, "stop"), null);
-        awaitState(
+        changeState(
                 name,
+                "stop",
                 "stopped",
-                connector -> connector.is("STOPPED") && connector.taskStates().isEmpty());
+                now -> now.is("STOPPED") && now.taskStates().isEmpty());
     }
 
     public void resume(String name) {
-        http.send("PUT", path(name, "resume"), null);
-        awaitState(name, "resumed", connector -> !connector.is("STOPPED") && !connector.is("PAUSED"));
+        changeState(name, "resume", "resumed", now -> !now.is("STOPPED") && !now.is("PAUSED"));
     }
 
     /** Returns a stopped connector to its earlier state, which is either paused or running. Returns whether the connector runs. */
@@ -100,8 +99,7 @@ public final class ConnectClient {
             resume(before.name());
             return true;
         }
-        http.send("PUT", path(before.name(), "pause"), null);
-        awaitState(before.name(), "paused", connector -> connector.is("PAUSED"));
+        changeState(before.name(), "pause", "paused", now -> now.is("PAUSED"));
         return false;
     }
 
@@ -124,7 +122,8 @@ public final class ConnectClient {
         http.send("PATCH", path(name, "offsets"), Map.of("offsets", offsets));
     }
 
-    private void awaitState(String name, String done, Predicate<Connector> condition) {
+    private void changeState(String name, String action, String done, Predicate<Connector> condition) {
+        http.send("PUT", path(name, action), null);
         Supplier<Optional<Connector>> reached = () -> connectors().stream()
                 .filter(each -> each.name().equals(name) && condition.test(each))
                 .findAny();

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.components.Versioned;
 
@@ -40,16 +41,11 @@ public final class Plugins {
     Plugins(List<Path> path, List<Path> libs) {
         this.path = path;
         this.ofWorker = Stream.concat(path.stream(), libs.stream())
-                .flatMap(folder -> WorkerKafkaJars.among(entries(folder)).stream())
+                .flatMap(folder -> WorkerKafkaJars.among(files(folder, 1, Plugins::isJar)).stream())
                 .findFirst();
     }
 
-    /** Instantiates and configures a plugin, which is named by its class or by an alias that Connect would accept. */
-    public <T> T create(Class<T> kind, String name, Consumer<T> configure) {
-        return configured(load(kind, name, "").plugin(), configure);
-    }
-
-    /** Instantiates the newest installed version of a plugin that its {@code plugin.version} allows. */
+    /** Instantiates the newest installed version of a plugin that its {@code plugin.version} allows. The name is a class or an alias. */
     public <T> Loaded<T> load(Class<T> kind, String name, String pinned) {
         Map<String, Loaded<T>> byVersion = new LinkedHashMap<>();
         Consumer<Class<? extends T>> add = type -> {
@@ -139,10 +135,8 @@ public final class Plugins {
             return Optional.of(Class.forName(name, false, loader).asSubclass(kind));
         } catch (LinkageError e) {
             throw unloadable(name, e);
-        } catch (ServiceConfigurationError e) {
-            return Optional.empty(); // Another plugin in this folder is broken.
-        } catch (ClassNotFoundException e) {
-            return Optional.empty();
+        } catch (ClassNotFoundException | ServiceConfigurationError e) {
+            return Optional.empty(); // This folder lacks the plugin, or another plugin in it is broken.
         } catch (ClassCastException e) {
             throw new CommandException(name + " is no " + kind.getSimpleName() + "; correct the configuration");
         }
@@ -153,16 +147,12 @@ public final class Plugins {
         if (installed == null) {
             installed = new ArrayList<>();
             for (Path entry : path) {
-                List<Path> children = Files.isDirectory(entry) ? entries(entry) : List.of(entry);
-                children.stream()
-                        .filter(Files::isDirectory)
-                        .forEach(folder -> installed.add(new PluginLoader(jarsBelow(folder))));
-                if (children.stream().anyMatch(Plugins::isJar)) {
-                    List<Path> jars = new ArrayList<>(
-                            children.stream().filter(Plugins::isJar).toList());
-                    jars.addAll(entries(entry.resolve("lib")).stream()
-                            .filter(Plugins::isJar)
-                            .toList());
+                for (Path folder : files(entry, 1, child -> Files.isDirectory(child) && !child.equals(entry))) {
+                    installed.add(new PluginLoader(files(folder, Integer.MAX_VALUE, Plugins::isJar)));
+                }
+                List<Path> jars = new ArrayList<>(files(entry, 1, Plugins::isJar));
+                if (!jars.isEmpty()) {
+                    jars.addAll(files(entry.resolve("lib"), 1, Plugins::isJar));
                     installed.add(new PluginLoader(jars));
                 }
             }
@@ -174,23 +164,15 @@ public final class Plugins {
         return file.toString().endsWith(".jar");
     }
 
-    /** Returns no entries if the path is not a readable folder. */
-    private static List<Path> entries(Path folder) {
-        if (!Files.isDirectory(folder) || !Files.isReadable(folder)) {
+    /** Returns the wanted ones among a path and the files below it, down to this depth. A path that can't be read has none. */
+    private static List<Path> files(Path start, int depth, Predicate<Path> wanted) {
+        if (!Files.isReadable(start)) {
             return List.of();
         }
-        try (Stream<Path> entries = Files.list(folder)) {
-            return entries.sorted().toList();
+        try (Stream<Path> files = Files.walk(start, depth, FileVisitOption.FOLLOW_LINKS)) {
+            return files.filter(wanted).sorted().toList();
         } catch (IOException | UncheckedIOException e) {
-            throw CommandException.unreadable(folder, e);
-        }
-    }
-
-    private static List<Path> jarsBelow(Path plugin) {
-        try (Stream<Path> files = Files.walk(plugin, FileVisitOption.FOLLOW_LINKS)) {
-            return files.filter(Plugins::isJar).sorted().toList();
-        } catch (IOException | UncheckedIOException e) {
-            throw CommandException.unreadable(plugin, e);
+            throw CommandException.unreadable(start, e);
         }
     }
 }

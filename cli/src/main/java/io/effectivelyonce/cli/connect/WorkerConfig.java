@@ -4,13 +4,13 @@ import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.core.config.RawOptions;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigTransformer;
 import org.apache.kafka.common.config.provider.ConfigProvider;
 
@@ -41,26 +41,19 @@ public final class WorkerConfig {
         }
         this.given = file.isPresent();
         this.bootstrap = bootstrap;
-        this.plugins = new Plugins(
-                pluginPath.isEmpty()
-                        ? RawOptions.list(props, "plugin.path").stream()
-                                .map(Path::of)
-                                .toList()
-                        : pluginPath,
-                Stream.concat(
-                                Stream.ofNullable(System.getenv("KAFKA_HOME")).map(Path::of),
-                                file.map(config -> config.toAbsolutePath().resolveSibling("..")).stream())
-                        .map(home -> home.resolve("libs"))
-                        .toList());
-        for (String name : RawOptions.list(props, "config.providers")) {
-            Map<String, String> own = ConfigFiles.under("config.providers." + name + ".", props);
-            providers.put(
-                    name,
-                    plugins.create(
-                            ConfigProvider.class,
-                            RawOptions.text(own, "class"),
-                            provider -> provider.configure(ConfigFiles.under("param.", own))));
-        }
+        List<Path> configured =
+                RawOptions.list(props, "plugin.path").stream().map(Path::of).toList();
+        List<Path> libs = new ArrayList<>();
+        Optional.ofNullable(System.getenv("KAFKA_HOME")).ifPresent(home -> libs.add(Path.of(home, "libs")));
+        file.ifPresent(config -> libs.add(config.toAbsolutePath().resolveSibling("../libs")));
+        this.plugins = new Plugins(pluginPath.isEmpty() ? configured : pluginPath, libs);
+        RawOptions.list(props, "config.providers").forEach(name -> providers.put(name, provider(name)));
+    }
+
+    private ConfigProvider provider(String name) {
+        Map<String, String> own = ConfigFiles.under("config.providers." + name + ".", props);
+        Plugins.Loaded<ConfigProvider> loaded = plugins.load(ConfigProvider.class, RawOptions.text(own, "class"), "");
+        return Plugins.configured(loaded.plugin(), provider -> provider.configure(ConfigFiles.under("param.", own)));
     }
 
     public Plugins plugins() {

@@ -5,9 +5,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -46,13 +44,10 @@ final class WorkerKafkaJars {
     /** Instantiates a plugin behind a proxy. All methods of its interface work except {@code config}, whose result has another class. */
     <T> Plugins.Loaded<T> load(Class<T> kind, String name) throws ReflectiveOperationException {
         Object plugin = loader.loadClass(name).getConstructor().newInstance();
-        Map<Method, Method> theirs = new HashMap<>();
         InvocationHandler forwarding = (proxy, method, arguments) -> {
-            if (!theirs.containsKey(method)) {
-                theirs.put(method, plugin.getClass().getMethod(method.getName(), method.getParameterTypes()));
-            }
+            Method theirs = plugin.getClass().getMethod(method.getName(), method.getParameterTypes());
             try {
-                return theirs.get(method).invoke(plugin, arguments);
+                return theirs.invoke(plugin, arguments);
             } catch (InvocationTargetException e) {
                 throw e.getCause();
             }

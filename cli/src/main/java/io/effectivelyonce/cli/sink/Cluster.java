@@ -7,7 +7,6 @@ import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.Plugins;
 import io.effectivelyonce.cli.connect.WorkerConfig;
 import io.effectivelyonce.cli.kafka.KafkaAdmin;
-import io.effectivelyonce.cli.kafka.KafkaClassPreloader;
 import io.effectivelyonce.cli.kafka.TopicReader;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Report;
@@ -31,7 +30,6 @@ public final class Cluster implements AutoCloseable {
     private ConnectClient connect;
 
     public Cluster(ClusterOptions options, Report report) {
-        KafkaClassPreloader.preload();
         this.options = options;
         this.report = report;
         this.worker = new WorkerConfig(options.workerConfig, options.bootstrap, options.pluginPath);
@@ -67,11 +65,7 @@ public final class Cluster implements AutoCloseable {
 
     /** Returns the connectors that Connect has, or none if Connect can't be reached, as when the operator gives only files. */
     public List<Connector> deployed() {
-        try {
-            return connect().connectors();
-        } catch (CommandException e) {
-            return List.of();
-        }
+        return CommandException.valueOr(() -> connect().connectors(), List.of());
     }
 
     /** Returns the sinks with these names or configuration files, or all sinks of this project if the list is empty. */

@@ -19,6 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -140,15 +141,11 @@ public final class Sink implements AutoCloseable {
                 .toList();
     }
 
-    /** Returns whether the sink comes from a file that names another database than the running connector of the same name does. */
+    /** Returns whether the sink comes from a file that is known to name another database than the running connector of the same name does. */
     public boolean writesToDatabaseCopy() {
-        try {
-            return connector.status().isEmpty()
-                    && inspector().table().isPresent()
-                    && !cluster.deployedSink(name()).claimsAddress().equals(claimsAddress());
-        } catch (CommandException e) {
-            return false; // Nothing shows that the running connector has another database.
-        }
+        Supplier<Boolean> differs = () -> inspector().table().isPresent()
+                && !cluster.deployedSink(name()).claimsAddress().equals(claimsAddress());
+        return connector.status().isEmpty() && CommandException.valueOr(differs, false);
     }
 
     String group() {
@@ -168,11 +165,6 @@ public final class Sink implements AutoCloseable {
                 .filter(own -> !own.isEmpty())
                 .or(() -> worker().offsetReset(SinkOffsets.EARLIEST))
                 .map(word -> word.strip().toLowerCase(Locale.ROOT));
-    }
-
-    /** Returns the first error that the connector's validation finds when it contacts the servers from this machine. */
-    public Optional<String> serverProblem() {
-        return problems(true).values().stream().findFirst();
     }
 
     /** Returns the errors of the connector's own validation, by option. */

@@ -109,10 +109,6 @@ final class WorkersPlugins {
 
     /** Returns empty if Connect can't be reached, because the CLI can work from a connector's file while Connect is down. */
     private <T> Optional<T> ask(Function<ConnectClient, T> question) {
-        try {
-            return connect.map(question);
-        } catch (CommandException e) {
-            return Optional.empty();
-        }
+        return CommandException.valueOr(() -> connect.map(question), Optional.empty());
     }
 }

@@ -138,7 +138,8 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, boolean 
 
     /** Runs the connector's validation against its server. The result is also empty if this machine lacks the connector's secrets. */
     private Optional<String> serverProblem() {
-        return CommandException.valueOr(sink::serverProblem, Optional.empty());
+        return CommandException.valueOr(
+                () -> sink.problems(true).values().stream().findFirst(), Optional.empty());
     }
 
     private Optional<Health> missingTopic() {
