@@ -148,7 +148,7 @@ public final class JdbcInspector extends SinkInspector<JdbcEvent> {
     }
 
     @Override
-    public Optional<List<String>> tableOf(String topic) {
+    public Optional<List<String>> targetOf(String topic) {
         return config.table().map(table -> table.tables().of(topic).parts());
     }
 

@@ -94,6 +94,11 @@ public final class TopicReader implements AutoCloseable {
         return first;
     }
 
+    /** Passes each record to the action, in offset order within its partition. The action must not use this reader. */
+    public void forEach(List<OffsetRange> ranges, Consumer<ConsumerRecord<byte[], byte[]>> action) {
+        read(ranges, batch -> batch.forEach(action));
+    }
+
     /** Passes the records to the action in batches, each from one partition and in offset order. The action must not use this reader. */
     public void read(List<OffsetRange> ranges, Consumer<List<ConsumerRecord<byte[], byte[]>>> action) {
         readWhile(ranges, batch -> {

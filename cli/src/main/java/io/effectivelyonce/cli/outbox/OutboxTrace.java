@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.SourceDatabase;
 import io.effectivelyonce.cli.kafka.RecordPosition;
-import io.effectivelyonce.cli.kafka.TopicReader;
 import io.effectivelyonce.cli.outbox.OutboxTopics.RowOutcome;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ReportRow;
@@ -18,21 +17,20 @@ import io.effectivelyonce.source.config.RouterOptions;
 import io.effectivelyonce.source.table.OutboxRowStatus;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.connect.data.Struct;
 
 /** Traces chosen events through the outbox of one polling source. A row counts as published only if Kafka has its record, whatever its mark says. */
 public final class OutboxTrace {
-    private static final int MOST = 1_000;
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Connector connector;
@@ -70,16 +68,18 @@ public final class OutboxTrace {
         OutboxTopics outboxTopics = new OutboxTopics(connector, cluster);
         Set<String> topics = outboxTopics.names();
         Set<String> withoutRecord = new LinkedHashSet<>(inTable.keySet());
-        for (ConsumerRecord<byte[], byte[]> record : records(topics, outboxTopics, inTable.keySet())) {
+        Set<String> ids = new HashSet<>(inTable.keySet());
+        search.ids().forEach(id -> ids.add(EventSearch.canonical(id)));
+        Predicate<ConsumerRecord<byte[], byte[]>> chosen =
+                record -> search.keys().contains(Texts.of(record.key()))
+                        || outboxTopics.idOf(record).filter(ids::contains).isPresent();
+        for (ConsumerRecord<byte[], byte[]> record : search.matching(topics, cluster.reader(true), chosen)) {
             Optional<String> id = outboxTopics.idOf(record);
             Optional<String> fault = OutboxTopics.faultOf(record);
             boolean pending = id.isPresent() && inTable.get(id.get()) == OutboxRowStatus.WAITING;
             RowOutcome outcome = fault.isPresent() ? RowOutcome.QUARANTINED : RowOutcome.PUBLISHED;
-            add(
-                    id,
-                    outcome,
-                    Optional.of(RecordPosition.of(record)),
-                    fault.orElse(pending ? "its row is not marked yet" : ""));
+            String why = fault.orElse(pending ? "its row is not marked yet" : "");
+            add(id, outcome, Optional.of(RecordPosition.of(record)), why);
             id.ifPresent(withoutRecord::remove);
         }
         withoutRecord.forEach(id -> addWithoutRecord(id, inTable.get(id), topics));
@@ -112,7 +112,10 @@ public final class OutboxTrace {
             outbox.withKey(wanted, entry -> {
                 if (hasKey(((Struct) entry.record().value()).getStruct("after"), key, wanted)) {
                     states.put(EventSearch.canonical(entry.id()), entry.state());
-                    requireFew(states.size(), "rows of the outbox match; choose events with --id");
+                }
+                if (states.size() > EventSearch.MOST) {
+                    throw new CommandException(
+                            "more than " + EventSearch.MOST + " rows of the outbox match; choose events with --id");
                 }
             });
         }
@@ -133,29 +136,6 @@ public final class OutboxTrace {
             return node.isValueNode() && node.asText().equals(wanted);
         } catch (JsonProcessingException e) {
             return false;
-        }
-    }
-
-    private List<ConsumerRecord<byte[], byte[]>> records(
-            Set<String> topics, OutboxTopics outboxTopics, Set<String> idsOfRows) {
-        List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
-        TopicReader reader = cluster.reader(true);
-        Set<String> ids = Stream.concat(idsOfRows.stream(), search.ids().stream())
-                .map(EventSearch::canonical)
-                .collect(Collectors.toSet());
-        reader.read(reader.ranges(topics, search.since()), batch -> {
-            batch.stream()
-                    .filter(record -> (record.key() != null && search.keys().contains(Texts.of(record.key())))
-                            || outboxTopics.idOf(record).filter(ids::contains).isPresent())
-                    .forEach(records::add);
-            requireFew(records.size(), "records match; narrow the search with --since");
-        });
-        return records;
-    }
-
-    private static void requireFew(int count, String what) {
-        if (count > MOST) {
-            throw new CommandException("more than " + MOST + " " + what);
         }
     }
 

@@ -5,25 +5,25 @@ import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.kafka.TopicReader;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Texts;
+import io.effectivelyonce.sink.event.UuidParser;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import picocli.CommandLine.Option;
 
 /** The options that select events by key, id or position, and the search of a topic for those events. */
 public final class EventSearch {
-    private static final int MOST = 1_000;
-    private static final Pattern UUID_TEXT = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+    public static final int MOST = 1_000;
 
     @Option(
             names = "--key",
@@ -105,12 +105,18 @@ public final class EventSearch {
                     .map(reader::at)
                     .toList();
         }
+        return matching(List.of(topic), reader, record -> chooses(record, sinks));
+    }
+
+    /** Returns the records from {@code --since} on that meet a condition, and refuses to return too many. */
+    public List<ConsumerRecord<byte[], byte[]>> matching(
+            Collection<String> topics, TopicReader reader, Predicate<ConsumerRecord<byte[], byte[]>> condition) {
         List<ConsumerRecord<byte[], byte[]>> found = new ArrayList<>();
-        reader.read(reader.ranges(List.of(topic), since), batch -> {
-            batch.stream().filter(record -> chooses(record, sinks)).forEach(found::add);
+        reader.read(reader.ranges(topics, since), batch -> {
+            batch.stream().filter(condition).forEach(found::add);
             if (found.size() > MOST) {
-                throw new CommandException(
-                        "more than " + MOST + " records of " + topic + " match; narrow the search with --since");
+                throw new CommandException("more than " + MOST + " records of " + String.join(", ", topics)
+                        + " match; narrow the search with --since");
             }
         });
         return found;
@@ -139,6 +145,6 @@ public final class EventSearch {
 
     /** Returns a UUID in lower case, because its case has no meaning, and any other id unchanged. */
     public static String canonical(String id) {
-        return UUID_TEXT.matcher(id).matches() ? id.toLowerCase(Locale.ROOT) : id;
+        return id.contains("-") ? UuidParser.parse(id).map(Object::toString).orElse(id) : id;
     }
 }

@@ -2,6 +2,7 @@ package io.effectivelyonce.cli.sink;
 
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.ReportRow;
+import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.inspect.Effect;
 import java.util.List;
 import java.util.Optional;

@@ -15,6 +15,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.Configurable;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.errors.DataException;
@@ -82,10 +83,7 @@ final class RecordDecoder {
     }
 
     String valueConverter() {
-        return (config.containsKey("value.converter")
-                        ? config.get("value.converter")
-                        : worker.under("value.converter").get(""))
-                .replaceFirst(".*\\.", "");
+        return converterOptions("value.converter").get("").replaceFirst(".*\\.", "");
     }
 
     SchemaAndValue key(ConsumerRecord<byte[], byte[]> raw) {
@@ -137,19 +135,21 @@ final class RecordDecoder {
         return converter(Converter.class, option, Converter::config, (plugin, own) -> plugin.configure(own, isKey));
     }
 
-    /** A connector that names a converter inherits none of the worker's options for it. */
+    /** Returns a converter's class under the empty name, and its options. A connector that names a converter inherits none of the worker's options for it. */
+    private Map<String, String> converterOptions(String option) {
+        return config.containsKey(option) ? ConfigFiles.under(option, config) : worker.under(option);
+    }
+
     private <T> T converter(
             Class<T> kind,
             String option,
             Function<T, ConfigDef> definition,
             BiConsumer<T, Map<String, String>> configure) {
-        Map<String, String> own = config.containsKey(option) ? ConfigFiles.under(option, config) : worker.under(option);
+        Map<String, String> own = converterOptions(option);
         if (!own.containsKey("")) {
             throw CommandException.usage("the connector uses the worker's " + option + "; give --worker-config");
         }
-        Map<String, String> options = ConfigFiles.under(".", own);
-        return plugins.create(
-                kind, own.get("").trim(), options, definition, plugin -> configure.accept(plugin, options));
+        return plugins.create(kind, own.get("").trim(), ConfigFiles.under(".", own), definition, configure);
     }
 
     @SuppressWarnings("unchecked") // A transform returns the kind of record that it is given.
@@ -158,12 +158,9 @@ final class RecordDecoder {
         Optional<Predicate<SinkRecord>> condition =
                 Optional.ofNullable(options.remove("predicate")).map(this::predicate);
         boolean negate = Boolean.parseBoolean(options.remove("negate"));
-        Transformation<SinkRecord> transform = plugins.create(
-                Transformation.class,
-                RawOptions.text(options, "type"),
-                options,
-                plugin -> plugin.config(),
-                plugin -> plugin.configure(options));
+        String type = RawOptions.text(options, "type");
+        Transformation<SinkRecord> transform =
+                plugins.create(Transformation.class, type, options, plugin -> plugin.config(), Configurable::configure);
         return record -> stage(
                 "transform " + name,
                 () -> condition.isEmpty() || condition.get().test(record) != negate ? transform.apply(record) : record);
@@ -172,11 +169,7 @@ final class RecordDecoder {
     @SuppressWarnings("unchecked") // A predicate takes any kind of record.
     private Predicate<SinkRecord> predicate(String name) {
         Map<String, String> options = ConfigFiles.under("predicates." + name + ".", config);
-        return plugins.create(
-                Predicate.class,
-                RawOptions.text(options, "type"),
-                options,
-                plugin -> plugin.config(),
-                plugin -> plugin.configure(options));
+        String type = RawOptions.text(options, "type");
+        return plugins.create(Predicate.class, type, options, plugin -> plugin.config(), Configurable::configure);
     }
 }

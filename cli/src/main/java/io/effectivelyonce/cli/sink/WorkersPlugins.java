@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.transforms.Transformation;
@@ -39,7 +39,7 @@ final class WorkersPlugins {
             String name,
             Map<String, String> options,
             Function<T, ConfigDef> definition,
-            Consumer<T> configure) {
+            BiConsumer<T, Map<String, String>> configure) {
         String pinned = RawOptions.text(options, PINNED);
         Plugins.Loaded<T> loaded = plugins.load(kind, name, pinned);
         String type = loaded.type();
@@ -54,14 +54,14 @@ final class WorkersPlugins {
                     ? Optional.empty()
                     : plugins.ofWorker(kind, loaded.plugin());
             if (workers.isPresent()) {
-                return Plugins.configured(workers.get(), configure);
+                return Plugins.configured(workers.get(), plugin -> configure.accept(plugin, options));
             }
             requireSameOptions(type, loaded.version(), given, own);
             if (kind == Transformation.class || kind == Predicate.class) {
                 bundledVersions.put(type, loaded.version());
             }
         }
-        return Plugins.configured(loaded.plugin(), configure);
+        return Plugins.configured(loaded.plugin(), plugin -> configure.accept(plugin, options));
     }
 
     /** Refuses Kafka's transforms in another version than the workers', because they may make another record from the same options. */

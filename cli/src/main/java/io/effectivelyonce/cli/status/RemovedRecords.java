@@ -33,11 +33,8 @@ public final class RemovedRecords {
     private final List<OffsetRange> doubtful = new ArrayList<>();
 
     public RemovedRecords(Sink sink) {
-        this(sink, sink.ranges(), sink.commits());
-    }
-
-    /** The ranges must be all offsets that the partitions of the sink's topics have now. */
-    public RemovedRecords(Sink sink, List<OffsetRange> ranges, Map<TopicPartition, OffsetAndMetadata> commits) {
+        List<OffsetRange> ranges = sink.ranges();
+        Map<TopicPartition, OffsetAndMetadata> commits = sink.commits();
         Decisions decisions = DecisionTopic.read(sink);
         this.sink = sink;
         this.losses = new LostOffsets(decisions);

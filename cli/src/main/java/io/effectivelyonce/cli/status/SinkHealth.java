@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -60,7 +59,7 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, boolean 
             case LOCK ->
                 Health.stuck(
                         "a lock or a slow statement holds up the transaction",
-                        "find the blocking session in " + sessionsView() + ", and end it");
+                        "find the blocking session in pg_stat_activity (on MySQL: SHOW PROCESSLIST), and end it");
             case THROTTLED ->
                 new Health(Health.State.BEHIND, "the server limits the rate", "wait, or raise the server's limit");
             case RECORD ->
@@ -74,16 +73,6 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, boolean 
                         "repair it; the worker's log has the server's response");
             case OTHER -> Health.stuck("writes fail and are retried", "the worker's log has the server's response");
         };
-    }
-
-    /** Returns where the database lists its sessions. The URL is read unresolved, because this machine may lack the connector's secrets. */
-    private String sessionsView() {
-        Map<String, String> config = sink.connector().config();
-        String url = config.getOrDefault("delivery.connection.url", config.getOrDefault("connection.url", ""));
-        if (url.contains("postgresql:")) {
-            return "pg_stat_activity";
-        }
-        return url.contains("mysql:") || url.contains("mariadb:") ? "SHOW PROCESSLIST" : "the database";
     }
 
     private Optional<Health> hangingTransaction() {
@@ -171,12 +160,9 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, boolean 
                 .toList();
         if (notes.isEmpty() && state == Health.State.IDLE) {
             // The name may be misspelt although the topic exists, because brokers can create topics on demand.
-            String topics = String.join(", ", sink.topics());
+            List<String> topics = sink.topics();
             return new Health(
-                    state,
-                    "nothing was ever written to " + topics
-                            + suggestion(sink.topics().get(0)),
-                    "");
+                    state, "nothing was ever written to " + String.join(", ", topics) + suggestion(topics.get(0)), "");
         }
         if (allHave(notes, TaskNote.State.ALL_FILTERED)) {
             String why = "every record was filtered since the tasks started";

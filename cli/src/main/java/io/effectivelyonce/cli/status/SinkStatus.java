@@ -35,7 +35,7 @@ final class SinkStatus {
         backlog.transactions.stream()
                 .min(Comparator.comparing(each -> each.since().orElse(Instant.MAX)))
                 .ifPresent(this::reportTransaction);
-        new RemovedRecords(sink, backlog.ranges, backlog.commits).report(status);
+        new RemovedRecords(sink).report(status);
         reportOffsets();
         SharedConsumerCheck.conflict(sink).ifPresent(conflict -> status.add(Notice.Kind.SHARED, conflict, true));
         DeadLetterRetention.of(sink, !open.areDeadLettersSettled && open.queued > 0)

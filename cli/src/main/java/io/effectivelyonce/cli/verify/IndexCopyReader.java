@@ -6,7 +6,6 @@ import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.cli.verify.SqlTable.Column;
 import io.effectivelyonce.cli.verify.SqlTable.TableRow;
-import io.effectivelyonce.core.config.RawOptions;
 import io.effectivelyonce.sink.inspect.SearchCluster;
 import io.effectivelyonce.sink.json.JsonObjects;
 import io.effectivelyonce.sink.selector.CompositeId;
@@ -18,7 +17,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -40,7 +38,10 @@ final class IndexCopyReader implements CopyReader {
     IndexCopyReader(FollowedTable followed, SearchCluster cluster, List<Column> key) {
         this.sink = followed.sink();
         this.cluster = cluster;
-        this.index = index(sink, followed.routed());
+        this.index = sink.inspector()
+                .targetOf(followed.routed())
+                .orElseThrow(() -> FollowedTable.refusal("index.name.format depends on the record"))
+                .get(0);
         this.key = key;
         this.idParts = key.stream().sorted(Comparator.comparing(Column::name)).toList();
         if (!sink.option("document.id.from").matches("|key") || Boolean.parseBoolean(sink.option("key.ignore"))) {
@@ -51,21 +52,6 @@ final class IndexCopyReader implements CopyReader {
                 throw FollowedTable.refusal("a key of the type " + column.type() + " can't be found as an id");
             }
         }
-    }
-
-    private static String index(Sink sink, String topic) {
-        String format = sink.option("index.name.format");
-        String lower = topic.toLowerCase(Locale.ROOT);
-        String index = RawOptions.list(sink.connector().config(), "topic.index.map").stream()
-                .map(entry -> entry.split("\\s*:\\s*", 2))
-                .filter(entry -> entry[0].equals(topic))
-                .map(entry -> entry[1])
-                .findFirst()
-                .orElse((format.isEmpty() ? lower : format)
-                        .replace("${topic}", lower)
-                        .replace("${topic.table}", lower.substring(lower.lastIndexOf('.') + 1)));
-        FollowedTable.refuseIf(index.contains("${"), "index.name.format depends on the record");
-        return index;
     }
 
     @Override

@@ -69,9 +69,7 @@ final class SinkCheck {
             CommandException.valueOr(() -> copiedWithoutClaims(topic), Optional.<FollowedTable>empty())
                     .ifPresent(table -> followed.put(topic, table));
         }
-        new RemovedRecords(sink, all, sink.commits())
-                .lost()
-                .forEach(gap -> lost(gap, "before the sink had finished it"));
+        new RemovedRecords(sink).lost().forEach(gap -> lost(gap, "before the sink had finished it"));
         SinkEvidence evidence = new SinkEvidence(sink, original -> original.timestamp() < since.toEpochMilli());
         evidence.queue().requireWhole();
         List<OffsetRange> ranges = sink.reader().ranges(sink.topics(), since).stream()

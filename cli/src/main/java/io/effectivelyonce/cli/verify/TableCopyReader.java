@@ -38,7 +38,7 @@ final class TableCopyReader implements CopyReader {
                 : fields.equals(sourceKey.stream().map(Column::name).collect(Collectors.toSet()));
         FollowedTable.refuseIf(!hasSourceKey, "pk.mode and pk.fields don't name the source's primary key");
         ConnectionConfig login = login(sink);
-        List<String> name = sink.inspector().tableOf(followed.routed()).orElseThrow();
+        List<String> name = sink.inspector().targetOf(followed.routed()).orElseThrow();
         this.database = new OnDemandConnection(login);
         this.table = new SqlTable(database, new TableName(name, login.database().identifiers()));
         this.key = sourceKey.stream().map(this::keyColumn).toList();

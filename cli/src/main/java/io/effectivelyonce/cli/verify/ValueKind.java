@@ -1,5 +1,6 @@
 package io.effectivelyonce.cli.verify;
 
+import io.effectivelyonce.sink.event.UuidParser;
 import io.effectivelyonce.sink.json.JsonObjects;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -39,7 +40,6 @@ enum ValueKind {
     OTHER;
 
     private static final Pattern MOMENT = Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)(?:[ T]([\\d:.]+)(Z|[+-][\\d:]+)?)?");
-    private static final Pattern UUID_TEXT = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
     private static final Pattern DECIMAL = Pattern.compile("-?\\d+(\\.\\d+)?([eE][+-]?\\d{1,3})?");
 
     private static final Pattern TIME_TEXT =
@@ -88,7 +88,7 @@ enum ValueKind {
     Optional<String> canonical(String text) {
         return switch (this) {
             case NUMBER, FLOAT, DOUBLE -> number(text);
-            case UUID -> Optional.of(text.toLowerCase(Locale.ROOT)).filter(UUID_TEXT.asMatchPredicate());
+            case UUID -> UuidParser.parse(text).map(Object::toString).filter(text::equalsIgnoreCase);
             case BYTES ->
                 Optional.of(text.toLowerCase(Locale.ROOT))
                         .filter(digits ->

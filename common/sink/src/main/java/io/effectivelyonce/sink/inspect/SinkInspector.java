@@ -55,8 +55,8 @@ public abstract class SinkInspector<E> implements AutoCloseable {
         return Optional.empty();
     }
 
-    /** Returns the parts of the qualified name of the table that gets a topic's records, or empty unless the sink is in table mode. */
-    public Optional<List<String>> tableOf(String topic) {
+    /** Returns the parts of the qualified name of the table or index that gets all of a topic's records, or empty if there is none. */
+    public Optional<List<String>> targetOf(String topic) {
         return Optional.empty();
     }
 
