@@ -104,7 +104,7 @@ public final class ConnectClient {
     }
 
     public void restartFailed(String name) {
-        http.send("POST", path(name, "restart?includeTasks=true&onlyFailed=true"), null);
+        connector(name).restarts().forEach(resource -> http.send("POST", path(name, resource), null));
     }
 
     public void configure(String name, Map<String, String> config) {

@@ -81,6 +81,16 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
         return status.map(node -> node.path("tasks").findValuesAsText("state")).orElse(List.of());
     }
 
+    /** Returns the REST resources that restart each failed part. One request with {@code includeTasks} could block a cluster with exactly-once support. */
+    public List<String> restarts() {
+        Stream<String> tasks = status.stream()
+                .flatMap(node -> node.path("tasks").valueStream())
+                .filter(task -> task.has("trace"))
+                .map(task -> "tasks/" + task.path("id") + "/restart");
+        return Stream.concat(is("FAILED") ? Stream.of("restart") : Stream.empty(), tasks)
+                .toList();
+    }
+
     /** Returns the reason for each failure of the connector or its tasks, without the contents of any record. */
     public List<String> failures() {
         return traces().map(trace -> WITHOUT_VALUES

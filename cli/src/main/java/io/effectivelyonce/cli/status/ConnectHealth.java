@@ -39,7 +39,8 @@ final class ConnectHealth {
         boolean isSink = connector.status().orElseThrow().path("type").asText().equals("sink");
         boolean atRecord = connector.failedBeforeTheSink()
                 || RecordPosition.namedIn(failure).isPresent();
-        return "repair the cause and POST /connectors/" + connector + "/restart?includeTasks=true"
+        String path = "/connectors/" + connector + "/";
+        return "repair the cause and POST " + path + String.join(" and " + path, connector.restarts())
                 + (isSink && atRecord ? ", or see: effectively-once skip " + connector : "");
     }
 }

@@ -16,7 +16,7 @@ import java.util.Set;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /** Diagnoses whether a sink makes progress. It uses Connect's state, the committed offsets and the tasks' notes, and queries the target last. */
-record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, boolean areDeadLettersSettled) {
+record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, UnsettledEvents unsettled) {
     /** Resumed tasks get this much time to start and to join their consumer group. */
     private static final Duration TASK_START = Duration.ofSeconds(30);
 
@@ -164,17 +164,26 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, boolean 
             return new Health(
                     state, "nothing was ever written to " + String.join(", ", topics) + suggestion(topics.get(0)), "");
         }
-        if (allHave(notes, TaskNote.State.ALL_FILTERED)) {
+        if (allHave(notes, TaskNote.State.ALL_FILTERED)
+                && !startedAfterSkip(notes.get(0).orElseThrow())) {
             String why = "every record was filtered since the tasks started";
             String remedy = "check when.in with: effectively-once preview " + sink.name();
             return new Health(state, why, remedy, notes.get(0).map(TaskNote::since));
         }
-        if (allHave(notes, TaskNote.State.ALL_REJECTED) && !areDeadLettersSettled) {
+        if (allHave(notes, TaskNote.State.ALL_REJECTED) && !unsettled.areDeadLettersSettled) {
             String why = "records were rejected, and none applied, since the tasks started";
             String remedy = "see: effectively-once dead-letters list " + sink.name();
             return new Health(state, why, remedy, notes.get(0).map(TaskNote::since));
         }
         return new Health(state, "", "");
+    }
+
+    /** A skip restarts the tasks after a record that the filter let through, so the few records since then say nothing against the filter. */
+    private boolean startedAfterSkip(TaskNote note) {
+        return unsettled
+                .lastSkip
+                .filter(note.since().minus(TASK_START)::isBefore)
+                .isPresent();
     }
 
     private static boolean allHave(List<Optional<TaskNote>> notes, TaskNote.State state) {

@@ -25,7 +25,7 @@ final class SinkStatus {
     Health check() {
         ConnectorServers servers = new ConnectorServers(sink.connector(), sink.worker());
         UnsettledEvents open = new UnsettledEvents(sink, servers, status);
-        Health health = new SinkHealth(sink, backlog, servers, open.areDeadLettersSettled).diagnose();
+        Health health = new SinkHealth(sink, backlog, servers, open).diagnose();
         boolean works = health.state() == Health.State.IDLE || health.state() == Health.State.MOVING;
         status.lag = Optional.of(backlog.lag());
         Optional<Duration> timeNeeded = backlog.rate()

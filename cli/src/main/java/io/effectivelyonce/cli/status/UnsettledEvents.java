@@ -10,6 +10,7 @@ import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.core.config.RawOptions;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.KafkaException;
@@ -25,6 +26,8 @@ final class UnsettledEvents {
     final long queued;
     /** True if the queue has dead letters, and all of them were sent again or dismissed. */
     final boolean areDeadLettersSettled;
+    /** The time at which an operator last skipped a record. */
+    final Optional<Instant> lastSkip;
     /** True if a count is missing because a server could not be queried. */
     boolean countFailed;
 
@@ -43,7 +46,11 @@ final class UnsettledEvents {
         Optional<Long> deadLetters = queued == 0 ? Optional.of(0L) : countDeadLetters();
         deadLetters.ifPresent(count -> status.gauges.put(ConnectorStatus.Gauge.OPEN_DEAD_LETTERS, count));
         this.areDeadLettersSettled = queued > 0 && deadLetters.equals(Optional.of(0L));
-        if (DecisionTopic.read(sink).all().stream().anyMatch(decision -> decision.kind() == Decision.Kind.SKIPPED)) {
+        this.lastSkip = DecisionTopic.read(sink).all().stream()
+                .filter(decision -> decision.kind() == Decision.Kind.SKIPPED)
+                .map(Decision::at)
+                .max(Instant::compareTo);
+        if (lastSkip.isPresent()) {
             LongSupplier skips =
                     () -> new SinkEvidence(sink).openSkips(sink.reader()).size();
             count(Notice.Kind.SKIPPED, "skipped records that are not settled", "verify", skips);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.cli.connect.Connector;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +33,18 @@ class ConnectHealthTest {
                                 "org.apache.kafka.common.config.ConfigException: Invalid value private for configuration url: no URL")
                         .why())
                 .isEqualTo("Invalid value for configuration url: no URL");
+    }
+
+    @Test
+    void theAdviceRestartsEachFailedPartByItsOwnRequest() throws IOException {
+        JsonNode status = new ObjectMapper().readTree("""
+                {"connector": {"state": "FAILED", "trace": "Failure"},
+                 "tasks": [{"id": 0, "state": "RUNNING"}, {"id": 1, "state": "FAILED", "trace": "Failure"}]}""");
+
+        assertThat(ConnectHealth.of(new Connector(Map.of("name", "orders"), Optional.of(status)))
+                        .map(Health::remedy))
+                .contains(
+                        "repair the cause and POST /connectors/orders/restart and /connectors/orders/tasks/1/restart");
     }
 
     private static Health failedBy(String cause) {

@@ -77,6 +77,21 @@ class StatusIT extends AbstractCommandIT {
     }
 
     @Test
+    void theFilterIsNotBlamedIfOnlyFilteredRecordsFollowASkippedOne() throws Exception {
+        jdbcSink();
+        set("when.from=key", "when.in=k100");
+        pay(100, 1);
+        deploy();
+        awaitFailure();
+        run("status NAME").exits(1).prints("POST /connectors/" + name + "/tasks/0/restart");
+
+        run("skip NAME --record NAME:0:0 --execute").exits(0);
+        awaitOffset(2);
+
+        run("status NAME").prints("skipped records that are not settled").hides("when.in");
+    }
+
+    @Test
     void trustsConnectByTheAuthorityInAFile() {
         run("status nobody --worker-config " + stack.file("") + " --ca-file " + stack.certificates.authorityPem())
                 .prints("there is no connector");
