@@ -18,23 +18,24 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Checks the configuration with requests to the server, which take at most ten seconds. */
+/** Checks the configuration with requests to the server. */
 final class ClusterValidator {
-    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(3);
 
     private final ElasticsearchSinkConfig config;
     private final ConnectionConfig connection;
+    private final Duration requestTimeout;
 
-    ClusterValidator(ElasticsearchSinkConfig config) {
+    ClusterValidator(ElasticsearchSinkConfig config, Duration requestTimeout) {
         this.config = config;
         this.connection = config.connection();
+        this.requestTimeout = requestTimeout;
     }
 
     /** The problems found, each on the key that causes it. */
     Map<String, String> problems(List<String> topics) {
-        HttpTransport transport = new HttpTransport(config.nodes(), connection, REQUEST_TIMEOUT, REQUEST_TIMEOUT);
+        HttpTransport transport = new HttpTransport(config.nodes(), connection, requestTimeout, requestTimeout);
         try {
-            return ServerCheck.run(ConnectionOptions.URL, () -> check(transport, topics));
+            return ServerCheck.run(ConnectionOptions.URL, requestTimeout, () -> check(transport, topics));
         } finally {
             transport.close();
         }

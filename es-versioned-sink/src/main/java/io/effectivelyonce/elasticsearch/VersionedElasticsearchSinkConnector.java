@@ -1,8 +1,10 @@
 package io.effectivelyonce.elasticsearch;
 
+import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkConfig;
 import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkOptions;
 import io.effectivelyonce.sink.task.AbstractSinkConnector;
+import java.time.Duration;
 import java.util.Map;
 
 /**
@@ -13,13 +15,21 @@ import java.util.Map;
  * others and is handled by Connect's {@code errors.tolerance}.
  */
 public final class VersionedElasticsearchSinkConnector extends AbstractSinkConnector {
+    private final Duration stepTimeout;
+
     public VersionedElasticsearchSinkConnector() {
+        this(ServerCheck.STEP_TIMEOUT);
+    }
+
+    /** @param stepTimeout how long a validation waits for each response of a server */
+    VersionedElasticsearchSinkConnector(Duration stepTimeout) {
         super(ElasticsearchSinkOptions.INSTANCE, VersionedElasticsearchSinkTask.class);
+        this.stepTimeout = stepTimeout;
     }
 
     @Override
     protected Map<String, String> serverProblems(Map<String, String> props) {
         ElasticsearchSinkConfig config = new ElasticsearchSinkConfig(props);
-        return new ClusterValidator(config).problems(config.topics());
+        return new ClusterValidator(config, stepTimeout).problems(config.topics());
     }
 }

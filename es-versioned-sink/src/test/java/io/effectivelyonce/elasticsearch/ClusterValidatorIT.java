@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkConfig;
 import io.effectivelyonce.elasticsearch.integration.ElasticsearchExtension;
-import io.effectivelyonce.elasticsearch.integration.Validation;
+import io.effectivelyonce.sink.testing.Waiting;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -48,7 +49,7 @@ class ClusterValidatorIT {
                 "300000"));
         server.process().freeze();
         try {
-            assertThat(new ClusterValidator(patient).problems(List.of("products")))
+            assertThat(new ClusterValidator(patient, Duration.ofSeconds(1)).problems(List.of("products")))
                     .containsOnlyKeys("connection.url");
         } finally {
             server.process().thaw();
@@ -56,7 +57,7 @@ class ClusterValidatorIT {
     }
 
     private static Map<String, String> problems(String topic) {
-        return Validation.answered(() -> new ClusterValidator(config()).problems(List.of(topic)));
+        return new ClusterValidator(config(), Waiting.LIMIT).problems(List.of(topic));
     }
 
     private static ElasticsearchSinkConfig config() {

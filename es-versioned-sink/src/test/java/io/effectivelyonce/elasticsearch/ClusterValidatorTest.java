@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkConfig;
 import io.effectivelyonce.elasticsearch.integration.FakeElasticsearch;
-import io.effectivelyonce.elasticsearch.integration.Validation;
+import io.effectivelyonce.sink.testing.Waiting;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +46,6 @@ class ClusterValidatorTest {
     private static Map<String, String> problems(FakeElasticsearch server) {
         ElasticsearchSinkConfig config =
                 new ElasticsearchSinkConfig(Map.of("connection.url", server.url(), "version.from", "offset"));
-        return Validation.answered(() -> new ClusterValidator(config).problems(List.of("products")));
+        return new ClusterValidator(config, Waiting.LIMIT).problems(List.of("products"));
     }
 }

@@ -11,18 +11,18 @@ import io.effectivelyonce.http.config.DeliveryTableConfig;
 import io.effectivelyonce.http.table.DeliveryTable;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Map;
 
 /** Checks whether requests can be recorded in the delivery table, without changing the database. */
 final class DeliveryTableValidator {
-    private static final int STEP_SECONDS = 3;
 
     private DeliveryTableValidator() {}
 
     /** The problem found, on the key that causes it. */
-    static Map<String, String> problems(DeliveryTableConfig table) {
+    static Map<String, String> problems(DeliveryTableConfig table, Duration stepTimeout) {
         try (Connection connection = ConnectionFactory.connect(
-                table.connection("idempotent-http-sink-validate").within(STEP_SECONDS))) {
+                table.connection("idempotent-http-sink-validate").within(Math.toIntExact(stepTimeout.toSeconds())))) {
             return DeliveryTable.of(table)
                     .problem(connection, OwnTable.Traces.NONE)
                     .map(problem -> Map.of(DeliveryOptions.TABLE, problem))

@@ -1,8 +1,10 @@
 package io.effectivelyonce.http;
 
+import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.http.config.HttpSinkOptions;
 import io.effectivelyonce.sink.task.AbstractSinkConnector;
+import java.time.Duration;
 import java.util.Map;
 
 /**
@@ -13,12 +15,20 @@ import java.util.Map;
  * doesn't affect others and is handled by Connect's {@code errors.tolerance}; records with the same key are sent in order.
  */
 public final class IdempotentHttpSinkConnector extends AbstractSinkConnector {
+    private final Duration stepTimeout;
+
     public IdempotentHttpSinkConnector() {
+        this(ServerCheck.STEP_TIMEOUT);
+    }
+
+    /** @param stepTimeout how long a validation waits for each response of a server */
+    IdempotentHttpSinkConnector(Duration stepTimeout) {
         super(HttpSinkOptions.INSTANCE, IdempotentHttpSinkTask.class);
+        this.stepTimeout = stepTimeout;
     }
 
     @Override
     protected Map<String, String> serverProblems(Map<String, String> props) {
-        return new ReceiverValidator(new HttpSinkConfig(props)).problems();
+        return new ReceiverValidator(new HttpSinkConfig(props), stepTimeout).problems();
     }
 }

@@ -19,31 +19,34 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
 /**
- * Connects to the receiver without sending a request, fetches a token if one is needed, and checks the delivery table, all within ten seconds.
+ * Connects to the receiver without sending a request, fetches a token if one is needed, and checks the delivery table.
  */
 final class ReceiverValidator {
-    private static final Duration STEP_TIMEOUT = Duration.ofSeconds(3);
 
     private final HttpSinkConfig config;
+    private final Duration stepTimeout;
 
-    ReceiverValidator(HttpSinkConfig config) {
+    ReceiverValidator(HttpSinkConfig config, Duration stepTimeout) {
         this.config = config;
+        this.stepTimeout = stepTimeout;
     }
 
     /** The problems found, each on the key that causes it. */
     Map<String, String> problems() {
-        return ServerCheck.run(RequestOptions.URL, this::check);
+        return ServerCheck.run(RequestOptions.URL, stepTimeout, this::check);
     }
 
     private Map<String, String> check() throws InterruptedException, ExecutionException {
         Map<String, String> problems = new TreeMap<>(checkReceiver());
-        config.deliveryTable().map(DeliveryTableValidator::problems).ifPresent(problems::putAll);
+        config.deliveryTable()
+                .map(table -> DeliveryTableValidator.problems(table, stepTimeout))
+                .ifPresent(problems::putAll);
         return problems;
     }
 
     private Map<String, String> checkReceiver() throws InterruptedException, ExecutionException {
         HttpClientConfig client = config.client();
-        Optional<Problem> problem = new ConnectionProbe(client, STEP_TIMEOUT)
+        Optional<Problem> problem = new ConnectionProbe(client, stepTimeout)
                 .problem(config.request().url().target(), RequestOptions.URL);
         if (problem.isPresent()) {
             return Map.of(problem.get().option(), problem.get().message() + ServerCheck.REMEDY);
@@ -51,7 +54,7 @@ final class ReceiverValidator {
         if (config.credentials().type() != AuthType.OAUTH2) {
             return Map.of();
         }
-        try (HttpSender sender = new HttpSender(client, STEP_TIMEOUT, STEP_TIMEOUT)) {
+        try (HttpSender sender = new HttpSender(client, stepTimeout, stepTimeout)) {
             CompletableFuture<Optional<NoCredentialsException>> fetched = new CompletableFuture<>();
             ConfiguredCredentials.of(config.credentials(), sender).prepare(Runnable::run, fetched::complete);
             return fetched.get()

@@ -1,6 +1,5 @@
 package io.effectivelyonce.http;
 
-import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
@@ -34,10 +33,9 @@ class IdempotentHttpSinkConnectorTest {
             config.put(options[i], options[i + 1]);
         }
         Map<String, String> problems = new TreeMap<>();
-        new IdempotentHttpSinkConnector()
-                .validate(config).configValues().stream()
-                        .filter(value -> !value.errorMessages().isEmpty())
-                        .forEach(value -> problems.put(value.name(), String.join("; ", value.errorMessages())));
+        TestConnectors.withLongTimeout().validate(config).configValues().stream()
+                .filter(value -> !value.errorMessages().isEmpty())
+                .forEach(value -> problems.put(value.name(), String.join("; ", value.errorMessages())));
         return problems;
     }
 
@@ -114,13 +112,11 @@ class IdempotentHttpSinkConnectorTest {
         assertThat(problems.get(key)).contains(message);
     }
 
-    /** Each step of the validation has three seconds, so it is repeated in case the machine was busy. */
     @Test
     void validationConnectsToTheReceiverWithoutSendingARequest() throws IOException {
         try (ServerSocket receiver = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             receiver.setSoTimeout(Math.toIntExact(Waiting.LIMIT.toMillis()));
-            await().untilAsserted(() ->
-                    assertThat(problemsAt(receiver.getLocalPort())).isEmpty());
+            assertThat(problemsAt(receiver.getLocalPort())).isEmpty();
             assertThat(receiver.accept().getInputStream().read()).isEqualTo(-1);
         }
     }
@@ -128,13 +124,13 @@ class IdempotentHttpSinkConnectorTest {
     @Test
     void aReceiverThatIsntThereIsAProblemOfItsAddress() throws IOException {
         try (ReservedPort none = new ReservedPort()) {
-            await().untilAsserted(() -> assertThat(problemsAt(none.number()))
+            assertThat(problemsAt(none.number()))
                     .hasEntrySatisfying(
                             "http.api.url",
                             message -> assertThat(message)
                                     .contains("can't be reached")
                                     .contains("connection.validate=false")
-                                    .doesNotContain("secret")));
+                                    .doesNotContain("secret"));
         }
     }
 
@@ -155,7 +151,7 @@ class IdempotentHttpSinkConnectorTest {
         server.start();
         String url = "http://127.0.0.1:" + server.getAddress().getPort();
         try {
-            await().untilAsserted(() -> assertThat(problems(
+            assertThat(problems(
                             "connection.validate", "true",
                             "http.api.url", url + "/mails",
                             "auth.type", "OAUTH2",
@@ -167,7 +163,7 @@ class IdempotentHttpSinkConnectorTest {
                             message -> assertThat(message)
                                     .contains("status 401")
                                     .contains("oauth2.client.secret")
-                                    .doesNotContain("=secret")));
+                                    .doesNotContain("=secret"));
             assertThat(requests).containsOnly("/token");
         } finally {
             server.stop(0);

@@ -1,9 +1,8 @@
 package io.effectivelyonce.http.integration;
 
-import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.effectivelyonce.http.IdempotentHttpSinkConnector;
+import io.effectivelyonce.http.TestConnectors;
 import io.effectivelyonce.sink.testing.ReservedPort;
 import java.io.IOException;
 import java.util.HashMap;
@@ -11,10 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/**
- * Validation checks with a real database whether requests can be recorded there. Each step has a timeout of three seconds, so it is repeated in
- * case the machine is busy.
- */
+/** Validation checks with a real database whether requests can be recorded there. */
 abstract class AbstractTableValidationIT {
     private final TestTable table;
 
@@ -29,10 +25,9 @@ abstract class AbstractTableValidationIT {
             config.put("http.api.url", receiver.url());
             config.put(key, value);
             Map<String, String> problems = new TreeMap<>();
-            new IdempotentHttpSinkConnector()
-                    .validate(config).configValues().stream()
-                            .filter(option -> !option.errorMessages().isEmpty())
-                            .forEach(option -> problems.put(option.name(), String.join("; ", option.errorMessages())));
+            TestConnectors.withLongTimeout().validate(config).configValues().stream()
+                    .filter(option -> !option.errorMessages().isEmpty())
+                    .forEach(option -> problems.put(option.name(), String.join("; ", option.errorMessages())));
             assertThat(receiver.done()).isEmpty();
             return problems;
         }
@@ -40,26 +35,23 @@ abstract class AbstractTableValidationIT {
 
     @Test
     void aTableThatCanBeCreatedIsNoProblem() {
-        await().untilAsserted(() ->
-                assertThat(problems("delivery.table.create", "true")).isEmpty());
+        assertThat(problems("delivery.table.create", "true")).isEmpty();
     }
 
     @Test
     void aMissingTableIsReportedWithItsDefinition() {
-        await().untilAsserted(() -> assertThat(problems("delivery.table.create", "false"))
+        assertThat(problems("delivery.table.create", "false"))
                 .containsOnlyKeys("delivery.table")
                 .hasEntrySatisfying(
-                        "delivery.table", problem -> assertThat(problem).contains("create it with: CREATE TABLE")));
+                        "delivery.table", problem -> assertThat(problem).contains("create it with: CREATE TABLE"));
     }
 
     @Test
     void anUnreachableDatabaseIsAProblemOfItsOption() throws IOException {
         try (ReservedPort none = new ReservedPort()) {
             String url = table.url(none.number());
-            await().untilAsserted(() ->
-                    assertThat(problems("delivery.connection.url", url)).containsOnlyKeys("delivery.connection.url"));
+            assertThat(problems("delivery.connection.url", url)).containsOnlyKeys("delivery.connection.url");
         }
-        await().untilAsserted(() -> assertThat(problems("delivery.connection.user", "nobody"))
-                .containsOnlyKeys("delivery.connection.user"));
+        assertThat(problems("delivery.connection.user", "nobody")).containsOnlyKeys("delivery.connection.user");
     }
 }

@@ -1,6 +1,7 @@
 package io.effectivelyonce.core.connector;
 
 import io.effectivelyonce.core.TaskThread;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -19,6 +20,9 @@ public interface ServerCheck {
     /** Connect's REST API gives up on a validation that takes too long. */
     int LIMIT_SECONDS = 9;
 
+    /** How long a check of several steps waits for each. */
+    Duration STEP_TIMEOUT = Duration.ofSeconds(LIMIT_SECONDS / 3);
+
     /** Returns the problems that the check has found, by the option that causes each. */
     Map<String, String> problems() throws InterruptedException, ExecutionException;
 
@@ -27,12 +31,18 @@ public interface ServerCheck {
      * server's address.
      */
     static Map<String, String> run(String addressOption, ServerCheck check) {
+        return run(addressOption, STEP_TIMEOUT, check);
+    }
+
+    /** Runs a check whose steps have this timeout. The whole check may take as long as three steps. */
+    static Map<String, String> run(String addressOption, Duration stepTimeout, ServerCheck check) {
+        long limitSeconds = stepTimeout.multipliedBy(3).toSeconds();
         FutureTask<Map<String, String>> result = new FutureTask<>(check::problems);
         TaskThread.factory("validate-" + addressOption).newThread(result).start();
         try {
-            return result.get(LIMIT_SECONDS, TimeUnit.SECONDS);
+            return result.get(limitSeconds, TimeUnit.SECONDS);
         } catch (TimeoutException e) {
-            return Map.of(addressOption, "the server did not answer within " + LIMIT_SECONDS + " seconds" + REMEDY);
+            return Map.of(addressOption, "the server did not answer within " + limitSeconds + " seconds" + REMEDY);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return Map.of(addressOption, "could not be checked because the worker is stopping");
