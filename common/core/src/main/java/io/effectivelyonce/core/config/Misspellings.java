@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Finds keys that differ from one of the plugin's by at most two letters. Connect ignores unknown keys, so a misspelt one would leave the
@@ -15,6 +17,19 @@ import java.util.function.Predicate;
  */
 public final class Misspellings {
     private static final int NEAR = 2;
+
+    private static final Set<String> CONNECT_KEYS = Set.of(
+            "name",
+            "topics",
+            "topics.regex",
+            "transforms",
+            "predicates",
+            "task.class",
+            "tasks.max",
+            "tasks.max.enforce");
+    private static final Pattern CONNECT_FAMILIES =
+            Pattern.compile("(transforms|predicates|errors|consumer\\.override|producer\\.override|admin\\.override"
+                    + "|key\\.converter|value\\.converter|header\\.converter|connector|config)(\\..+)?");
 
     private final Set<String> ours;
     private final Predicate<String> othersKey;
@@ -66,13 +81,15 @@ public final class Misspellings {
     }
 
     private Optional<String> nearest(String key, int maxDistance) {
-        return ours.stream()
-                .filter(known ->
-                        Math.abs(key.length() - known.length()) <= maxDistance && distance(key, known) <= maxDistance)
+        Map<String, Integer> distances = ours.stream()
+                .filter(known -> Math.abs(key.length() - known.length()) <= maxDistance)
+                .collect(Collectors.toMap(known -> known, known -> distance(key, known)));
+        return distances.keySet().stream()
+                .filter(known -> distances.get(known) <= maxDistance)
                 .min(Comparator.comparingInt((String known) -> firstWord(known).equals(firstWord(key)) ? 0 : 1)
                         .thenComparingInt(known ->
                                 known.startsWith(key + ".") ? 0 : 1) // The user has left out only the end of the key.
-                        .thenComparingInt(known -> distance(key, known))
+                        .thenComparingInt(distances::get)
                         .thenComparing(known -> known));
     }
 
@@ -84,18 +101,7 @@ public final class Misspellings {
 
     /** Returns whether Connect itself reads this key of a connector. */
     public static boolean belongsToConnect(String key) {
-        return Set.of(
-                                "name",
-                                "topics",
-                                "topics.regex",
-                                "transforms",
-                                "predicates",
-                                "task.class",
-                                "tasks.max",
-                                "tasks.max.enforce")
-                        .contains(key)
-                || key.matches("(transforms|predicates|errors|consumer\\.override|producer\\.override|admin\\.override"
-                        + "|key\\.converter|value\\.converter|header\\.converter|connector|config)(\\..+)?");
+        return CONNECT_KEYS.contains(key) || CONNECT_FAMILIES.matcher(key).matches();
     }
 
     /** Returns the optimal string alignment distance, in which a swap of two adjacent letters counts as one change. */
