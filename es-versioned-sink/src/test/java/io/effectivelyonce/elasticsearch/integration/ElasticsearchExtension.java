@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
  * An Elasticsearch server with helper methods for tests. Unless a test needs a certain version, all tests of this JVM share one server, which
- * stops with the JVM; each topic of {@code SinkRecords.newTopic()} has its own index there.
+ * stops with the JVM; each topic of {@code SinkRecords.newTopic()} has its own index there, which is deleted after the test class.
  */
 public final class ElasticsearchExtension extends ServerQueries
         implements BeforeAllCallback, AfterAllCallback, AutoCloseable {
@@ -89,8 +89,14 @@ public final class ElasticsearchExtension extends ServerQueries
 
     @Override
     public void close() {
-        if (own.isPresent() && stack != null) {
+        if (stack == null) {
+            return;
+        }
+        if (own.isPresent()) {
             stack.close();
+        } else if (process().isRunning()) {
+            // Each index makes every later change of the cluster state, and every restart, more expensive.
+            ask("DELETE", "/*", "");
         }
     }
 

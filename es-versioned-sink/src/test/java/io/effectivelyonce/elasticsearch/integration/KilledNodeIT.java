@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.apache.kafka.connect.sink.SinkRecord;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,16 +34,22 @@ class KilledNodeIT {
     @RegisterExtension
     static final ElasticsearchExtension server = new ElasticsearchExtension();
 
-    private final SinkRecords moved = SinkRecords.newTopic();
-    private final SinkRecords repeated = SinkRecords.newTopic();
-    private final SinkRecords softlyDeleted = SinkRecords.newTopic();
+    private static final SinkRecords moved = SinkRecords.newTopic();
+    private static final SinkRecords repeated = SinkRecords.newTopic();
+    private static final SinkRecords softlyDeleted = SinkRecords.newTopic();
+    private static final SinkRecords lostAfterConflict = SinkRecords.newTopic();
 
-    @Test
-    void aDocumentWithAnAcknowledgedConflictSurvivesTheDeathOfTheNode() throws IOException {
+    /** The tests share one death of the node, because a restart takes much longer than they do. */
+    @BeforeAll
+    static void writeAndKillTheNode() throws IOException {
         aPartitionMovesWhileTheFirstRequestIsAtWork(moved, Map.of());
         aPartitionMovesWhileTheFirstRequestIsAtWork(softlyDeleted, Map.of("delete.mode", "soft"));
         aRequestIsRepeatedWhileTheFirstIsAtWork(repeated);
-        killAndStart();
+        theNodeDiesRightAfterAConflict(lostAfterConflict);
+    }
+
+    @Test
+    void aDocumentWithAnAcknowledgedConflictSurvivesTheDeathOfTheNode() {
         for (SinkRecords topic : List.of(moved, repeated)) {
             assertThat(server.count(topic.name())).isEqualTo(PRODUCTS);
             assertThat(server.countNamed(topic.name(), "v2")).isEqualTo(PRODUCTS);
@@ -55,20 +62,8 @@ class KilledNodeIT {
     }
 
     @Test
-    void aDocumentThatIsLostRightAfterItsConflictIsWrittenAgain() throws IOException {
-        List<SinkRecord> records;
-        try (SinkTaskHarness task = TestConfigs.start(server.url(), Map.of())) {
-            records = begin(moved, task);
-            task.write(records);
-        }
-        server.syncsItsLog(moved.name(), true);
-        try (AnswerInterceptor proxy =
-                        new AnswerInterceptor(server.url(), "version_conflict", KilledNodeIT::killAndStart);
-                SinkTaskHarness task = TestConfigs.start(proxy.url(), Map.of())) {
-            task.put(records).awaitOutcomes(RESTART);
-            assertThat(proxy.found()).isTrue();
-        }
-        assertThat(server.count(moved.name())).isEqualTo(PRODUCTS);
+    void aDocumentThatIsLostRightAfterItsConflictIsWrittenAgain() {
+        assertThat(server.count(lostAfterConflict.name())).isEqualTo(PRODUCTS);
     }
 
     @ParameterizedTest
@@ -94,6 +89,21 @@ class KilledNodeIT {
             assertThat(task.count(Outcome.DUPLICATE)).isEqualTo(records.size());
         }
         assertThat(server.hasItsLogOnDisk(topic.name())).isTrue();
+    }
+
+    private static void theNodeDiesRightAfterAConflict(SinkRecords topic) throws IOException {
+        List<SinkRecord> records;
+        try (SinkTaskHarness task = TestConfigs.start(server.url(), Map.of())) {
+            records = begin(topic, task);
+            task.write(records);
+        }
+        server.syncsItsLog(topic.name(), true);
+        try (AnswerInterceptor proxy =
+                        new AnswerInterceptor(server.url(), "version_conflict", KilledNodeIT::killAndStart);
+                SinkTaskHarness task = TestConfigs.start(proxy.url(), Map.of())) {
+            task.put(records).awaitOutcomes(RESTART);
+            assertThat(proxy.found()).isTrue();
+        }
     }
 
     private static void killAndStart() {

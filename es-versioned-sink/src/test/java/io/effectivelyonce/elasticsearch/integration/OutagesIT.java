@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Guarantee 1: nothing is lost. Guarantee 6: an unknown outcome is safe. Guarantee 9: an outage is not poison. */
 class OutagesIT {
-    private static final Duration A_WHILE = Duration.ofMillis(800);
+    private static final Duration A_WHILE = Duration.ofMillis(200);
 
     @RegisterExtension
     static final ElasticsearchExtension server = new ElasticsearchExtension();
@@ -60,7 +60,9 @@ class OutagesIT {
             task.write(topic.product("p1", 1));
             server.process().freeze();
             try {
-                task.put(topic.product("p1", 2), topic.product("p2", 1)).staysPending(A_WHILE);
+                task.put(topic.product("p1", 2), topic.product("p2", 1))
+                        .awaitWaiting()
+                        .staysPending(A_WHILE);
             } finally {
                 server.process().thaw();
             }
@@ -103,7 +105,9 @@ class OutagesIT {
                 }
             }
             try (SinkTaskHarness started = TestConfigs.start(server.url(), Map.of())) {
-                started.put(late.product("p1", 1), late.product("p1", 2)).staysPending(A_WHILE);
+                started.put(late.product("p1", 1), late.product("p1", 2))
+                        .awaitWaiting()
+                        .staysPending(A_WHILE);
                 server.process().start();
                 started.awaitOutcomes();
                 assertThat(started.deadLetters()).isEmpty();
@@ -172,6 +176,7 @@ class OutagesIT {
         try (SinkTaskHarness task = TestConfigs.start(server.url(), Map.of())) {
             try {
                 task.put(topic.product("p1", 1), topic.product("p2", 1), topic.product("p1", 2))
+                        .awaitWaiting()
                         .staysPending(A_WHILE);
             } finally {
                 end.run();

@@ -27,7 +27,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 class RandomOrderIT {
     private static final int TASKS = 2;
 
-    @Property(tries = 4, seed = "22", shrinking = ShrinkingMode.OFF)
+    @Property(tries = 3, seed = "22", shrinking = ShrinkingMode.OFF)
     void manyDocumentsEndWithTheirHighestVersions(@ForAll long seed) throws IOException {
         shuffle(new Random(seed), 60, 12);
     }

@@ -22,7 +22,6 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -67,9 +66,14 @@ class SecuredServerIT {
         server = ElasticsearchExtension.secured(
                         new ElasticsearchSecurity(configuration, trust(certificates.trustStore())),
                         Map.of(
-                                "xpack.security.http.ssl.key", "http.key",
-                                "xpack.security.http.ssl.certificate", "http.crt",
-                                "xpack.license.self_generated.type", "trial"),
+                                "xpack.security.http.ssl.key",
+                                "http.key",
+                                "xpack.security.http.ssl.certificate",
+                                "http.crt",
+                                "xpack.security.authc.password_hashing.algorithm",
+                                "bcrypt4",
+                                "xpack.license.self_generated.type",
+                                "trial"),
                         BASIC)
                 .start();
         // it answers before it has read its state, and takes no users and tokens until it has its license
@@ -178,7 +182,7 @@ class SecuredServerIT {
         try (SinkTaskHarness task = start(trusting(credentials("changing")))) {
             task.write(topic.product("p1", 1));
             role("changing", "\"read\",\"view_index_metadata\"");
-            task.put(topic.product("p1", 2)).staysPending(Duration.ofMillis(800));
+            task.put(topic.product("p1", 2)).awaitWaiting();
             role("changing", ENOUGH);
             task.awaitOutcomes();
             assertThat(task.deadLetters()).isEmpty();
@@ -201,7 +205,7 @@ class SecuredServerIT {
                     "DELETE",
                     "/_security/api_key",
                     "{\"ids\":[\"" + key.path("id").asText() + "\"]}");
-            task.put(topic.product("p1", 2)).staysPending(Duration.ofMillis(500));
+            task.put(topic.product("p1", 2)).awaitWaiting();
             assertThat(task.deadLetters()).isEmpty();
         }
         assertThat(problems(with)).containsOnlyKeys("connection.api.key");

@@ -21,10 +21,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Guarantee 9 for one index: while it takes no writes, its records wait, but those for other indices don't. */
 class UnavailableIndicesIT {
-    private static final int RECORDS = 5_000;
+    /** As many as fill several batches, and together with those for the healthy index almost the task's buffer. */
+    private static final int RECORDS = 500;
 
-    /** The server waits for a shard for a quarter of this time. */
-    private static final Map<String, String> SHORT = Map.of("read.timeout.ms", "8000");
+    /** The server waits for a shard for a quarter of the timeout. The sizes are a tenth of the defaults. */
+    private static final Map<String, String> SHORT =
+            Map.of("read.timeout.ms", "8000", "batch.size", "200", "max.buffered.records", "1200");
 
     @RegisterExtension
     static final ElasticsearchExtension server = new ElasticsearchExtension();

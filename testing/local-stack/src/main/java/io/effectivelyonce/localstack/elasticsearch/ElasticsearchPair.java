@@ -73,7 +73,7 @@ public final class ElasticsearchPair implements AutoCloseable {
     @Override
     public void close() {
         first.kill();
-        second.stop();
+        second.kill();
         between.close();
     }
 }
