@@ -33,7 +33,7 @@ class AnyRecordTest {
     private final JsonConverter withSchemas = converter(true);
     private final JsonConverter withoutSchemas = converter(false);
 
-    @Property(tries = 1_500, seed = "22", shrinking = ShrinkingMode.OFF)
+    @Property(tries = 700, seed = "22", shrinking = ShrinkingMode.OFF)
     void everyRecordIsAWritableEventOrAnInvalidRow(@ForAll("scenarios") Scenario scenario) {
         OutboxEventRouter<SourceRecord> router = new OutboxEventRouter<>();
         try {

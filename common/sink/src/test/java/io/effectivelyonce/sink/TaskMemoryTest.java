@@ -28,6 +28,7 @@ class TaskMemoryTest {
     private static final int PARTITIONS = 1_000;
     private static final int RECORDS_A_SECOND = 10;
     private static final int SECONDS_OF_AN_HOUR = 3_600;
+    private static final int POLL_EVERY = 5;
     private static final int COMMIT_EVERY = 60;
 
     /** The tolerance. One long for each record of the day would be fourteen times as much. */
@@ -81,7 +82,7 @@ class TaskMemoryTest {
 
         void passHours(int hours) {
             for (int hour = 0; hour < hours; hour++) {
-                for (int second = 0; second < SECONDS_OF_AN_HOUR; second++) {
+                for (int second = 0; second < SECONDS_OF_AN_HOUR; second += POLL_EVERY) {
                     task.put(coming());
                     if (second % COMMIT_EVERY == 0) {
                         task.preCommit(Map.copyOf(delivered));
@@ -93,7 +94,7 @@ class TaskMemoryTest {
 
         private List<SinkRecord> coming() {
             List<SinkRecord> coming = new ArrayList<>();
-            for (int i = 0; i < RECORDS_A_SECOND; i++) {
+            for (int i = 0; i < POLL_EVERY * RECORDS_A_SECOND; i++) {
                 int number = random.nextInt(PARTITIONS);
                 long offset = next[number]++;
                 TopicPartition partition = partitions.get(number);

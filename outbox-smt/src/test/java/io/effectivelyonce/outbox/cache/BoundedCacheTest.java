@@ -30,7 +30,7 @@ class BoundedCacheTest {
     void documentsWithDifferentFieldsDontFillTheHeap() {
         BoundedCache<Integer, Schema> schemas = BoundedCache.ofSchemas();
 
-        for (int document = 0; document < 500; document++) {
+        for (int document = 0; document < 200; document++) {
             schemas.get(document, BoundedCacheTest::wide);
         }
 

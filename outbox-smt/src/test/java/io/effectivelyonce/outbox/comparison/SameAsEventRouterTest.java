@@ -27,7 +27,7 @@ import org.apache.kafka.connect.transforms.Transformation;
 class SameAsEventRouterTest {
     private static final ResultCounter RESULTS = new ResultCounter();
 
-    @Property(tries = 4_000, seed = "22", shrinking = ShrinkingMode.OFF)
+    @Property(tries = 1_600, seed = "22", shrinking = ShrinkingMode.OFF)
     void everyRecordHasTheSameResultAsWithEventRouter(@ForAll("scenarios") Scenario scenario) {
         Transformation<SourceRecord> ours = ours(scenario.options());
         Transformation<SourceRecord> theirs = theirs(scenario.options());

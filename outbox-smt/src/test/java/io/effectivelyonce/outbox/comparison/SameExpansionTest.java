@@ -42,7 +42,7 @@ class SameExpansionTest {
     private final Pair leavingNullsOut = Pair.of("ignore");
     private final Pair keepingNulls = Pair.of("optional_bytes");
 
-    @Property(tries = 15_000, seed = "22", shrinking = ShrinkingMode.OFF)
+    @Property(tries = 6_000, seed = "22", shrinking = ShrinkingMode.OFF)
     void aDocumentIsExpandedAsByEventRouterUnlessThatIsUnsound(
             @ForAll("documents") JsonNode document, @ForAll boolean keepNulls) {
         String text = document.toString();

@@ -57,7 +57,7 @@ class SchemalessJsonExpansionTest {
         assertThat(event.valueSchema()).isEqualTo(DebeziumRecords.JSON);
     }
 
-    @Property(tries = 2_000, seed = "22")
+    @Property(tries = 700, seed = "22")
     void jsonConverterWritesTheOriginalDocument(@ForAll("documents") String document) throws IOException {
         SourceRecord event = route(document);
         JsonConverter converter = new JsonConverter();

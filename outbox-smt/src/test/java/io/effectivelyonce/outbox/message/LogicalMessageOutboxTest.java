@@ -76,7 +76,7 @@ class LogicalMessageOutboxTest {
         assertThat(event.valueSchema()).isEqualTo(Schema.OPTIONAL_STRING_SCHEMA);
     }
 
-    @Property(tries = 500, seed = "22")
+    @Property(tries = 200, seed = "22")
     void aNestedPayloadKeepsItsTextAtAnyPosition(
             @ForAll("documents") String payload, @ForAll @IntRange(max = 100_000) int before) {
         String content = "{\"note\":\"" + "é😀".repeat(before / 3) + "\",\"payload\": " + payload

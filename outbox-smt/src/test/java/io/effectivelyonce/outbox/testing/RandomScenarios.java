@@ -13,7 +13,7 @@ import org.apache.kafka.connect.source.SourceRecord;
 
 /** Draws random scenarios: mostly ordinary tables and options, and some of every unusual case that a captured database can deliver. */
 public final class RandomScenarios {
-    private static final int RECORDS = 8;
+    private static final int RECORDS = 16;
 
     private final RandomChoice draw;
     private final RandomColumns columns;
