@@ -3,6 +3,7 @@ package io.effectivelyonce.http.integration;
 import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.time.Duration;
@@ -48,16 +49,13 @@ class AnswersTest {
         }
     }
 
-    /** Where the status doesn't come in time either, since the machine stands still, the request is sent again. */
+    /** Without a key the receiver stalls at every attempt, so only the status can give the record its outcome. */
     @Test
     void ifTheBodyStallsTheStatusCounts() {
+        Map<String, String> options = Map.of("idempotency.key.header", "", "http.request.timeout.ms", "300");
         try (Receiver receiver = Receiver.start().treating(mail -> Reply.ok().stalling());
-                SinkTaskHarness task = TestConfigs.start(receiver.url(), Map.of("http.request.timeout.ms", "300"))) {
-            await().until(() -> {
-                int before = receiver.arrivals().size();
-                task.write(mails.mails(1));
-                return receiver.arrivals().size() == before + 1;
-            });
+                SinkTaskHarness task = TestConfigs.start(receiver.url(), options)) {
+            assertThat(task.write(mails.mails(1)).count(Outcome.APPLIED)).isEqualTo(1);
         }
     }
 

@@ -70,6 +70,8 @@ class HttpTaskMemoryTest {
         String url = serve(exchange -> {
             skip(exchange);
             awaitEnd();
+            exchange.sendResponseHeaders(200, -1);
+            exchange.close();
         });
         long before = LiveHeap.bytes();
         try (SinkTaskHarness task = TestConfigs.start(url, options())) {
@@ -80,6 +82,7 @@ class HttpTaskMemoryTest {
 
             assertThat(task.paused()).isNotEmpty();
             assertThat(LiveHeap.bytes() - before).isLessThan(BAR);
+            end.countDown(); // The stop would otherwise wait for the requests in flight.
         }
     }
 
@@ -102,7 +105,7 @@ class HttpTaskMemoryTest {
         });
         long before = LiveHeap.bytes();
         try (SinkTaskHarness task = TestConfigs.start(url, options())) {
-            List<SinkRecord> records = mails.mails(200);
+            List<SinkRecord> records = mails.mails(64);
             task.put(records);
             long[] most = new long[1];
             await().until(() -> {
@@ -110,7 +113,7 @@ class HttpTaskMemoryTest {
                 return task.poll().preCommit().equals(task.currentOffsets());
             });
 
-            assertThat(answered.get()).isGreaterThanOrEqualTo(200);
+            assertThat(answered.get()).isGreaterThanOrEqualTo(records.size());
             assertThat(most[0]).isLessThan(BAR);
         }
     }

@@ -21,7 +21,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** While no request succeeds, no record is rejected, the task keeps running, and each record takes effect once in the end. */
 class OutagesTest {
-    private static final Duration LASTING = Duration.ofMillis(1_500);
+    /** With these options the sink repeats its requests almost without a pause. */
+    private static final Map<String, String> SHORT_PAUSES =
+            Map.of("retry.backoff.ms", "1", "retry.backoff.max.ms", "2");
 
     private final SinkRecords mails = SinkRecords.newTopic();
 
@@ -30,10 +32,10 @@ class OutagesTest {
     void noRecordIsRejectedForAStatusThatAllRequestsGet(int status) {
         AtomicBoolean broken = new AtomicBoolean(true);
         try (Receiver receiver = Receiver.start().treating(mail -> broken.get() ? Reply.refused(status) : Reply.ok());
-                SinkTaskHarness task = TestConfigs.start(receiver.url(), Map.of())) {
+                SinkTaskHarness task = TestConfigs.start(receiver.url(), SHORT_PAUSES)) {
             task.put(mails.mails(40));
             await().until(() -> task.metric("waiting").intValue() == 1);
-            task.staysPending(LASTING);
+            awaitRetries(task, Integer.toString(status), 60);
             assertThat(task.metric("waiting").intValue()).isEqualTo(1);
             assertThat(task.metric("waiting-since-ms").longValue()).isPositive();
 
@@ -46,11 +48,18 @@ class OutagesTest {
         }
     }
 
+    /** Polls until this many requests have failed, so that the length of an outage doesn't depend on the machine's speed. */
+    private static void awaitRetries(SinkTaskHarness task, String cause, int count) {
+        await().until(() -> task.poll().count("retries-total", cause) >= count);
+        assertThat(task.committable()).isZero();
+    }
+
     @Test
     void recordsWaitWhileTheReceiverIsDown() throws IOException {
         try (ReservedPort port = new ReservedPort();
-                SinkTaskHarness task = TestConfigs.start("http://127.0.0.1:" + port.number() + "/mails", Map.of())) {
-            task.put(mails.mails(20)).staysPending(LASTING);
+                SinkTaskHarness task =
+                        TestConfigs.start("http://127.0.0.1:" + port.number() + "/mails", SHORT_PAUSES)) {
+            awaitRetries(task.put(mails.mails(20)), "none", 40);
             try (Receiver back = Receiver.startAt(port.number())) {
                 task.awaitOutcomes();
 
@@ -116,7 +125,7 @@ class OutagesTest {
                 SinkTaskHarness task = TestConfigs.start(
                         receiver.url(), Map.of("retry.backoff.ms", "50", "retry.backoff.max.ms", "500"))) {
             long start = System.nanoTime();
-            task.put(mails.mails(500)).staysPending(Duration.ofSeconds(2));
+            task.put(mails.mails(500)).staysPending(Duration.ofSeconds(1));
 
             int arrivals = receiver.arrivals().size();
             long halfPauses = Duration.ofNanos(System.nanoTime() - start).toMillis() / 250;

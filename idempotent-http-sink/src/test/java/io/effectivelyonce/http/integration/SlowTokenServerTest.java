@@ -1,8 +1,13 @@
 package io.effectivelyonce.http.integration;
 
 import static io.effectivelyonce.sink.testing.Waiting.await;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.effectivelyonce.http.Environment;
+import io.effectivelyonce.http.IdempotentHttpSinkTask;
+import io.effectivelyonce.httpcommon.AsyncSender;
+import io.effectivelyonce.httpcommon.HttpClientConfig;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.io.IOException;
@@ -10,7 +15,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -19,6 +23,14 @@ import org.junit.jupiter.api.Test;
 
 /** The first token expires after a second, and the second one is long in coming. */
 class SlowTokenServerTest {
+    /** A sink that blocked while it fetches a token would never go on, because no request times out during the test. */
+    private static final Environment WITHOUT_TIMEOUTS = new Environment() {
+        @Override
+        public AsyncSender newSender(HttpClientConfig client, Duration connectTimeout, Duration timeout) {
+            return Environment.SYSTEM.newSender(client, Duration.ofHours(1), Duration.ofHours(1));
+        }
+    };
+
     private final SinkRecords mails = SinkRecords.newTopic();
 
     private static HttpServer startTokenServer(AtomicInteger tokens, CountDownLatch secondToken) throws IOException {
@@ -43,12 +55,7 @@ class SlowTokenServerTest {
     }
 
     @Test
-    void anAnswerIsHandledWhileATokenIsFetched() {
-        await().until(this::anAnswerIsHandledMeanwhile);
-    }
-
-    /** Returns false if the sink has given up the second token before, which it does after ten seconds. */
-    private boolean anAnswerIsHandledMeanwhile() throws IOException {
+    void anAnswerIsHandledWhileATokenIsFetched() throws IOException {
         AtomicInteger tokens = new AtomicInteger();
         CountDownLatch secondToken = new CountDownLatch(1);
         CountDownLatch answer = new CountDownLatch(1);
@@ -59,8 +66,12 @@ class SlowTokenServerTest {
                 "oauth2.client.id", "shop",
                 "oauth2.client.secret", "secret");
         try (Receiver receiver = Receiver.start().treating(mail -> Reply.ok().heldBy(answer));
-                SinkTaskHarness task = TestConfigs.start(receiver.url(), options)) {
-            task.put(mails.mail("a", "1")).staysPending(Duration.ofMillis(1_200));
+                SinkTaskHarness task = SinkTaskHarness.start(
+                        () -> new IdempotentHttpSinkTask(WITHOUT_TIMEOUTS),
+                        TestConfigs.config(receiver.url(), options))) {
+            task.put(mails.mail("a", "1"));
+            await().until(() -> receiver.arrivals().size() == 1);
+            task.staysPending(Duration.ofSeconds(1)); // The first token has expired after this.
             SinkRecord next = mails.mail("b", "2");
             task.put(next);
             await().until(() -> tokens.get() == 2);
@@ -69,7 +80,8 @@ class SlowTokenServerTest {
 
             secondToken.countDown();
             task.awaitOutcomes();
-            return receiver.arrivals().get(1).headers().get("Authorization").equals(List.of("Bearer 2"));
+            assertThat(receiver.arrivals().get(1).headers().get("Authorization"))
+                    .containsExactly("Bearer 2");
         } finally {
             secondToken.countDown();
             server.stop(0);

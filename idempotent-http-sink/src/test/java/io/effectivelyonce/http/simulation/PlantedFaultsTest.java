@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,23 +23,27 @@ class PlantedFaultsTest {
     @TempDir
     Path changed;
 
+    /**
+     * The second column only saves time: the search begins at that run of the build, and tries all others if that one no longer finds the
+     * fault. The test prints the number to enter.
+     */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '#', textBlock = """
-            a request after its lease has ended    # Deliveries       # request.sendBefore() - now > 0                       # true
-            a key window from the last attempt     # Delivery         # doubt.map(Doubt::first).orElse(sent)                 # sent
-            a key window from the takeover         # Delivery         # asked - stored.age().toNanos()                       # asked
-            a lease that ends during the request   # TableTransaction # .plus(sink.receiver().requestTimeout()).plus(RESULT) # .dividedBy(10)
-            an expired claim that leaves no doubt  # DeliveryRow      # status == RequestStatus.SENDING || status == RequestStatus.UNKNOWN # status == RequestStatus.UNKNOWN
-            a claim that ignores a lease           # DeliveryRow      # isLeased(now) && !claim.equals(id)                   # false
-            a lost response that leaves no doubt   # RequestSender    # || none.failure() == Failure.CUT;                    # ;
-            a "no" before the settling time        # Reconciliation   # else if (settled)                                    # else if (true)
-            a new body under an old key            # Delivery         # stored.body().map(request::withBody).orElse(request) # request
-            a doubt that a failover erases         # Delivery         # else if (given.attempt() > attempt)                  # else
-            a question that counts as an attempt   # Deliveries       # limits.requestBegan(sent);                           # limits.requestBegan(sent); delivery.attempted();
-            records of one key side by side        # DeliveryQueue    # if (waiting == null) {                               # if (waiting == null || waiting == NONE) {
+            a request after its lease has ended    # 18  # Deliveries       # request.sendBefore() - now > 0                       # true
+            a key window from the last attempt     # 4   # Delivery         # doubt.map(Doubt::first).orElse(sent)                 # sent
+            a key window from the takeover         # 74  # Delivery         # asked - stored.age().toNanos()                       # asked
+            a lease that ends during the request   # 0   # TableTransaction # .plus(sink.receiver().requestTimeout()).plus(RESULT) # .dividedBy(10)
+            an expired claim that leaves no doubt  # 102 # DeliveryRow      # status == RequestStatus.SENDING || status == RequestStatus.UNKNOWN # status == RequestStatus.UNKNOWN
+            a claim that ignores a lease           # 45  # DeliveryRow      # isLeased(now) && !claim.equals(id)                   # false
+            a lost response that leaves no doubt   # 4   # RequestSender    # || none.failure() == Failure.CUT;                    # ;
+            a "no" before the settling time        # 5   # Reconciliation   # else if (settled)                                    # else if (true)
+            a new body under an old key            # 16  # Delivery         # stored.body().map(request::withBody).orElse(request) # request
+            a doubt that a failover erases         # 138 # Delivery         # else if (given.attempt() > attempt)                  # else
+            a question that counts as an attempt   # 25  # Deliveries       # limits.requestBegan(sent);                           # limits.requestBegan(sent); delivery.attempted();
+            records of one key side by side        # 0   # DeliveryQueue    # if (waiting == null) {                               # if (waiting == null || waiting == NONE) {
             """)
-    void theRunsFind(String fault, String type, String right, String wrong) throws Exception {
-        AssertionError broken = new PlantedFault(type, right, wrong).foundBy(FirstFailure.class, changed);
+    void theRunsFind(String fault, int likelyRun, String type, String right, String wrong) throws Exception {
+        AssertionError broken = new PlantedFault(type, right, wrong).foundBy(FirstFailure.class, changed, likelyRun);
 
         // With a cause, it would be an exception that has ended the run, and not a check.
         assertThat(broken).as(fault).isNotNull().hasNoCause();
@@ -60,19 +63,21 @@ class PlantedFaultsTest {
         assertThat(report).contains("Broken: a request with an effect is recorded as not done");
     }
 
-    private static Optional<Scenario> firstFailing(Simulation simulation) {
-        return LongStream.range(SimulationTest.FIRST_OF_BUILD, SimulationTest.FIRST_OF_BUILD + SimulationTest.RUNS)
-                .mapToObj(Scenario::random)
-                .filter(scenario -> simulation.run(scenario).isPresent())
-                .findFirst();
-    }
-
-    /** Gives the first guarantee that a run breaks; null if none. */
-    public static final class FirstFailure implements Supplier<AssertionError> {
+    /** Gives the first guarantee that a run of the build breaks, beginning at a certain run; null if none. */
+    public record FirstFailure(int likelyRun) implements Supplier<AssertionError> {
         @Override
         public AssertionError get() {
             Simulation simulation = new Simulation(SimulatedScheduler.POOL);
-            return firstFailing(simulation).flatMap(simulation::run).orElse(null);
+            for (int tried = 0; tried < SimulationTest.RUNS; tried++) {
+                int run = (likelyRun + tried) % SimulationTest.RUNS;
+                Optional<AssertionError> broken = simulation.run(Scenario.random(SimulationTest.FIRST_OF_BUILD + run));
+                if (broken.isPresent()) {
+                    System.out.println(
+                            "Run " + run + " finds the fault: " + broken.get().getMessage());
+                    return broken.get();
+                }
+            }
+            return null;
         }
     }
 
