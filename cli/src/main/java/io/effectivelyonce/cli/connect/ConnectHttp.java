@@ -81,14 +81,12 @@ public final class ConnectHttp {
     /** @param body the object to send as JSON, or null for a request without a body */
     JsonNode send(String method, String path, Object body) {
         Duration limit = method.equals("GET") ? READING : CHANGING;
+        String json = body == null ? "" : JSON.valueToTree(body).toString();
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address + path))
                 .timeout(limit)
                 .header("Accept", "application/json")
                 .header("Content-Type", "application/json")
-                .method(
-                        method,
-                        HttpRequest.BodyPublishers.ofString(
-                                body == null ? "" : JSON.valueToTree(body).toString()));
+                .method(method, HttpRequest.BodyPublishers.ofString(json));
         authorization.ifPresent(value -> request.header("Authorization", value));
         return Polling.until(limit, () -> bodyUnlessBusy(exchange(request.build())))
                 .orElseThrow(() -> failure("is still busy with a rebalance or a stop; run the command again"));

@@ -2,6 +2,7 @@ package io.effectivelyonce.cli.connect;
 
 import java.lang.module.ModuleDescriptor;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -9,7 +10,7 @@ import java.util.regex.Pattern;
 /** Chooses among the installed versions of a plugin as a worker does: the newest that its {@code plugin.version} allows. */
 public final class PluginVersions {
 
-    private static final Pattern RANGE = Pattern.compile("([\\[(])([^,\\])]*),([^,\\])]*)([\\])])");
+    private static final Pattern RANGE = Pattern.compile("[\\[(]([^,\\])]*),([^,\\])]*)[\\])]");
 
     private PluginVersions() {}
 
@@ -23,24 +24,19 @@ public final class PluginVersions {
     private static boolean allows(String pinned, String version) {
         Matcher range = RANGE.matcher(pinned);
         if (range.matches()) {
-            return (range.group(2).isEmpty()
-                            || compare(version, range.group(2))
-                                    > (range.group(1).equals("[") ? -1 : 0))
-                    && (range.group(3).isEmpty()
-                            || compare(version, range.group(3))
-                                    < (range.group(4).equals("]") ? 1 : 0));
+            int toLower = range.group(1).isEmpty() ? 1 : compare(version, range.group(1));
+            int toUpper = range.group(2).isEmpty() ? -1 : compare(version, range.group(2));
+            return (pinned.startsWith("[") ? toLower >= 0 : toLower > 0)
+                    && (pinned.endsWith("]") ? toUpper <= 0 : toUpper < 0);
         }
-        return pinned.isEmpty()
-                || pinned.equals("latest")
-                || pinned.equals(version)
-                || pinned.equals("[" + version + "]");
+        return List.of("", "latest", version, "[" + version + "]").contains(pinned);
     }
 
     private static int compare(String one, String other) {
         try {
-            return Integer.signum(ModuleDescriptor.Version.parse(one).compareTo(ModuleDescriptor.Version.parse(other)));
+            return ModuleDescriptor.Version.parse(one).compareTo(ModuleDescriptor.Version.parse(other));
         } catch (IllegalArgumentException e) {
-            return Integer.signum(one.compareTo(other));
+            return one.compareTo(other);
         }
     }
 }

@@ -4,6 +4,7 @@ import io.effectivelyonce.cli.output.CommandException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** Repeats a query with pauses until it returns a result or a time limit is over. */
@@ -24,9 +25,7 @@ public final class Polling {
 
     public static void pause(Duration time) {
         try {
-            if (time.toMillis() > 0) {
-                Thread.sleep(time.toMillis());
-            }
+            TimeUnit.MILLISECONDS.sleep(time.toMillis());
         } catch (InterruptedException e) {
             throw CommandException.interrupted();
         }

@@ -62,12 +62,8 @@ public record RecordPosition(TopicPartition partition, long offset) {
 
     /** Returns a copy of the record with another value. */
     public static ConsumerRecord<byte[], byte[]> withValue(ConsumerRecord<byte[], byte[]> record, byte[] value) {
-        return of(record)
-                .record(
-                        record.timestamp(),
-                        record.key(),
-                        value,
-                        List.of(record.headers().toArray()));
+        List<Header> headers = List.of(record.headers().toArray());
+        return of(record).record(record.timestamp(), record.key(), value, headers);
     }
 
     @Override

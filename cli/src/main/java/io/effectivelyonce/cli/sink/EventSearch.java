@@ -130,9 +130,7 @@ public final class EventSearch {
 
     private boolean hasKey(ConsumerRecord<byte[], byte[]> record, List<RecordInspector> sinks) {
         return keys.contains(Texts.of(record.key()))
-                || sinks.stream()
-                        .anyMatch(
-                                sink -> sink.key(record).filter(keys::contains).isPresent());
+                || sinks.stream().flatMap(sink -> sink.key(record).stream()).anyMatch(keys::contains);
     }
 
     private boolean hasId(ConsumerRecord<byte[], byte[]> record, List<RecordInspector> sinks) {

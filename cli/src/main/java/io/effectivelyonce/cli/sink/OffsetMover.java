@@ -1,13 +1,15 @@
 package io.effectivelyonce.cli.sink;
 
+import static java.util.stream.Collectors.toMap;
+
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 
 /**
@@ -23,14 +25,9 @@ public final class OffsetMover {
     public static void to(List<RecordPosition> targets, Sink sink) {
         sink.connect().moveOffsets(sink.name(), targets);
         String note = NOTE + Instant.now().getEpochSecond();
+        Function<RecordPosition, OffsetAndMetadata> noted = target -> new OffsetAndMetadata(target.offset(), note);
         try {
-            sink.admin()
-                    .commit(
-                            sink.group(),
-                            targets.stream()
-                                    .collect(Collectors.toMap(
-                                            RecordPosition::partition,
-                                            position -> new OffsetAndMetadata(position.offset(), note))));
+            sink.admin().commit(sink.group(), targets.stream().collect(toMap(RecordPosition::partition, noted)));
         } catch (CommandException e) {
             // The sink must be resumed even without the note. Then status reports it as behind until its next commit.
         }

@@ -17,6 +17,7 @@ import java.util.function.UnaryOperator;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.Configurable;
 import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.header.Header;
 import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.errors.DataException;
 import org.apache.kafka.connect.header.ConnectHeaders;
@@ -93,12 +94,11 @@ final class RecordDecoder {
     private SinkRecord with(ConsumerRecord<byte[], byte[]> raw, SchemaAndValue value) {
         SchemaAndValue key = key(raw);
         ConnectHeaders converted = new ConnectHeaders();
-        raw.headers()
-                .forEach(header -> converted.add(
-                        header.key(),
-                        stage(
-                                "header.converter",
-                                () -> headers.toConnectHeader(raw.topic(), header.key(), header.value()))));
+        for (Header header : raw.headers()) {
+            Supplier<SchemaAndValue> converting =
+                    () -> headers.toConnectHeader(raw.topic(), header.key(), header.value());
+            converted.add(header.key(), stage("header.converter", converting));
+        }
         return new SinkRecord(
                 raw.topic(),
                 raw.partition(),

@@ -217,11 +217,8 @@ final class OutboxCheck {
         Instant time = event.time().orElse(Instant.EPOCH);
         Instant earliest = time.minus(outbox.timeTolerance()).minus(Verification.CLOCK_SKEW);
         if (sourceLags) {
-            countUnknown(
-                    outbox,
-                    event,
-                    absent + ", and the source hasn't caught up",
-                    "effectively-once status " + connector);
+            String remedy = "effectively-once status " + connector;
+            countUnknown(outbox, event, absent + ", and the source hasn't caught up", remedy);
         } else if (search.removals(event.topic()).byCompaction()) {
             tally.add(Grade.UNCHECKABLE, RowOutcome.CANNOT_KNOW, 1);
             tally.leaveOut("rows whose records compaction may have removed");

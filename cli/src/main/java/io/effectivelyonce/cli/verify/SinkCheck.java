@@ -118,13 +118,8 @@ final class SinkCheck {
     /** Extends a partition's range backwards to the older records that the sink has yet to read, or has handled only during the period. */
     private OffsetRange widened(OffsetRange period, OffsetRange whole, SinkEvidence evidence) {
         String topic = whole.partition().topic();
-        if (since.isAfter(Instant.EPOCH)
-                && whole.from() > 0
-                && period.from() <= whole.from()
-                && sink.admin()
-                        .retention(topic)
-                        .filter(each -> each.keepsAllSince(since))
-                        .isEmpty()) {
+        boolean beginsAtRemoval = since.isAfter(Instant.EPOCH) && whole.from() > 0 && period.from() <= whole.from();
+        if (beginsAtRemoval && sink.admin().retention(topic).stream().noneMatch(each -> each.keepsAllSince(since))) {
             tally.fail(
                     "the beginning of the period in " + topic,
                     "Kafka may have removed records of this period from " + topic + "; begin later with --since");
@@ -145,11 +140,8 @@ final class SinkCheck {
     private void lost(OffsetRange gap, String when) {
         String why = "Kafka removed this " + when + ", and no command can repair this";
         String remedy = "effectively-once acknowledge " + sink.name();
-        tally.add(
-                Grade.WRONG,
-                Health.State.LOST,
-                gap.size(),
-                new Example(gap.text(), "", why, RemovedRecords.REMEDY, remedy));
+        Example example = new Example(gap.text(), "", why, RemovedRecords.REMEDY, remedy);
+        tally.add(Grade.WRONG, Health.State.LOST, gap.size(), example);
     }
 
     private void count(RecordEvidence record) {

@@ -37,6 +37,7 @@ final class SqlTable {
     /** A row with its key and its values by column name. A null value stands for SQL's NULL. */
     record TableRow(List<String> key, Map<String, String> values) {}
 
+    private static final String ROW_SECURITY = "SELECT 1 WHERE row_security_active(?::text)";
     private static final String POSTGRES_KEY = """
             SELECT attname FROM pg_index, unnest(indkey::int[]) WITH ORDINALITY AS part (number, place), pg_attribute
             WHERE indrelid = to_regclass(?) AND indisprimary AND attrelid = indrelid AND attnum = number
@@ -65,9 +66,7 @@ final class SqlTable {
         this.name = name;
         this.postgres = name.syntax() == IdentifierSyntax.POSTGRES;
         this.columns = run(connection -> {
-            if (postgres
-                    && Sql.text(connection, "SELECT 1 WHERE row_security_active(?::text)", name.sql())
-                            .isPresent()) {
+            if (postgres && Sql.text(connection, ROW_SECURITY, name.sql()).isPresent()) {
                 throw new CommandException(
                         "row-level security may hide rows of " + name + " from this login; give the role BYPASSRLS");
             }
