@@ -198,13 +198,11 @@ final class SkipCommand extends AbstractRepairCommand {
             boolean last = offsets.skipsRecords(range);
             long from = last ? range.until() - SEARCHED : offsets.start(range);
             List<RecordPosition> unreadable = new ArrayList<>();
-            sink.reader()
-                    .read(
-                            List.of(range.notBefore(from).before(from + SEARCHED)),
-                            batch -> batch.stream()
-                                    .filter(raw -> (last || unreadable.isEmpty())
-                                            && !sink.records().isReadable(raw))
-                                    .forEachOrdered(raw -> unreadable.add(RecordPosition.of(raw))));
+            sink.reader().forEach(List.of(range.notBefore(from).before(from + SEARCHED)), raw -> {
+                if ((last || unreadable.isEmpty()) && !sink.records().isReadable(raw)) {
+                    unreadable.add(RecordPosition.of(raw));
+                }
+            });
             Collections.reverse(unreadable);
             found.addAll(unreadable);
         }

@@ -38,7 +38,7 @@ public final class DeadLetterQueue {
         DeadLetterQueue queue = new DeadLetterQueue(sink.name());
         List<OffsetRange> ranges = ranges(sink);
         ranges.forEach(range -> queue.ends.put(range.partition().toString(), range.until()));
-        sink.reader().read(ranges, batch -> batch.forEach(queued -> queue.add(queued, wanted)));
+        sink.reader().forEach(ranges, queued -> queue.add(queued, wanted));
         return queue;
     }
 

@@ -16,9 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.AuthorizationException;
@@ -75,15 +73,14 @@ public final class DecisionTopic implements AutoCloseable {
         List<OffsetRange> ranges;
         try {
             ranges = sink.reader().ranges(List.of(topic));
-            Consumer<ConsumerRecord<byte[], byte[]>> parse = record -> {
+            sink.reader().forEach(ranges, record -> {
                 found.remove(Texts.of(record.key()));
                 try {
                     DecisionFormat.parse(record, sink.name()).ifPresent(each -> found.put(each.key(), each));
                 } catch (IllegalArgumentException e) {
                     unreadable.add(RecordPosition.of(record));
                 }
-            };
-            sink.reader().read(ranges, batch -> batch.forEach(parse));
+            });
         } catch (AuthorizationException e) {
             return Optional.of(forbidden(topic));
         }

@@ -3,7 +3,6 @@ package io.effectivelyonce.cli.evidence;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.cli.connect.ConfigFiles;
 import io.effectivelyonce.cli.connect.Connector;
-import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.InspectedRecord;
@@ -44,14 +43,12 @@ final class ConfigHistory {
         List<ConsumerRecord<byte[], byte[]>> stored = new ArrayList<>();
         String key = "connector-" + sink.name();
         try {
-            List<OffsetRange> ranges =
-                    sink.reader().ranges(sink.worker().configTopic().stream().toList());
-            sink.reader()
-                    .read(
-                            ranges,
-                            batch -> batch.stream()
-                                    .filter(record -> key.equals(Texts.of(record.key())) && record.value() != null)
-                                    .forEach(stored::add));
+            List<String> topic = sink.worker().configTopic().stream().toList();
+            sink.reader().forEach(sink.reader().ranges(topic), record -> {
+                if (key.equals(Texts.of(record.key())) && record.value() != null) {
+                    stored.add(record);
+                }
+            });
             return of(stored, sink);
         } catch (IOException | CommandException | KafkaException e) {
             return new ConfigHistory();
