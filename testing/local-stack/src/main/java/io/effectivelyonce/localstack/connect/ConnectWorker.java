@@ -26,7 +26,15 @@ public final class ConnectWorker extends JavaServer {
     private static final String MAIN = "org.apache.kafka.connect.cli.ConnectDistributed";
     private static final String EXPORTER = "jmx-exporter";
 
-    /** The default properties of a worker. */
+    /** The plugin scan logs every class that it finds, and each Kafka client logs its whole configuration, its version and its end. */
+    private static final List<String> QUIET_LOGGERS = List.of(
+            "org.apache.kafka.connect.runtime.isolation",
+            "org.apache.kafka.common.config",
+            "org.apache.kafka.common.metrics",
+            "org.apache.kafka.common.telemetry",
+            "org.apache.kafka.common.utils.AppInfoParser");
+
+    /** The default properties of a worker. A test that kills a worker sets shorter sessions, so that the cluster notices it sooner. */
     private static final Map<String, String> DEFAULTS = Map.ofEntries(
             Map.entry("group.id", "connect"),
             Map.entry("key.converter", "org.apache.kafka.connect.json.JsonConverter"),
@@ -42,10 +50,9 @@ public final class ConnectWorker extends JavaServer {
             Map.entry("plugin.discovery", "service_load"),
             Map.entry("config.providers", "env"),
             Map.entry("config.providers.env.class", "org.apache.kafka.common.config.provider.EnvVarConfigProvider"),
-            // so that the cluster detects a killed worker within seconds, and the broker the consumers of its sinks
-            Map.entry("session.timeout.ms", "6000"),
+            Map.entry("session.timeout.ms", WorkerSettings.LONG_TIMEOUT_MS),
             Map.entry("heartbeat.interval.ms", "2000"),
-            Map.entry("consumer.session.timeout.ms", "6000"),
+            Map.entry("consumer.session.timeout.ms", WorkerSettings.LONG_TIMEOUT_MS),
             Map.entry("consumer.heartbeat.interval.ms", "2000"),
             Map.entry("scheduled.rebalance.max.delay.ms", "3000"));
 
@@ -160,8 +167,7 @@ public final class ConnectWorker extends JavaServer {
                 .ifPresent(rules ->
                         options.add("-javaagent:" + layout.jars(EXPORTER).get(0) + "=" + exporter() + ":" + rules));
         options.add("-Dorg.slf4j.simpleLogger.defaultLogLevel=info");
-        // the plugin scan logs every class that it finds
-        options.add("-Dorg.slf4j.simpleLogger.log.org.apache.kafka.connect.runtime.isolation=warn");
+        QUIET_LOGGERS.forEach(logger -> options.add("-Dorg.slf4j.simpleLogger.log." + logger + "=warn"));
         options.add("-Dorg.slf4j.simpleLogger.showDateTime=true");
         options.add("-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS");
         String part = settings.partOr(PART);

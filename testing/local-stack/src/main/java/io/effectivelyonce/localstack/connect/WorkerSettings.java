@@ -19,6 +19,9 @@ import javax.net.ssl.SSLContext;
 
 /** Settings of a Connect worker: its properties, its plugins and its environment. */
 public final class WorkerSettings extends BaseSettings<WorkerSettings> {
+    /** No healthy worker is silent for this long, even on a slow machine. */
+    static final String LONG_TIMEOUT_MS = "30000";
+
     private final Map<String, String> properties = new LinkedHashMap<>();
     private final Set<String> removed = new HashSet<>();
     private final List<PluginSource> plugins = new ArrayList<>();
@@ -29,7 +32,9 @@ public final class WorkerSettings extends BaseSettings<WorkerSettings> {
     private boolean later;
 
     public WorkerSettings() {
-        super("-Xms256m", "-Xmx1g");
+        // Each plugin has its own copy of its libraries. With the default cache the JVM would discard code and compile
+        // it again.
+        super("-Xms256m", "-Xmx1g", "-XX:ReservedCodeCacheSize=128m");
     }
 
     /** Runs another version of the worker, which is a part of local-stack such as {@code worker-3.9}. */
@@ -57,6 +62,24 @@ public final class WorkerSettings extends BaseSettings<WorkerSettings> {
     public WorkerSettings properties(Map<String, String> base) {
         properties.putAll(base);
         return this;
+    }
+
+    /** Puts the worker into a cluster of this name, so that several clusters can share a broker. */
+    public WorkerSettings cluster(String name) {
+        return set("group.id", name)
+                .set("config.storage.topic", name + "-configs")
+                .set("offset.storage.topic", name + "-offsets")
+                .set("status.storage.topic", name + "-status");
+    }
+
+    /**
+     * Replaces the short timeouts of a properties file, for a worker that no test kills. The worker then keeps its tasks and its
+     * transactions if the machine stalls for a moment.
+     */
+    public WorkerSettings longTimeouts() {
+        return set("session.timeout.ms", LONG_TIMEOUT_MS)
+                .set("consumer.session.timeout.ms", LONG_TIMEOUT_MS)
+                .set("producer.transaction.timeout.ms", LONG_TIMEOUT_MS);
     }
 
     /** Removes properties, including those that the stack sets by default. */

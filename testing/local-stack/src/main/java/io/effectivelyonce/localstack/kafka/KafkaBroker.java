@@ -37,7 +37,7 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 /** A Kafka broker that is its own KRaft controller. Topics are not created automatically. */
 public final class KafkaBroker extends JavaServer {
     private static final String PART = "broker";
-    private static final Duration FORMAT = Duration.ofSeconds(60);
+    private static final Duration FORMAT = Duration.ofMinutes(5);
     private static final Duration LEADERS = Duration.ofMinutes(2);
     private static final int PROBE_MS = 5_000;
 
@@ -168,6 +168,11 @@ public final class KafkaBroker extends JavaServer {
         properties.put("auto.create.topics.enable", "false");
         // a controller without followers need not write records twice a second to show that it is active
         properties.put("metadata.max.idle.interval.ms", "0");
+        // Idle threads wake up several times a second, and the broker and the controller each have these pools.
+        properties.put("num.io.threads", "3");
+        properties.put("num.network.threads", "2");
+        // The log cleaner allocates its buffer at the start, by default 128 MB.
+        properties.put("log.cleaner.dedupe.buffer.size", Integer.toString(8 << 20));
         properties.putAll(brokerSettings.settings());
         properties.put("log.dirs", data.toString());
         properties.put("listeners", "PLAINTEXT://127.0.0.1:" + port + ",CONTROLLER://127.0.0.1:" + controllerPort);

@@ -55,6 +55,8 @@ class ConnectWorkerIT {
                 .postgres()
                 .kafka()
                 .connect(worker -> worker.properties(properties)
+                        // After the kill the new process waits until the session of the old one has ended.
+                        .set("session.timeout.ms", 6000)
                         .plugin("debezium-postgres")
                         .env("TABLES", "public.orders"))
                 .start();
