@@ -1,5 +1,6 @@
 package io.effectivelyonce.endtoend;
 
+import io.effectivelyonce.localstack.server.JavaServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,11 +14,27 @@ final class KafkaScripts {
             "kafka-console-producer.sh", "ConsoleProducer",
             "kafka-console-consumer.sh", "consumer.ConsoleConsumer");
 
+    /**
+     * The first run of a tool writes an archive of its classes, with which later runs start faster. The archive gets its
+     * name only when it is complete, because another run may begin meanwhile.
+     */
     private static final String SCRIPT = """
             #!/bin/sh
-            exec %s -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dorg.slf4j.simpleLogger.defaultLogLevel=warn \\
-              -cp %s org.apache.kafka.tools.%s "$@"
+            archive=%s
+            if [ -f "$archive" ]; then classes=-XX:SharedArchiveFile=$archive; else classes=%s; fi
+            %s -XX:+UseSerialGC -XX:TieredStopAtLevel=1 "$classes" -Xlog:disable -Dorg.slf4j.simpleLogger.defaultLogLevel=warn \\
+                -cp %s org.apache.kafka.tools.%s "$@"
+            status=$?
+            if [ -f "$archive.$$" ]; then mv -f "$archive.$$" "$archive"; fi
+            exit $status
             """;
+
+    /** A JVM that runs without the JDK's own archive refuses to write one. {@link JavaServer} gives the reason for the version. */
+    private static final String WRITE_ARCHIVE =
+            System.getProperty("java.vm.info").contains("sharing")
+                            && Runtime.version().feature() < JavaServer.NO_ARCHIVE_FROM_JDK
+                    ? "-XX:ArchiveClassesAtExit=$archive.$$"
+                    : "-Xshare:auto";
 
     private KafkaScripts() {}
 
@@ -28,8 +45,12 @@ final class KafkaScripts {
                 quoted(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         String jars = quoted(checkout.root().resolve("testing/local-stack/parts/broker/target/lib") + "/*");
         for (Map.Entry<String, String> tool : CLASSES.entrySet()) {
-            Path script =
-                    Files.writeString(folder.resolve(tool.getKey()), SCRIPT.formatted(java, jars, tool.getValue()));
+            // An archive from an earlier build may not match the jars.
+            Path archive = folder.toAbsolutePath().resolve(tool.getKey() + ".jsa");
+            Files.deleteIfExists(archive);
+            Path script = Files.writeString(
+                    folder.resolve(tool.getKey()),
+                    SCRIPT.formatted(quoted(archive.toString()), WRITE_ARCHIVE, java, jars, tool.getValue()));
             Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwxr-xr-x"));
         }
     }
