@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -20,6 +21,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.awaitility.core.ConditionFactory;
 
 /** Reads the records of a topic as bytes. */
 final class RawTopic {
@@ -44,7 +46,7 @@ final class RawTopic {
         try (KafkaConsumer<byte[], byte[]> consumer = consumer()) {
             consumer.assign(partitions(consumer));
             List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
-            await().pollInSameThread().atMost(LIMIT).until(() -> {
+            polling().until(() -> {
                 consumer.poll(POLL).forEach(records::add);
                 return enough.test(records);
             });
@@ -59,7 +61,7 @@ final class RawTopic {
             consumer.assign(partitions);
             Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
             List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
-            await().pollInSameThread().atMost(LIMIT).until(() -> {
+            polling().until(() -> {
                 consumer.poll(POLL).forEach(records::add);
                 return partitions.stream().allMatch(each -> consumer.position(each) >= ends.get(each));
             });
@@ -67,12 +69,23 @@ final class RawTopic {
         }
     }
 
+    /** A poll of the consumer waits for records itself, so it needs no pause. */
+    private static ConditionFactory polling() {
+        return await().pollInSameThread().atMost(LIMIT).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(1));
+    }
+
     private KafkaConsumer<byte[], byte[]> consumer() {
         return new KafkaConsumer<>(
                 Map.of(
-                        ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers,
-                        ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed",
-                        ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest"),
+                        ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG,
+                        bootstrapServers,
+                        ConsumerConfig.ISOLATION_LEVEL_CONFIG,
+                        "read_committed",
+                        ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
+                        "earliest",
+                        // Closing the consumer waits for its last fetch, by default for half a second.
+                        ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG,
+                        50),
                 new ByteArrayDeserializer(),
                 new ByteArrayDeserializer());
     }
@@ -80,7 +93,7 @@ final class RawTopic {
     /** The partitions of the topic. Waits until it exists. */
     private List<TopicPartition> partitions(KafkaConsumer<byte[], byte[]> consumer) {
         List<TopicPartition> partitions = new ArrayList<>();
-        await().pollInSameThread().atMost(LIMIT).until(() -> {
+        await().pollInSameThread().atMost(LIMIT).pollDelay(Duration.ZERO).until(() -> {
             consumer.partitionsFor(name).forEach(each -> partitions.add(new TopicPartition(name, each.partition())));
             return !partitions.isEmpty();
         });
@@ -93,23 +106,26 @@ final class RawTopic {
      * for each request.
      */
     void awaitReadBy(String sink) {
-        List<ConsumerRecord<byte[], byte[]>> records = records();
-        assertThat(records).isNotEmpty();
+        Map<TopicPartition, Long> ends = new HashMap<>();
+        records().forEach(record -> ends.put(new TopicPartition(name, record.partition()), record.offset() + 1));
+        assertThat(ends).as("partitions of %s with records", name).isNotEmpty();
         try (Admin admin = Admin.create(Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers))) {
-            await().atMost(LIMIT).untilAsserted(() -> {
-                Map<TopicPartition, OffsetAndMetadata> committed = admin.listConsumerGroupOffsets("connect-" + sink)
-                        .partitionsToOffsetAndMetadata()
-                        .get();
-                assertThat(records)
-                        .as("records of %s that %s has read", name, sink)
-                        .allMatch(
-                                record -> isBelow(record, committed.get(new TopicPartition(name, record.partition()))));
-            });
+            await(sink + " reads " + name + " up to " + ends)
+                    .atMost(LIMIT)
+                    .pollDelay(Duration.ZERO)
+                    .until(() -> {
+                        Map<TopicPartition, OffsetAndMetadata> committed = admin.listConsumerGroupOffsets(
+                                        "connect-" + sink)
+                                .partitionsToOffsetAndMetadata()
+                                .get();
+                        return ends.entrySet().stream()
+                                .allMatch(end -> hasReached(committed.get(end.getKey()), end.getValue()));
+                    });
         }
     }
 
-    private static boolean isBelow(ConsumerRecord<?, ?> record, OffsetAndMetadata committed) {
-        return committed != null && record.offset() < committed.offset();
+    private static boolean hasReached(OffsetAndMetadata committed, long end) {
+        return committed != null && committed.offset() >= end;
     }
 
     /** The parts of records in JSON with schemas, without those that differ by source: the schema's name and Debezium's context. */
