@@ -12,10 +12,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** A short run of the demo. */
 @Order(3)
 @Execution(ExecutionMode.CONCURRENT)
+@ResourceLock("FaultRun")
 @Tag("slow")
 class DemoScenarioIT {
     private static final int ORDERS = 150;

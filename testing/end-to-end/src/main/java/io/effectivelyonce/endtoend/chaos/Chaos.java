@@ -118,7 +118,8 @@ public final class Chaos implements Callable<Integer> {
                 Path servers = folder.resolve("round-" + (first + i));
                 log.tell("Logs in " + servers.resolve("logs"));
                 List<Schedule.Step> steps = new Schedule(first + i).steps(number());
-                Round.Result result = new Round(checkout, servers, first + i, steps, limit()).run(source, log);
+                Round.Result result =
+                        new Round(checkout, servers, first + i, steps, limit()).run(source, Round.FULL_LOAD, log);
                 results.add(result);
                 screen.println();
                 ChaosReport.of(result).forEach(log::tell);

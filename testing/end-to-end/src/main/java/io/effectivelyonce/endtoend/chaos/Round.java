@@ -18,6 +18,9 @@ import java.util.TreeMap;
 
 /** One run on separate servers, with the faults of one seed and the audit. */
 final class Round {
+    /** The time from one action of the shop to the next that keeps every task busy enough for any fault to have an effect. */
+    static final Duration FULL_LOAD = Duration.ofMillis(40);
+
     /** A fault may have no effect, for instance right after another one, and then proves nothing. So it is tried again. */
     private static final int TRIES = 3;
 
@@ -57,11 +60,12 @@ final class Round {
         }
     }
 
-    Result run(OutboxSource source, RunLog log) throws SQLException, IOException {
+    /** Runs the round, with {@code pause} from one action of the shop to the next. */
+    Result run(OutboxSource source, Duration pause, RunLog log) throws SQLException, IOException {
         long began = System.nanoTime();
         log.tell("Seed " + seed + ": starting two PostgreSQL servers, Kafka, Elasticsearch and two workers");
         try (Environment environment = Environment.ofFaultRun(checkout, folder, source);
-                ShopRun run = ShopRun.ofFaultRun(environment, new Random(seed))) {
+                ShopRun run = ShopRun.ofFaultRun(environment, new Random(seed), pause)) {
             environment.awaitFlow();
             VerifyAlarms verify = new VerifyAlarms(environment, log);
             strikeAll(run, source, verify, log);

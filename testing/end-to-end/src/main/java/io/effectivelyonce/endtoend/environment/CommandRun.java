@@ -23,6 +23,10 @@ public record CommandRun(String line, int exitCode, String output) {
                         .root()
                         .resolve("cli/target/unpacked/unpacked/bin/effectively-once")
                         .toString());
+        // Linux shares the processors between sessions first, and each server has its own. Without one, the command
+        // would take many
+        // times as long on a busy machine.
+        command.add(0, "setsid");
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().putAll(worker.commandEnvironment());
         builder.environment().put("JAVA_OPTS", "-Xmx256m -XX:TieredStopAtLevel=1");

@@ -71,6 +71,9 @@ final class FaultRunServers {
     /**
      * Configures a worker like the shipped ones, but a lost group member is noticed after three seconds, and its tasks are reassigned
      * almost at once. The transaction timeout is long, because a killed broker returns only after its own session of nine seconds.
+     *
+     * <p>On a slow machine the session of a healthy member may end too. That is the fault "worker frozen beyond its session", under which
+     * every guarantee must hold, so no result depends on it.
      */
     private static void equip(WorkerSettings worker, Checkout checkout, MailProvider mail) {
         Pipeline.equip(worker, checkout, mail);

@@ -28,7 +28,6 @@ import java.util.concurrent.TimeUnit;
  * When a fault returns, all servers are running and all connectors are registered, but they may not have recovered yet.
  */
 public final class ShopRun implements AutoCloseable {
-    private static final Duration PAUSE = Duration.ofMillis(40);
     /** The demo places its orders over about this time, whatever their number, so that the faults have time to strike. */
     private static final Duration DEMO = Duration.ofSeconds(45);
     /** The longest time between two actions. With few orders, the demo is therefore shorter. */
@@ -66,9 +65,9 @@ public final class ShopRun implements AutoCloseable {
                 orders - 1);
     }
 
-    /** Places orders until the load is closed. */
-    public static ShopRun ofFaultRun(Environment environment, Random random) {
-        return new ShopRun(environment, WorkloadGenerator.withSeasons(random), PAUSE, Long.MAX_VALUE);
+    /** Places orders until the load is closed, with this time from one action of the shop to the next. */
+    public static ShopRun ofFaultRun(Environment environment, Random random, Duration pause) {
+        return new ShopRun(environment, WorkloadGenerator.withSeasons(random), pause, Long.MAX_VALUE);
     }
 
     /** The servers and connectors. */

@@ -15,26 +15,36 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** Short runs of {@code bin/chaos} with chosen faults. Each has its own servers, and takes all of a small machine. */
+/** Short runs of {@code bin/chaos} with chosen faults. Each has its own servers. */
+@Order(1) // It takes the longest, so it begins first.
+@Execution(ExecutionMode.CONCURRENT)
+@ResourceLock("FaultRun") // A small machine has room for only one such run at a time.
 class ChaosIT {
     private static final long SEED = Long.getLong("seed", 22);
 
     /** Every fault is to happen, however long they take. */
     private static final Duration LIMIT = Duration.ofHours(1);
 
+    /** Offsets are committed once a second, so each kill still happens while several events are uncommitted. */
+    private static final Duration LIGHT_LOAD = Duration.ofMillis(125);
+
     /** With the polled outbox, so that all five plugins take part. */
     @Test
     void whenAWorkerAndTheBrokerAreKilledNothingIsLostDoubledOrWrong() throws SQLException, IOException {
-        assertHolds(OutboxSource.POLLING, "worker killed", "broker killed", "operator replays");
+        assertHolds(OutboxSource.POLLING, LIGHT_LOAD, "worker killed", "broker killed", "operator replays");
     }
 
     @Test
     @Tag("slow")
     void whenTheShopsDatabaseFailsOverNewRowsUnderOldKeysArePublished() throws SQLException, IOException {
-        assertHolds(OutboxSource.POLLING, "shop database fails over and gives out keys again");
+        assertHolds(OutboxSource.POLLING, Round.FULL_LOAD, "shop database fails over and gives out keys again");
     }
 
     @Test
@@ -42,6 +52,7 @@ class ChaosIT {
     void anOperatorWhoFollowsTheCommandsLosesAndDoublesNothing() throws SQLException, IOException {
         assertHolds(
                 OutboxSource.DEBEZIUM,
+                Round.FULL_LOAD,
                 "operator skips an order and reapplies it",
                 "operator re-drives a rejected order",
                 "operator decides unknown requests",
@@ -56,6 +67,7 @@ class ChaosIT {
     void underTheHardestFaultsNothingIsLostDoubledOrWrong() throws SQLException, IOException {
         assertHolds(
                 OutboxSource.DEBEZIUM,
+                Round.FULL_LOAD,
                 "offsets reset to the beginning",
                 "table of the sink renamed",
                 "business database fails over and loses commits",
@@ -68,7 +80,8 @@ class ChaosIT {
                 "answers of the mail provider lost");
     }
 
-    private static void assertHolds(OutboxSource source, String... kinds) throws SQLException, IOException {
+    private static void assertHolds(OutboxSource source, Duration pause, String... kinds)
+            throws SQLException, IOException {
         Checkout checkout = Checkout.find();
         Path folder = Folder.emptied(
                 checkout.target().resolve("tests/chaos-" + source.name().toLowerCase(Locale.ROOT)));
@@ -77,7 +90,7 @@ class ChaosIT {
         PrintStream screen = System.out;
         Round.Result round;
         try (RunLog log = new RunLog(screen, folder)) {
-            round = new Round(checkout, folder.resolve("round"), SEED, steps, LIMIT).run(source, log);
+            round = new Round(checkout, folder.resolve("round"), SEED, steps, LIMIT).run(source, pause, log);
         }
 
         assertThat(round.result().report().violations()).isEmpty();
