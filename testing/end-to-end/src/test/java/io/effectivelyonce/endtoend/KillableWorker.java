@@ -8,10 +8,13 @@ import io.effectivelyonce.localstack.connect.WorkerSettings;
 record KillableWorker(ConnectWorker worker, MailProvider mail) {
     static void configure(WorkerSettings worker, Checkout checkout, MailProvider mail) {
         worker.properties(checkout.configs().resolve("worker.properties"))
-                .set("group.id", "killable")
-                .set("config.storage.topic", "killable-configs")
-                .set("offset.storage.topic", "killable-offsets")
-                .set("status.storage.topic", "killable-status")
+                .cluster("killable")
+                // Only the sessions stay short, because the restarted worker waits for their end. A session that ends
+                // early restarts the tasks,
+                // which changes no effect. A transaction that ends early would fail the source.
+                .longTimeouts()
+                .set("session.timeout.ms", "6000")
+                .set("consumer.session.timeout.ms", "6000")
                 // Tests wait for the tasks after a restart, and for committed offsets.
                 .set("scheduled.rebalance.max.delay.ms", "0")
                 .set("offset.flush.interval.ms", "2000")

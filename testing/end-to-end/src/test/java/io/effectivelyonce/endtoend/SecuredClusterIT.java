@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,6 +40,16 @@ class SecuredClusterIT {
     SecuredClusterIT(Pipeline pipeline, SecuredWorker secured) {
         this.pipeline = pipeline;
         this.secured = secured;
+    }
+
+    @BeforeAll
+    static void startWorker(SecuredWorker secured) {
+        secured.worker().start();
+    }
+
+    @AfterAll
+    static void stopWorker(SecuredWorker secured) {
+        secured.worker().stop();
     }
 
     @BeforeEach

@@ -18,8 +18,8 @@ import javax.net.ssl.SSLContext;
  * A worker with worker.properties and worker-secured.properties, combined as an operator would, but with another folder for {@code
  * /etc/kafka-connect}. Its plugin path contains two versions of the JDBC sink.
  *
- * @param worker  the worker
- * @param second  another worker of its cluster, for tests that start and stop it
+ * @param worker  the worker, which each test class starts and stops
+ * @param second  another worker of its cluster
  * @param etc     its folder of secrets and certificates
  * @param trust   trusts the worker's certificate
  */
@@ -53,17 +53,13 @@ record SecuredWorker(ConnectWorker worker, ConnectWorker second, Path etc, SSLCo
             worker.part("worker-secured")
                     .properties(properties("worker.properties"))
                     .properties(properties("worker-secured.properties"))
-                    .set("group.id", "secured")
-                    .set("config.storage.topic", "secured-configs")
-                    .set("offset.storage.topic", "secured-offsets")
-                    .set("status.storage.topic", "secured-status")
-                    // no test kills them, and the cluster must not rebalance if the machine stalls for a moment
-                    .set("session.timeout.ms", "30000")
-                    .set("consumer.session.timeout.ms", "30000")
+                    .cluster("secured")
+                    .longTimeouts()
                     .andJvm("-Djava.security.auth.login.config=" + etc.resolve("rest-jaas.conf"))
                     .plugin(checkout.bundle())
                     .plugin(older)
-                    .secured(trust, USER, PASSWORD);
+                    .secured(trust, USER, PASSWORD)
+                    .later();
         }
 
         SecuredWorker started(ConnectWorker worker, ConnectWorker second) {

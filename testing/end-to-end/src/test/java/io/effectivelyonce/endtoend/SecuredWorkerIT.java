@@ -24,7 +24,9 @@ import java.util.UUID;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -55,6 +57,16 @@ class SecuredWorkerIT {
     SecuredWorkerIT(Pipeline pipeline, SecuredWorker secured) {
         this.pipeline = pipeline;
         this.secured = secured;
+    }
+
+    @BeforeAll
+    static void startWorker(SecuredWorker secured) {
+        secured.worker().start();
+    }
+
+    @AfterAll
+    static void stopWorker(SecuredWorker secured) {
+        secured.worker().stop();
     }
 
     @BeforeEach

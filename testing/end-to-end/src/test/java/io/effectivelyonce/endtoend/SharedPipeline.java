@@ -16,7 +16,8 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
  * One pipeline for all test classes that don't stop its servers. Each class uses its own topics and connectors. Its worker also has the
- * Avro converter. There are three more Connect clusters: a {@link SecuredWorker}, a {@link SpareCluster} and a {@link KillableWorker}.
+ * Avro converter. Four more Connect clusters use the same broker, and run only while a test needs them: a {@link SecuredWorker}, a
+ * {@link SpareCluster}, a {@link KillableWorker} and a {@link StockWorker}.
  */
 final class SharedPipeline implements ParameterResolver {
     @Override
@@ -25,7 +26,8 @@ final class SharedPipeline implements ParameterResolver {
         return type == Pipeline.class
                 || type == SecuredWorker.class
                 || type == SpareCluster.class
-                || type == KillableWorker.class;
+                || type == KillableWorker.class
+                || type == StockWorker.class;
     }
 
     @Override
@@ -40,6 +42,9 @@ final class SharedPipeline implements ParameterResolver {
         if (type == KillableWorker.class) {
             return started.killable;
         }
+        if (type == StockWorker.class) {
+            return started.stock;
+        }
         return type == SpareCluster.class ? started.spare : started.pipeline;
     }
 
@@ -48,6 +53,7 @@ final class SharedPipeline implements ParameterResolver {
         private final SecuredWorker secured;
         private final SpareCluster spare;
         private final KillableWorker killable;
+        private final StockWorker stock;
 
         Started() {
             Checkout checkout = Checkout.find();
@@ -67,21 +73,18 @@ final class SharedPipeline implements ParameterResolver {
                                 .plugin(brokenSinks)
                                 // commits more often than in production, because tests wait for committed offsets
                                 .set("offset.flush.interval.ms", 500)
-                                // no test kills it, and it must keep its tasks if the machine stalls for a moment
-                                .set("session.timeout.ms", 30_000)
-                                .set("consumer.session.timeout.ms", 30_000),
+                                .longTimeouts(),
                         plan -> {
-                            plan.connect(setup::applyTo).connect(worker -> {
-                                setup.applyTo(worker);
-                                worker.later();
-                            });
+                            plan.connect(setup::applyTo).connect(setup::applyTo);
                             plan.connect(worker -> KillableWorker.configure(worker, checkout, mail));
+                            plan.connect(worker -> StockWorker.configure(worker, checkout));
                             spares.applyTo(plan);
                         });
                 List<ConnectWorker> workers = pipeline.stack().workers();
                 secured = setup.started(workers.get(1), workers.get(2));
                 killable = new KillableWorker(workers.get(3), mail);
-                spare = spares.started(workers.subList(4, workers.size()));
+                stock = new StockWorker(workers.get(4));
+                spare = spares.started(workers.subList(5, workers.size()));
             } catch (SQLException | IOException | GeneralSecurityException e) {
                 throw new IllegalStateException("The shared pipeline did not start", e);
             }

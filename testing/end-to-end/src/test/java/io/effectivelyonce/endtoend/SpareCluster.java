@@ -41,17 +41,13 @@ record SpareCluster(List<Member> members) {
         void applyTo(LocalStackBuilder plan) {
             for (Path plugin : plugins) {
                 plan.connect(worker -> worker.properties(checkout.configs().resolve("worker.properties"))
-                        .set("group.id", "spare")
-                        .set("config.storage.topic", "spare-configs")
-                        .set("offset.storage.topic", "spare-offsets")
-                        .set("status.storage.topic", "spare-status")
+                        .cluster("spare")
+                        .longTimeouts()
                         // the new consumer protocol doesn't allow these options, as
                         // docs/reference/deployment.md says
                         .without("consumer.session.timeout.ms", "consumer.heartbeat.interval.ms")
                         .set("scheduled.rebalance.max.delay.ms", "0")
                         .set("offset.flush.interval.ms", "500")
-                        // no test kills them, and the cluster must not rebalance if the machine stalls for a moment
-                        .set("session.timeout.ms", "30000")
                         .plugin(plugin)
                         .later());
             }

@@ -8,6 +8,7 @@ import io.effectivelyonce.endtoend.environment.MailProvider;
 import io.effectivelyonce.endtoend.environment.Pipeline;
 import io.effectivelyonce.localstack.LocalStack;
 import io.effectivelyonce.localstack.Prerequisites;
+import io.effectivelyonce.localstack.connect.ConnectWorker;
 import io.effectivelyonce.localstack.database.Database;
 import io.effectivelyonce.localstack.mysql.MySqlVersion;
 import io.effectivelyonce.localstack.postgres.PostgresServer;
@@ -29,8 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Runs the commands of the quickstart and of the guides to HTTP, MySQL and migrating unchanged, and the
@@ -43,14 +42,6 @@ class StartPageIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final Pattern BLOCK = Pattern.compile("```(\\w+)\n(.*?)```", Pattern.DOTALL);
 
-    /** The settings of connect-distributed.properties, except for addresses and for the names and sizes of topics. */
-    private static final Map<String, String> STOCK_WORKER = Map.of(
-            "key.converter", "org.apache.kafka.connect.json.JsonConverter",
-            "value.converter", "org.apache.kafka.connect.json.JsonConverter",
-            "key.converter.schemas.enable", "true",
-            "value.converter.schemas.enable", "true",
-            "offset.flush.interval.ms", "10000");
-
     private static final Checkout CHECKOUT = Checkout.find();
 
     @TempDir
@@ -58,38 +49,59 @@ class StartPageIT {
 
     private static LocalStack stack;
     private static String elasticsearch;
+    private static String kafka;
+    private static ConnectWorker worker;
 
     private record Block(String language, String text) {}
 
     @BeforeAll
-    static void startStockWorker(Pipeline shared) throws IOException, InterruptedException {
+    static void startStockWorker(Pipeline shared, StockWorker stock) throws IOException, InterruptedException {
         elasticsearch = shared.stack().elasticsearch().url();
+        kafka = shared.stack().kafka().bootstrapServers();
         CommandLineTools.require("psql", "curl", "jq");
         Prerequisites.require(MySqlVersion.MARIADB.isAvailable(), MySqlVersion.MARIADB.missing());
         stack = LocalStack.in(folder.resolve("stack"))
                 .postgres()
                 .mysql(MySqlVersion.MARIADB)
-                .kafka()
-                .connect(worker -> worker.properties(STOCK_WORKER)
-                        .plugin("debezium-postgres")
-                        .plugin(CHECKOUT.bundle()))
                 .start();
+        worker = stock.worker();
+        worker.start();
     }
 
     @AfterAll
     static void cleanUp() {
-        if (stack != null) {
-            stack.close();
+        try (LocalStack databases = stack) {
+            if (worker != null) {
+                worker.stop();
+            }
         }
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "docs/getting-started/quickstart.md, Build the pipeline",
-        "docs/guides/migrating.md, Try a migrated configuration"
-    })
-    void theReaderSeesTheRowThatThePagePrints(String page, String heading) throws Exception {
-        List<Block> blocks = blocks(page, heading);
+    /** The last commands print the same before the replay as after it, so they run only when both sinks have read every record. */
+    @Test
+    void theQuickstartLeavesOneInvoiceAndTheNewestDocumentAfterItsReplay() throws Exception {
+        List<Block> blocks = blocks("docs/getting-started/quickstart.md", "Build the pipeline");
+        int last = blocks.size() - 2;
+        follow(blocks.subList(0, last));
+
+        RawTopic orders = new RawTopic(kafka, "quickstart-orders");
+        assertThat(orders.records()).hasSize(4);
+        // The page has deleted the offsets of this sink, so it can reach the end again only by reading everything.
+        assertThat(blocks.get(last - 1).text()).contains("-X DELETE $CONNECT/connectors/invoices/offsets");
+        orders.awaitReadBy("invoices");
+        orders.awaitReadBy("order-search");
+
+        assertThat(typed(blocks.get(last).text()))
+                .isEqualToIgnoringWhitespace(blocks.get(last + 1).text());
+    }
+
+    @Test
+    void aMigratedConfigurationWritesTheRowThatThePagePrints() throws Exception {
+        follow(blocks("docs/guides/migrating.md", "Try a migrated configuration"));
+    }
+
+    /** Types each block of commands. One that is followed by its output is repeated until it prints that output. */
+    private static void follow(List<Block> blocks) throws IOException, InterruptedException {
         assertThat(blocks).extracting(Block::language).contains("text");
 
         for (int at = 0; at < blocks.size(); at++) {
@@ -110,21 +122,23 @@ class StartPageIT {
                 .matcher(Files.readString(CHECKOUT.root().resolve("README.md")));
         assertThat(event.find()).isTrue();
         typed("psql -c 'create table payments (order_id text, amount numeric)'\n"
-                + "kafka-topics.sh --bootstrap-server $KAFKA --create --topic payments\n"
+                + "kafka-topics.sh --bootstrap-server $KAFKA --create --topic readme-payments\n"
                 + "printf '%s\\n' '" + event.group(1) + "' '" + event.group(1) + "' |"
-                + " kafka-console-producer.sh --bootstrap-server $KAFKA --topic payments");
+                + " kafka-console-producer.sh --bootstrap-server $KAFKA --topic readme-payments");
         String config = blocks("README.md", "").stream()
                 .filter(block -> block.language().equals("json"))
                 .findFirst()
                 .orElseThrow()
                 .text()
+                // Another page has a topic of the same name, and its test uses the same broker.
+                .replace("\"topics\": \"payments\"", "\"topics\": \"readme-payments\"")
                 .replace("postgres:5432/shop", "$POSTGRES/$PGDATABASE")
                 .replace("\"connect\"", "\"$PGUSER\"")
                 .replace("\"secret\"", "\"$PGPASSWORD\"");
 
         typed("curl -f -H 'Content-Type: application/json' --data @- $CONNECT/connectors <<END\n" + config + "END\n");
 
-        new RawTopic(stack.kafka().bootstrapServers(), "payments").awaitReadBy("payments");
+        new RawTopic(kafka, "readme-payments").awaitReadBy("payments");
         assertThat(typed("psql -At -c 'select * from payments'")).isEqualTo("order-1|42.50\n");
     }
 
@@ -206,11 +220,11 @@ class StartPageIT {
         bash.environment()
                 .putAll(Map.of(
                         "CONNECT",
-                        stack.connect().url(),
+                        worker.url(),
                         "ELASTICSEARCH_URL",
                         elasticsearch,
                         "KAFKA",
-                        stack.kafka().bootstrapServers(),
+                        kafka,
                         "POSTGRES",
                         postgres.host() + ":" + postgres.port(),
                         "PGHOST",
