@@ -67,7 +67,7 @@ done
 psql -Xq ledger --set ON_ERROR_STOP=1 -c 'set client_min_messages = warning' --file connectors/ledger.sql
 
 rm -f $log
-java -XX:TieredStopAtLevel=1 -jar target/spring-orders.jar --server.address=127.0.0.1 --server.port=0 >$log 2>&1 &
+java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -jar target/spring-orders.jar --server.address=127.0.0.1 --server.port=0 >$log 2>&1 &
 application=$!
 
 topic() { kafka-topics.sh --bootstrap-server "$KAFKA" --create --if-not-exists --topic "$@" >/dev/null; }

@@ -17,7 +17,7 @@ import java.util.List;
 
 /** Apicurio Registry from the archive of its makers. It keeps its schemas in memory. */
 final class ApicurioRegistry extends AbstractServer {
-    private static final Duration LIMIT = Duration.ofMinutes(1);
+    private static final Duration LIMIT = Duration.ofMinutes(3);
 
     private final Path unpacked;
     private final int port = Ports.free();

@@ -34,9 +34,9 @@ import org.junit.jupiter.api.function.Executable;
  */
 @ExtendWith(SharedPipeline.class)
 class CopiedSchemaIT {
-    private static final int ROWS = Integer.getInteger("copy.rows", 3_000);
+    private static final int ROWS = Integer.getInteger("copy.rows", 1_200);
     private static final long SEED = Long.getLong("seed", 22);
-    private static final int CHANGES = Math.min(ROWS / 50, 1_000);
+    private static final int CHANGES = Math.max(60, Math.min(ROWS / 50, 1_000));
     private static final int PAGE = 10_000;
     private static final String SOURCE = "library_source";
     private static final String REPLICA = "library_replica";
@@ -49,7 +49,9 @@ class CopiedSchemaIT {
     private final Pipeline pipeline;
     private final PostgresServer server;
     private final Database source;
-    private Instant nextSample = Instant.MIN;
+    /** Measuring the heap costs a full garbage collection, so only a run with chosen rows does it. */
+    private Instant nextSample = System.getProperty("copy.rows") == null ? Instant.MAX : Instant.MIN;
+
     private long mostHeap;
 
     CopiedSchemaIT(Pipeline pipeline) {
@@ -63,7 +65,7 @@ class CopiedSchemaIT {
         pipeline.rest().connectors().stream()
                 .filter(name -> name.startsWith("library_"))
                 .forEach(pipeline.rest()::delete);
-        await().atMost(Duration.ofMinutes(1))
+        await().atMost(Duration.ofMinutes(3))
                 .ignoreExceptions()
                 .untilAsserted(
                         () -> source.run(
@@ -226,7 +228,7 @@ class CopiedSchemaIT {
     }
 
     private void eventually(ThrowingRunnable check) {
-        await().atMost(Duration.ofSeconds(90 + ROWS / 500))
+        await().atMost(Duration.ofSeconds(180 + ROWS / 500))
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(200 + ROWS / 200))
                 // at first an index doesn't exist

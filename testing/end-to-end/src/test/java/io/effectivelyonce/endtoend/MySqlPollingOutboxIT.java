@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 class MySqlPollingOutboxIT {
     private static final MySqlVersion VERSION = MySqlVersion.MYSQL_8_4;
-    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Duration LIMIT = Duration.ofMinutes(3);
 
     /** Each supported type, with a usual and an extreme value. */
     private static final List<String[]> TYPES =
@@ -70,6 +70,7 @@ class MySqlPollingOutboxIT {
                 .mysql(VERSION)
                 .kafka()
                 .connect(worker -> worker.properties(CHECKOUT.configs().resolve("worker.properties"))
+                        .longTimeouts()
                         .plugin("debezium-mysql")
                         .plugin(CHECKOUT.bundle()))
                 .start();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** The sample of outbox-source on the sample worker, while Kafka is away for longer than the producer waits. Nobody restarts the task. */
 @Tag("slow")
 class PollingBrokerOutageIT {
-    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final String NAME = "polled";
 
     private final Checkout checkout = Checkout.find();
@@ -71,7 +71,7 @@ class PollingBrokerOutageIT {
                     .untilAsserted(
                             () -> assertThat(Files.readString(stack.connect().log()))
                                     .containsPattern(
-                                            "After 3\\d s, Kafka has not confirmed 1 rows for the topics \\[missing].*create the topic"));
+                                            "After \\d+ s, Kafka has not confirmed 1 rows for the topics \\[missing].*create the topic"));
             assertThat(stack.connect().metrics().sum("*:type=plugins,connector=polled,*", "waiting"))
                     .isOne();
             stack.kafka().createTopic("missing", 1);

@@ -346,7 +346,7 @@ class PollingOutboxIT {
 
     @Test
     @Tag("slow")
-    void theSampleForDebeziumFailsWithinAMinuteAndNamesAMissingPartition() throws Exception {
+    void theSampleForDebeziumFailsAfter25SecondsAndNamesAMissingPartition() throws Exception {
         createOutbox("missing_partition");
         shop.run("alter table outbox_event add part int default 11", block(TO_DEBEZIUM, "sql"));
         insert("o", "Paid");
@@ -354,12 +354,12 @@ class PollingOutboxIT {
         config.put(TRANSFORM + "table.fields.additional.placement", "part:partition");
         register("misplaced", config);
 
-        await().atMost(Duration.ofMinutes(1))
+        await().atMost(LIMIT)
                 .untilAsserted(() -> assertThat(pipeline.rest()
                                 .status("misplaced")
                                 .at("/tasks/0")
                                 .toString())
-                        .contains("FAILED", "Partition 11 of topic missing_partition"));
+                        .contains("FAILED", "Partition 11 of topic missing_partition", "after 25000 ms"));
     }
 
     @Test

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.MemberDescription;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -56,6 +57,12 @@ abstract class Runbook {
                 pipeline.rest().delete(name);
             }
         }
+    }
+
+    /** Debezium would otherwise decode the log of every later test. */
+    @AfterAll
+    static void deleteSource(Pipeline pipeline) {
+        pipeline.rest().delete(Connector.SOURCE_OUTBOX.title());
     }
 
     final void follow(String page) throws Exception {

@@ -161,6 +161,7 @@ class SpringOrdersIT {
                 shell().command("bash", connectors.resolve("test/test.sh").toString());
         Path cli = Checkout.find().root().resolve("cli/target/unpacked/unpacked/bin");
         shell.environment().merge("PATH", cli.toString(), (others, own) -> own + File.pathSeparator + others);
+        shell.environment().put("JAVA_OPTS", "-XX:TieredStopAtLevel=1");
         return ProgramOutput.of(shell, LIMIT);
     }
 

@@ -46,6 +46,7 @@ public final class ScenarioRun {
                 .kafka()
                 .connect(worker -> worker.properties(checkout.configs().resolve("worker.properties"))
                         .plugin(checkout.bundle())
+                        .longTimeouts()
                         .set("offset.flush.interval.ms", 500))
                 .start()) {
             return play(stack, Scenarios.all(LONG_SILENCE));

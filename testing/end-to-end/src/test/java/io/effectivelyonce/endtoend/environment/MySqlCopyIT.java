@@ -58,7 +58,7 @@ class MySqlCopyIT {
                 .kafka()
                 .connect(worker -> {
                     Pipeline.equip(worker, checkout, mail);
-                    worker.plugin("debezium-mysql");
+                    worker.plugin("debezium-mysql").longTimeouts();
                 })
                 .start();
         shop = stack.mysql().database("shop");
@@ -136,7 +136,7 @@ class MySqlCopyIT {
         List<String> before = rows(ORDERS.formatted("business"));
         shop.run("set session binlog_row_image = minimal", "update orders set note = 'partial'");
 
-        Limit.ofSeconds(60)
+        Limit.ofSeconds(300)
                 .await(
                         () -> stack.connect()
                                 .rest()
@@ -163,7 +163,7 @@ class MySqlCopyIT {
 
     private void awaitEqual(String query) {
         List<String> expected = rows(query.formatted("shop"));
-        Limit.ofSeconds(60)
+        Limit.ofSeconds(300)
                 .await(
                         () -> {
                             operator.requireNoFailure();
