@@ -2,6 +2,7 @@ package io.effectivelyonce.cli.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.effectivelyonce.cli.kafka.KafkaClassPreloader;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Texts;
@@ -95,6 +96,7 @@ public final class EffectivelyOnce {
     private EffectivelyOnce() {}
 
     public static void main(String[] arguments) {
+        KafkaClassPreloader.preloadProtocol();
         System.exit(run(new PrintWriter(System.out, true, UTF_8), new PrintWriter(System.err, true, UTF_8), arguments));
     }
 

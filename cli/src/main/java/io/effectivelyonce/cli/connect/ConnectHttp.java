@@ -14,15 +14,9 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
-import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.config.ConfigDef;
-import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
 
 /** Sends requests to Connect's REST API, and repeats them while the workers rebalance. */
 public final class ConnectHttp {
@@ -49,29 +43,9 @@ public final class ConnectHttp {
         HttpClient.Builder builder =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECTING);
         if (address.startsWith("https")) {
-            builder.sslContext(tls(worker, authorities));
+            builder.sslContext(ConnectTls.of(worker, authorities));
         }
         this.client = builder.build();
-    }
-
-    /** Trusts the given authorities, or else the worker's trust store. The worker's key is used only if Connect requires a client certificate. */
-    private static SSLContext tls(WorkerConfig worker, Optional<Path> authorities) {
-        Map<String, String> options = new HashMap<>(worker.under("listeners.https."));
-        if (!"required".equals(options.get("ssl.client.auth"))) {
-            options.keySet().removeIf(option -> option.startsWith("ssl.key"));
-        }
-        if (authorities.isPresent()) {
-            options.keySet().removeIf(option -> option.startsWith("ssl.truststore."));
-            options.put("ssl.truststore.type", "PEM");
-            options.put("ssl.truststore.certificates", Texts.of(ConfigFiles.bytes(authorities.get())));
-        }
-        try (DefaultSslEngineFactory factory = new DefaultSslEngineFactory()) {
-            factory.configure(new ConfigDef().withClientSslSupport().parse(options));
-            return factory.sslContext();
-        } catch (KafkaException e) {
-            throw new CommandException("the certificates for Connect can't be read (" + Texts.reasonOf(e)
-                    + "); check --ca-file, and listeners.https.ssl.* in --worker-config");
-        }
     }
 
     JsonNode get(String path) {

@@ -7,6 +7,7 @@ import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.Plugins;
 import io.effectivelyonce.cli.connect.WorkerConfig;
 import io.effectivelyonce.cli.kafka.KafkaAdmin;
+import io.effectivelyonce.cli.kafka.KafkaClassPreloader;
 import io.effectivelyonce.cli.kafka.TopicReader;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Report;
@@ -30,6 +31,7 @@ public final class Cluster implements AutoCloseable {
     private ConnectClient connect;
 
     public Cluster(ClusterOptions options, Report report) {
+        KafkaClassPreloader.preload();
         this.options = options;
         this.report = report;
         this.worker = new WorkerConfig(options.workerConfig, options.bootstrap, options.pluginPath);

@@ -1,0 +1,62 @@
+package io.effectivelyonce.cli.connect;
+
+import io.effectivelyonce.cli.output.CommandException;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
+import java.util.Map;
+import java.util.Optional;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+
+/** Builds the TLS context for Connect's REST API from {@code --ca-file} and from the key and trust stores in the worker's properties. */
+final class ConnectTls {
+    private ConnectTls() {}
+
+    static SSLContext of(WorkerConfig worker, Optional<Path> authorities) {
+        Map<String, String> ssl = worker.under("listeners.https.ssl.");
+        try {
+            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            trust.init(authorities.isPresent() ? pem(authorities.get()) : store(ssl, "truststore"));
+            KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+            keys.init(
+                    "required".equals(ssl.get("client.auth")) ? store(ssl, "keystore") : null,
+                    ssl.getOrDefault("key.password", ssl.getOrDefault("keystore.password", ""))
+                            .toCharArray());
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+            return context;
+        } catch (GeneralSecurityException | IOException e) {
+            throw new CommandException("the certificates for Connect can't be read (" + e.getMessage()
+                    + "); check --ca-file, and listeners.https.ssl.* in --worker-config");
+        }
+    }
+
+    /** Returns null if the worker has no such store, which makes Java use its default. */
+    private static KeyStore store(Map<String, String> ssl, String name) throws GeneralSecurityException, IOException {
+        Map<String, String> own = ConfigFiles.under(name + ".", ssl);
+        if (!own.containsKey("location")) {
+            return null;
+        }
+        KeyStore store = KeyStore.getInstance(own.getOrDefault("type", "JKS"));
+        store.load(
+                new ByteArrayInputStream(ConfigFiles.bytes(Path.of(own.get("location")))),
+                own.containsKey("password") ? own.get("password").toCharArray() : null);
+        return store;
+    }
+
+    private static KeyStore pem(Path file) throws GeneralSecurityException, IOException {
+        KeyStore store = KeyStore.getInstance("PKCS12");
+        store.load(null, null);
+        for (Certificate each : CertificateFactory.getInstance("X.509")
+                .generateCertificates(new ByteArrayInputStream(ConfigFiles.bytes(file)))) {
+            store.setCertificateEntry("authority-" + store.size(), each);
+        }
+        return store;
+    }
+}
