@@ -7,11 +7,13 @@ import io.effectivelyonce.endtoend.environment.NightlyScript;
 import io.effectivelyonce.endtoend.environment.Pipeline;
 import io.effectivelyonce.localstack.connect.ConnectWorker;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs the manual's script for cron on the samples in the folders polling, receivers and joined of connect-configs. {@link DemoScenarioIT}
@@ -30,7 +32,7 @@ class NightlyScriptIT {
     private final Checkout checkout = Checkout.find();
 
     @Test
-    void theScriptIsSilentAboutHealthySamplesAndReportsALostDocument() throws Exception {
+    void theScriptIsSilentAboutHealthySamplesAndReportsALostDocument(@TempDir Path folder) throws Exception {
         CommandLineTools.require("psql", "curl");
         try (KeyedRequests receiver = new KeyedRequests();
                 Pipeline pipeline = Pipeline.start(
@@ -63,6 +65,8 @@ class NightlyScriptIT {
             ConnectWorker worker = pipeline.stack().connect();
 
             NightlyScript.awaitSilence(worker);
+            assertThat(NightlyScript.statusMetrics(worker, folder))
+                    .contains("effectively_once_status_time_seconds", "catalog-join", "sink-webhook");
 
             pipeline.search().request("DELETE", "/catalog/_doc/lamp");
             assertThat(NightlyScript.run(worker)).contains("catalog-index").endsWith("exit 1");

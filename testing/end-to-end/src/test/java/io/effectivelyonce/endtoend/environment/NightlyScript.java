@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
 
 /** The manual's script for cron, which runs {@code verify} and {@code status} and prints only what needs attention. */
 public final class NightlyScript {
@@ -27,20 +28,36 @@ public final class NightlyScript {
         assertThat(assertDoesNotThrow(() -> run(worker))).isEqualTo("exit 0");
     }
 
-    /** Runs the script on the worker's machine, in another time zone than the servers', and returns its output and its exit code. */
+    /** Runs the script, and returns its output and its exit code. */
     public static String run(ConnectWorker worker) throws IOException, InterruptedException {
-        Path root = Checkout.find().root();
+        return runAsCron(textBetween("#!/bin/sh", "```"), worker);
+    }
+
+    /** Runs the crontab that the manual has for every minute, and returns the file that it writes for the node exporter. */
+    public static String statusMetrics(ConnectWorker worker, Path folder) throws IOException, InterruptedException {
+        String script = textBetween("EFFECTIVELY_ONCE_CONNECT=", "END\n")
+                .replaceAll("(?m)^(\\w+=)", "export $1")
+                .replace("* * * * * kafka ", "")
+                .replace("localhost:9092", "$KAFKA_BOOTSTRAP_SERVERS")
+                .replace("/var/lib/prometheus/node-exporter", folder.toString());
+        assertThat(runAsCron(script, worker)).isEqualTo("exit 0");
+        return Files.readString(folder.resolve("effectively-once.prom"));
+    }
+
+    private static String textBetween(String beginning, String end) throws IOException {
+        String page = Files.readString(Checkout.find().root().resolve("docs/operating/monitoring.md"));
+        int from = page.indexOf(beginning);
+        return page.substring(from, page.indexOf(end, from));
+    }
+
+    /** Runs commands with the paths of this worker's machine, in another time zone than the servers'. */
+    private static String runAsCron(String commands, ConnectWorker worker) throws IOException, InterruptedException {
         Map<String, String> variables = worker.commandEnvironment();
-        String page = Files.readString(root.resolve("docs/operating/monitoring.md"));
-        int begin = page.indexOf("#!/bin/sh");
-        String script = page.substring(begin, page.indexOf("```", begin))
-                .replace("http://localhost:8083", worker.url())
-                .replace(
-                        "/opt/kafka/config/connect-distributed.properties",
-                        variables.get("EFFECTIVELY_ONCE_WORKER_CONFIG"))
-                .replace(
-                        "/opt/effectivelyonce-cli-*",
-                        root.resolve("cli/target/unpacked/unpacked").toString());
+        Path cli = Checkout.find().root().resolve("cli/target/unpacked/unpacked");
+        String script = commands.replace("http://localhost:8083", worker.url())
+                .replaceAll(
+                        "/\\S+\\.properties", Matcher.quoteReplacement(variables.get("EFFECTIVELY_ONCE_WORKER_CONFIG")))
+                .replace("/opt/effectivelyonce-cli-*", cli.toString());
         ProcessBuilder cron = new ProcessBuilder("sh", "-c", script);
         cron.environment().keySet().retainAll(Set.of("PATH", "JAVA_HOME"));
         cron.environment().putAll(variables);
