@@ -14,8 +14,12 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
@@ -32,12 +36,15 @@ abstract class AbstractCommandIT {
     final String name = "orders" + TESTS.incrementAndGet();
     final Map<String, String> config = new HashMap<>();
     SecuredStack stack;
+    private String workerConfig;
 
     @RegisterExtension
     final BeforeEachCallback shared = context -> {
         stack = context.getRoot().getStore(ExtensionContext.Namespace.GLOBAL).getOrComputeIfAbsent(SecuredStack.class);
+        workerConfig = stack.plainWorkerConfig();
         if (context.getTags().contains("slow")) {
             stack.startSecondWorker();
+            logInToKafka();
         }
     };
 
@@ -52,6 +59,14 @@ abstract class AbstractCommandIT {
     void createTopic() {
         stack.servers.kafka().createTopic(name, 1);
         set("name=NAME", "topics=NAME", "retry.backoff.ms=50", "retry.backoff.max.ms=200");
+    }
+
+    /**
+     * From now on, commands reach the broker with TLS and SASL. The handshakes double the cost of a command, so the build does this only in
+     * some tests of each subcommand, and in every process.
+     */
+    final void logInToKafka() {
+        workerConfig = stack.securedWorkerConfig();
     }
 
     void set(String... options) {
@@ -157,7 +172,9 @@ abstract class AbstractCommandIT {
 
     /** With {@code -Dcommand.unpacked=true}, every command runs from the archive. */
     Run run(String line) {
-        return Boolean.getBoolean("command.unpacked") ? runUnpacked(line) : stack.run(line.replace("NAME", name));
+        return Boolean.getBoolean("command.unpacked")
+                ? runUnpacked(line)
+                : stack.run(line.replace("NAME", name), workerConfig);
     }
 
     Run runUnpacked(String line) {
@@ -173,19 +190,36 @@ abstract class AbstractCommandIT {
         return reapply + " " + plan.substring(plan.indexOf("--applied-before")).strip();
     }
 
-    void awaitStatus(String... texts) {
-        await().atMost(LIMIT)
-                .pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofMillis(300))
-                .untilAsserted(() -> stack.run("status --verbose " + name).prints(texts));
+    /** Waits for what a command prints. The pauses are long, because each command takes processor time from the servers that it waits for. */
+    static ConditionFactory awaitCommand() {
+        return await().atMost(LIMIT).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(400));
     }
 
-    /** Waits until the sink has committed this offset. */
+    void awaitStatus(String... texts) {
+        awaitCommand()
+                .untilAsserted(() ->
+                        stack.run("status --verbose " + name, workerConfig).prints(texts));
+    }
+
+    String group() {
+        return "connect-" + name;
+    }
+
+    Optional<OffsetAndMetadata> lastCommit() throws Exception {
+        return Optional.ofNullable(stack.admin
+                .listConsumerGroupOffsets(group())
+                .partitionsToOffsetAndMetadata()
+                .get()
+                .get(new TopicPartition(name, 0)));
+    }
+
+    long committed() throws Exception {
+        return lastCommit().map(OffsetAndMetadata::offset).orElse(-1L);
+    }
+
+    /** Waits until the sink has committed this offset in the test's topic. */
     void awaitOffset(long offset) {
-        await().atMost(LIMIT)
-                .pollDelay(Duration.ZERO)
-                .until(() ->
-                        connect().offsets(name).findValuesAsText("kafka_offset").contains(Long.toString(offset)));
+        await().atMost(LIMIT).pollDelay(Duration.ZERO).until(() -> committed() == offset);
     }
 
     void awaitFailure() {

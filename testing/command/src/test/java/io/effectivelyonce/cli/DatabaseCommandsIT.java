@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import io.effectivelyonce.localstack.proxy.TcpProxy;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -146,7 +148,12 @@ class DatabaseCommandsIT extends AbstractOffsetsIT {
 
         run("replay NAME --from beginning --execute").exits(0);
         connect().awaitRunning(name, LIMIT);
-        run("status NAME --verbose").exits(0).prints("moving", "offsets were just moved");
+        // With this interval the next commit is not due during the test, however long that takes.
+        String rareCommits = stack.file(
+                Files.readString(Path.of(stack.securedWorkerConfig())) + "\noffset.flush.interval.ms=900000");
+        run("status NAME --verbose --worker-config " + rareCommits)
+                .exits(0)
+                .prints("moving", "offsets were just moved");
         set("connection.user=nobody");
         run("status " + configFile()).exits(1).prints("stuck");
     }

@@ -2,7 +2,6 @@ package io.effectivelyonce.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.sql.SQLException;
 import java.util.List;
@@ -10,7 +9,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.zip.CRC32;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -110,6 +108,7 @@ class DecisionsIT extends AbstractCommandIT {
 
     @Test
     void theWordsOfAnEarlierVersionAreUnderstoodAndDecisionsThatCannotBeReadAreNotTakenForNone() throws Exception {
+        logInToKafka();
         jdbcSink();
         useQueue();
         set("event.id.from=header.id");
@@ -128,16 +127,14 @@ class DecisionsIT extends AbstractCommandIT {
         assertThat(trace("--key k")).containsExactly("dismissed");
         run("dead-letters list NAME").exits(0);
 
-        try (Admin admin = stack.servers.kafka().admin()) {
-            admin.createAcls(List.of(new AclBinding(
-                            new ResourcePattern(ResourceType.TOPIC, topic, PatternType.LITERAL),
-                            new AccessControlEntry(
-                                    "User:" + SecuredStack.USER, "*", AclOperation.ALL, AclPermissionType.DENY))))
-                    .all()
-                    .get();
-        }
-        await().atMost(LIMIT)
-                .untilAsserted(() -> run("trace NAME --key k").prints("cannot-know", "grant Describe and Read"));
+        stack.admin
+                .createAcls(List.of(new AclBinding(
+                        new ResourcePattern(ResourceType.TOPIC, topic, PatternType.LITERAL),
+                        new AccessControlEntry(
+                                "User:" + SecuredStack.USER, "*", AclOperation.ALL, AclPermissionType.DENY))))
+                .all()
+                .get();
+        awaitCommand().untilAsserted(() -> run("trace NAME --key k").prints("cannot-know", "grant Describe and Read"));
         run("dead-letters redrive NAME --all --execute").exits(1).prints(topic);
     }
 
@@ -256,12 +253,11 @@ class DecisionsIT extends AbstractCommandIT {
     }
 
     private void expire(String... topics) throws Exception {
-        try (Admin admin = stack.servers.kafka().admin()) {
-            for (String topic : topics) {
-                admin.deleteRecords(Map.of(new TopicPartition(topic, 0), RecordsToDelete.beforeOffset(-1)))
-                        .all()
-                        .get();
-            }
+        for (String topic : topics) {
+            stack.admin
+                    .deleteRecords(Map.of(new TopicPartition(topic, 0), RecordsToDelete.beforeOffset(-1)))
+                    .all()
+                    .get();
         }
     }
 }

@@ -1,7 +1,6 @@
 package io.effectivelyonce.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.net.URI;
 import org.junit.jupiter.api.Test;
@@ -42,7 +41,7 @@ class HttpStatusIT extends AbstractCommandIT {
             deploy();
 
             String server = URI.create(service.url()).getAuthority();
-            await().atMost(LIMIT)
+            awaitCommand()
                     .untilAsserted(() -> run("status NAME")
                             .exits(1)
                             .prints("stuck", "the server responds with a status of 500 or above: " + server)

@@ -13,7 +13,6 @@ import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -90,29 +89,27 @@ class KilledCommandsIT extends AbstractCommandIT {
 
     @Test
     void deadLettersAreDismissedRedrivenAndReappliedOnce() throws Exception {
-        try (Admin admin = stack.servers.kafka().admin()) {
-            jdbcSink();
-            useQueue();
-            set("connection.url="
-                    + killer.databaseUrl(() -> query(CLAIMS_AND_ROWS)
-                            + (admin.listTopics().names().get().contains("dead." + name + ".resolved")
-                                    ? ""
-                                    : " before any decision")));
-            pay(701, 702);
-            deploy();
-            awaitStatus("idle");
-            sql("alter table NAME drop constraint small");
+        jdbcSink();
+        useQueue();
+        set("connection.url="
+                + killer.databaseUrl(() -> query(CLAIMS_AND_ROWS)
+                        + (stack.admin.listTopics().names().get().contains("dead." + name + ".resolved")
+                                ? ""
+                                : " before any decision")));
+        pay(701, 702);
+        deploy();
+        awaitStatus("idle");
+        sql("alter table NAME drop constraint small");
 
-            assertThat(finish("dead-letters dismiss NAME --key k701 --execute"))
-                    .containsExactly("0 claims {}", "1 claims {}");
-            assertThat(finish("dead-letters redrive NAME --all --execute")).containsExactly("2 claims {702}");
-            assertThat(trace("--key k701 --key k702")).containsExactly("dismissed", "applied");
-            assertThat(finish(confirmed("reapply NAME --record NAME:0:0")))
-                    .containsExactly("1 claims {702}", "2 claims {701,702}");
+        assertThat(finish("dead-letters dismiss NAME --key k701 --execute"))
+                .containsExactly("0 claims {}", "1 claims {}");
+        assertThat(finish("dead-letters redrive NAME --all --execute")).containsExactly("2 claims {702}");
+        assertThat(trace("--key k701 --key k702")).containsExactly("dismissed", "applied");
+        assertThat(finish(confirmed("reapply NAME --record NAME:0:0")))
+                .containsExactly("1 claims {702}", "2 claims {701,702}");
 
-            assertThat(trace("--key k701")).containsExactly("applied");
-            run("dead-letters list NAME").exits(0);
-        }
+        assertThat(trace("--key k701")).containsExactly("applied");
+        run("dead-letters list NAME").exits(0);
     }
 
     @Test

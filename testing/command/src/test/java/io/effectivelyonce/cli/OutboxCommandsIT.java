@@ -92,6 +92,7 @@ class OutboxCommandsIT extends AbstractCommandIT {
 
     @Test
     void aTraceBeginsAtTheOutbox() throws Exception {
+        logInToKafka();
         stack.servers.kafka().createTopic(name + ".quarantine", 1);
         sql("""
                 insert into NAME (id, topic, payload, status, due_at) values
@@ -108,7 +109,7 @@ class OutboxCommandsIT extends AbstractCommandIT {
         sql(
                 "delete from NAME where id = 'deleted'; insert into NAME (id, payload) values ('waiting', '{\"order\": \"o-1\"}')");
 
-        await().atMost(LIMIT)
+        awaitCommand()
                 .untilAsserted(() -> assertThat(traced("--key o-1"))
                         .containsExactlyInAnyOrder("published", "quarantined", "not-due", "not-pending", "waiting"));
         run("trace --key o-1").exits(0).prints(name + ":0:0", name + ".quarantine:0:0", "valid topic name");

@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -22,6 +21,7 @@ import org.junit.jupiter.api.Test;
 class RetentionStatusIT extends AbstractOffsetsIT {
     @Test
     void unreadRecordsAreReportedBeforeKafkaRemovesThemAndAfterTheSinkHasMovedOn() throws Exception {
+        logInToKafka();
         jdbcSink();
         pay(1, 2);
         deploy();
@@ -40,7 +40,7 @@ class RetentionStatusIT extends AbstractOffsetsIT {
 
         pay(6);
         connect().resume(name);
-        await().atMost(LIMIT).until(() -> committed() == 6);
+        awaitOffset(6);
         assertThat(amounts()).containsExactly("1", "2", "6");
         assertThat(run("status NAME --json").exits(1).prints(lost).json().findValuesAsText("state"))
                 .containsExactly("lost");
@@ -67,7 +67,7 @@ class RetentionStatusIT extends AbstractOffsetsIT {
         commit(1);
         removeBefore(name, 3);
         deploy();
-        await().atMost(LIMIT).until(() -> committed() == 4);
+        awaitOffset(4);
 
         run("replay NAME --from 30d --execute").exits(0).prints("the replay begins later than --from");
         await().atMost(LIMIT).until(() -> committed() == 4 && !note().contains("lost"));
@@ -80,14 +80,14 @@ class RetentionStatusIT extends AbstractOffsetsIT {
         jdbcSink();
         pay(1, 2, 3, 4);
         deploy();
-        await().atMost(LIMIT).until(() -> committed() == 4);
+        awaitOffset(4);
         connect().stop(name);
         removeBefore(name, 3);
         await().atMost(LIMIT).ignoreExceptions().untilAsserted(() -> commit(0));
         run("status NAME").hides("Kafka removed");
 
         connect().resume(name);
-        await().atMost(LIMIT).until(() -> committed() == 4);
+        awaitOffset(4);
 
         assertThat(note()).doesNotContain("lost");
         run("status NAME").exits(0).hides("lost");
@@ -111,7 +111,7 @@ class RetentionStatusIT extends AbstractOffsetsIT {
         try (KafkaProducer<String, String> producer = transactional()) {
             begin(producer, 1);
             producer.commitTransaction();
-            await().atMost(LIMIT).until(() -> committed() == 1);
+            awaitOffset(1);
             begin(producer, 2);
             producer.abortTransaction();
             await().atMost(LIMIT).until(() -> note().contains("passed=4"));
@@ -120,7 +120,7 @@ class RetentionStatusIT extends AbstractOffsetsIT {
 
             begin(producer, 3);
             producer.commitTransaction();
-            await().atMost(LIMIT).until(() -> committed() == 5);
+            awaitOffset(5);
             assertThat(note()).doesNotContain("lost");
 
             connect().stop(name);
@@ -132,6 +132,7 @@ class RetentionStatusIT extends AbstractOffsetsIT {
 
     @Test
     void recordsBehindATransactionThatDoesNotEndAreStuck() throws Exception {
+        logInToKafka();
         jdbcSink();
         set("consumer.override.isolation.level=read_committed");
         String status = "status " + configFile();
@@ -161,12 +162,10 @@ class RetentionStatusIT extends AbstractOffsetsIT {
         connect().stop(name);
         run("status NAME").prints("/resume");
 
-        try (Admin admin = stack.servers.kafka().admin()) {
-            await().atMost(LIMIT)
-                    .ignoreExceptions()
-                    .untilAsserted(() ->
-                            admin.deleteConsumerGroups(List.of(group())).all().get());
-        }
+        await().atMost(LIMIT)
+                .ignoreExceptions()
+                .untilAsserted(() ->
+                        stack.admin.deleteConsumerGroups(List.of(group())).all().get());
 
         run("status NAME")
                 .exits(1)
@@ -189,7 +188,7 @@ class RetentionStatusIT extends AbstractOffsetsIT {
                 .prints("loses a dead letter when its event is 7 d old", "--add-config retention.ms=-1");
 
         pay(100);
-        await().atMost(LIMIT).until(() -> committed() == 2);
+        awaitOffset(2);
         assertThat(run("status NAME --json")
                         .exits(1)
                         .json()
@@ -198,14 +197,12 @@ class RetentionStatusIT extends AbstractOffsetsIT {
                 .isEqualTo(1);
         run("status NAME --prometheus").prints(attention("queue"));
 
-        try (Admin admin = stack.servers.kafka().admin()) {
-            AlterConfigOp forever = new AlterConfigOp(new ConfigEntry("retention.ms", "-1"), AlterConfigOp.OpType.SET);
-            admin.incrementalAlterConfigs(
-                            Map.of(new ConfigResource(ConfigResource.Type.TOPIC, queue), List.of(forever)))
-                    .all()
-                    .get();
-        }
-        await().atMost(LIMIT)
+        AlterConfigOp forever = new AlterConfigOp(new ConfigEntry("retention.ms", "-1"), AlterConfigOp.OpType.SET);
+        stack.admin
+                .incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.TOPIC, queue), List.of(forever)))
+                .all()
+                .get();
+        awaitCommand()
                 .untilAsserted(() -> run("status NAME")
                         .exits(1)
                         .prints("open dead letters: 1")
@@ -224,7 +221,8 @@ class RetentionStatusIT extends AbstractOffsetsIT {
                 $$ begin perform pg_sleep(0.02); return new; end $$;
                 create trigger slowly before insert on NAME for each row execute function NAME_slowly()""");
         set("batch.size=5");
-        for (int i = 0; i < 50_000; i++) {
+        // The trigger makes this backlog last for more than six minutes on any machine.
+        for (int i = 0; i < 20_000; i++) {
             stack.producer
                     .send(new ProducerRecord<>(name, "k", "{\"amount\":1}"))
                     .isDone();

@@ -4,12 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Runs each command once: as the runbook prints it, but with the test's names. */
 class RunbookCommandsIT extends AbstractCommandIT {
     private static final String TROUBLESHOOTING = "operating/troubleshooting.md";
     private static final String DEAD_LETTERS = "runbook/dead-letters.md";
+
+    @BeforeEach
+    void secureTheBroker() {
+        logInToKafka();
+    }
 
     @Test
     void deadLettersAreRedrivenOrDismissedAndAReplayRepeatsNone() throws Exception {

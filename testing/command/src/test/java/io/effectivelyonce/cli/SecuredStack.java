@@ -10,10 +10,12 @@ import io.effectivelyonce.localstack.elasticsearch.ElasticsearchVersion;
 import io.effectivelyonce.localstack.server.ManagedServer;
 import io.effectivelyonce.localstack.server.TestCertificates;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -25,23 +27,32 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** The servers of all tests: workers behind TLS and passwords, and a broker that the command reaches with TLS and SASL. */
+/** The servers of all tests: workers behind TLS and passwords, and a broker that has a listener with TLS and SASL. */
 final class SecuredStack implements AutoCloseable {
     static final String USER = "operator";
     static final String PASSWORD = "kept-in-a-file";
+    /** The JVM's second compiler costs a short process much time, and is of no use to it. */
+    static final String ONE_COMPILER = "-XX:TieredStopAtLevel=1";
+
     static final Path ROOT = Path.of(System.getProperty("project.root"));
 
     final LocalStack servers;
     final Database database;
+    final Admin admin;
     final KafkaProducer<String, String> producer;
     private final Path folder = Files.createTempDirectory("effectively-once");
     private final Map<String, String> worker = new HashMap<>();
     final SSLContext trust = SSLContext.getInstance("TLS");
     final TestCertificates certificates = new TestCertificates(folder);
     private final Path secrets = folder.resolve("secrets.properties");
+    private final Path trustStore = folder.resolve("trust.jks");
+    private final Path cliHome = Files.createDirectory(folder.resolve("cli"));
+    private String javaOptions;
     private int asked;
 
     SecuredStack() throws Exception {
@@ -52,21 +63,21 @@ final class SecuredStack implements AutoCloseable {
                 "rest.extension.classes",
                 "org.apache.kafka.connect.rest.basic.auth.extension.BasicAuthSecurityRestExtension");
         worker.put("listeners.https.ssl.keystore.location", keys.toString());
-        worker.put(
-                "listeners.https.ssl.truststore.location",
-                certificates.trustStore().toString());
+        writeTrustStore();
+        worker.put("listeners.https.ssl.truststore.location", trustStore.toString());
         List.of("keystore", "key", "truststore")
                 .forEach(name -> worker.put("listeners.https.ssl." + name + ".password", TestCertificates.PASSWORD));
         List.of("key", "header")
                 .forEach(part -> worker.put(part + ".converter", "org.apache.kafka.connect.storage.StringConverter"));
         worker.put("value.converter", "org.apache.kafka.connect.json.JsonConverter");
         worker.put("value.converter.schemas.enable", "false");
-        List.of("offset.flush", "heartbeat").forEach(name -> worker.put(name + ".interval.ms", "200"));
+        worker.put("offset.flush.interval.ms", "200");
         List.of("", "consumer.").forEach(client -> worker.put(client + "session.timeout.ms", "30000"));
-        worker.put("consumer.fetch.max.wait.ms", "50");
+        // A task that stops waits for its last fetch.
+        worker.put("consumer.fetch.max.wait.ms", "100");
         Consumer<WorkerSettings> settings = workerSettings();
         servers = LocalStack.in(Files.createTempDirectory(ROOT.resolve("testing/command/target"), "stack"))
-                .postgres()
+                .postgres(postgres -> postgres.set("fsync", "off"))
                 .kafka(broker -> broker.sasl(keys, USER, PASSWORD)
                         .set("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
                         .set("allow.everyone.if.no.acl.found", true)
@@ -75,18 +86,31 @@ final class SecuredStack implements AutoCloseable {
                 // the newer servers of the tests lack the module for _reindex
                 .elasticsearch(node -> node.line(ElasticsearchVersion.ELASTICSEARCH_7))
                 .connect(settings)
-                .connect(settings.andThen(WorkerSettings::later))
+                .connect(settings.andThen(second -> second.later().set("heartbeat.interval.ms", 200)))
                 .start();
         database = servers.postgres().database("command");
+        admin = servers.kafka().admin();
         Files.writeString(secrets, "database=" + servers.postgres().password() + "\ntoken=" + PASSWORD);
         producer = new KafkaProducer<>(
                 Map.of("bootstrap.servers", servers.kafka().bootstrapServers()),
                 new StringSerializer(),
                 new StringSerializer());
         Process tar = new ProcessBuilder("tar", "xzf", archive("cli", ".tar.gz").toString(), "--strip-components=1")
-                .directory(folder.toFile())
+                .directory(cliHome.toFile())
                 .start();
         assertThat(tar.waitFor()).isZero();
+    }
+
+    /** Each command reads this store, and opening one in the format PKCS12 would take longer than most commands. */
+    private void writeTrustStore() throws IOException, GeneralSecurityException {
+        KeyStore original = TestCertificates.load(certificates.trustStore());
+        KeyStore copy = KeyStore.getInstance("JKS");
+        copy.load(null, null);
+        copy.setCertificateEntry(
+                "authority", original.getCertificate(original.aliases().nextElement()));
+        try (OutputStream out = Files.newOutputStream(trustStore)) {
+            copy.store(out, TestCertificates.PASSWORD.toCharArray());
+        }
     }
 
     private Consumer<WorkerSettings> workerSettings() throws IOException, GeneralSecurityException {
@@ -125,28 +149,47 @@ final class SecuredStack implements AutoCloseable {
         }
     }
 
-    String workerConfig(String kafkaPassword) {
-        Map<String, String> all = new HashMap<>(worker);
-        all.put("bootstrap.servers", servers.kafka().saslServers());
-        all.put(
-                "plugin.path",
-                ROOT.resolve("testing/local-stack/parts/debezium-postgres/target")
-                        .toString());
-        all.put("config.storage.topic", "connect-configs");
+    private String file(Map<String, String> properties) {
+        return file(properties.entrySet().stream().map(Object::toString).collect(Collectors.joining("\n")));
+    }
+
+    /** The path of the worker's properties with the broker's plain listener. */
+    String plainWorkerConfig() {
+        return file(workerProperties(servers.kafka().bootstrapServers()));
+    }
+
+    /** The path of the worker's properties with the broker's listener for TLS and SASL. */
+    String securedWorkerConfig() {
+        return securedWorkerConfig(secret("token"));
+    }
+
+    String securedWorkerConfig(String kafkaPassword) {
+        Map<String, String> all = workerProperties(servers.kafka().saslServers());
         all.put("security.protocol", "SASL_SSL");
-        all.put("ssl.truststore.location", certificates.trustStore().toString());
+        all.put("ssl.truststore.location", trustStore.toString());
         all.put("ssl.truststore.password", TestCertificates.PASSWORD);
         all.put("sasl.mechanism", "PLAIN");
         all.put(
                 "sasl.jaas.config",
                 "org.apache.kafka.common.security.plain.PlainLoginModule required username=\"" + USER + "\" password=\""
                         + kafkaPassword + "\";");
-        return file(all.entrySet().stream().map(Object::toString).collect(Collectors.joining("\n")));
+        return file(all);
+    }
+
+    private Map<String, String> workerProperties(String brokers) {
+        Map<String, String> all = new HashMap<>(worker);
+        all.put("bootstrap.servers", brokers);
+        all.put(
+                "plugin.path",
+                ROOT.resolve("testing/local-stack/parts/debezium-postgres/target")
+                        .toString());
+        all.put("config.storage.topic", "connect-configs");
+        return all;
     }
 
     /** Runs a command in this JVM, which saves seconds. */
-    Run run(String line) {
-        return logged(line, Run.of(arguments(line).toArray(String[]::new)));
+    Run run(String line, String workerConfig) {
+        return logged(line, Run.of(arguments(line, workerConfig).toArray(String[]::new)));
     }
 
     /** From now on, commands ask a worker that is not the leader. */
@@ -161,18 +204,56 @@ final class SecuredStack implements AutoCloseable {
         return servers.workers().get(asked).url();
     }
 
+    /** The folder into which the CLI's archive was unpacked. */
+    Path cliHome() {
+        return cliHome;
+    }
+
+    /** A process of the CLI's script, which reaches the broker with TLS and SASL. */
     ProcessBuilder unpacked(String line) {
-        List<String> command = arguments(line);
-        command.add(0, folder.resolve("bin/effectively-once").toString());
+        return unpacked(line, javaOptions());
+    }
+
+    private ProcessBuilder unpacked(String line, String options) {
+        List<String> command = arguments(line, securedWorkerConfig());
+        command.add(0, cliHome.resolve("bin/effectively-once").toString());
         ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
         builder.environment().keySet().retainAll(Set.of("PATH", "JAVA_HOME"));
+        builder.environment().put("JAVA_OPTS", options);
         return builder;
     }
 
+    /**
+     * The JVM options for processes of the CLI. The first call runs one command to archive its loaded classes (class data sharing), with
+     * which each later process takes half the processor time. If the JVM writes no archive, the processes only start more slowly.
+     */
+    String javaOptions() {
+        if (javaOptions == null) {
+            Path classes = folder.resolve("classes.jsa");
+            servers.kafka().createTopic("classes", 1);
+            String sink =
+                    file("""
+                    {"name": "classes", "connector.class": "DedupeJdbcSink", "topics": "classes", "event.id.from": "key",
+                     "connection.url": "%s", "connection.user": "%s", "connection.password": "%s",
+                     "statements": "none", "statements.none.sql": "select 1"}""".formatted(database.jdbcUrl(), servers.postgres().user(), secret("database")));
+            producer.send(new ProducerRecord<>("classes", 0, 0L, "key", "{}")).isDone();
+            producer.flush();
+            run(
+                    "status",
+                    unpacked("status " + sink, ONE_COMPILER + " -Xlog:disable -XX:ArchiveClassesAtExit=" + classes));
+            javaOptions = ONE_COMPILER + (Files.exists(classes) ? " -XX:SharedArchiveFile=" + classes : "");
+        }
+        return javaOptions;
+    }
+
     Run runUnpacked(String line) {
+        return run(line, unpacked(line));
+    }
+
+    private Run run(String line, ProcessBuilder command) {
         try {
             Path err = Path.of(file(""));
-            Process process = unpacked(line).redirectError(err.toFile()).start();
+            Process process = command.redirectError(err.toFile()).start();
             String out = new String(process.getInputStream().readAllBytes(), UTF_8);
             return logged(line, new Run(process.onExit().join().exitValue(), out, Files.readString(err)));
         } catch (IOException e) {
@@ -185,7 +266,7 @@ final class SecuredStack implements AutoCloseable {
         return run.hides(PASSWORD, TestCertificates.PASSWORD, "\tat ");
     }
 
-    private List<String> arguments(String line) {
+    private List<String> arguments(String line, String workerConfig) {
         List<String> arguments = new ArrayList<>(List.of(line.split(" ")));
         Map.of(
                         "--connect",
@@ -195,7 +276,7 @@ final class SecuredStack implements AutoCloseable {
                         "--password-file",
                         file(PASSWORD + "\n"),
                         "--worker-config",
-                        workerConfig(secret("token")))
+                        workerConfig)
                 .forEach((option, value) -> {
                     if (!arguments.contains(option)) {
                         arguments.add(option + "=" + value);
@@ -207,6 +288,7 @@ final class SecuredStack implements AutoCloseable {
     @Override
     public void close() throws IOException {
         producer.close();
+        admin.close();
         servers.servers().forEach(ManagedServer::kill);
         try (Stream<Path> files = Files.walk(folder)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {

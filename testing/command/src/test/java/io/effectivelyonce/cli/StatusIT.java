@@ -10,6 +10,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,8 +34,7 @@ class StatusIT extends AbstractCommandIT {
             pay(1);
             awaitStatus("every record was filtered");
             pay(2);
-            await().atMost(LIMIT)
-                    .untilAsserted(() -> run("status NAME").exits(0).prints("idle"));
+            awaitCommand().untilAsserted(() -> run("status NAME").exits(0).prints("idle"));
             try (Connection other = stack.database.connection()) {
                 other.createStatement().execute("begin; lock table " + name);
                 pay(3);
@@ -62,10 +62,12 @@ class StatusIT extends AbstractCommandIT {
     @Tag("slow")
     void outlastsAFirstHandshakeThatTimesOutButReportsAClosedPortSoon() throws Exception {
         jdbcSink();
-        Instant recovery = Instant.now().plusSeconds(11);
+        // The broker is silent from the first connection on, for longer than a client waits for a handshake.
+        AtomicReference<Instant> recovery = new AtomicReference<>();
         try (TcpProxy slow = new TcpProxy(
                 URI.create("//" + stack.servers.kafka().saslServers()).getPort(), client -> {
-                    await().atMost(LIMIT).until(() -> Instant.now().isAfter(recovery));
+                    recovery.compareAndSet(null, Instant.now().plusSeconds(11));
+                    await().atMost(LIMIT).until(() -> Instant.now().isAfter(recovery.get()));
                     return new TcpProxy.Filter() {};
                 })) {
             String status = "status " + configFile() + " --bootstrap-server 127.0.0.1:" + slow.port();
@@ -160,6 +162,7 @@ class StatusIT extends AbstractCommandIT {
 
     @Test
     void aWrongAddressNameOrPasswordGetsOneLine() throws Exception {
+        logInToKafka();
         jdbcSink();
         try (TcpProxy closed = new TcpProxy(stack.servers.postgres().port())) {
             closed.disconnect();
@@ -172,7 +175,7 @@ class StatusIT extends AbstractCommandIT {
                             "check --user",
                             "status --worker-config " + stack.file(""),
                             "--ca-file",
-                            "status " + configFile() + " --worker-config " + stack.workerConfig("wrong"),
+                            "status " + configFile() + " --worker-config " + stack.securedWorkerConfig("wrong"),
                             "check sasl")
                     .forEach((line, remedy) ->
                             assertThat(run(line).exits(3).err()).hasLineCount(1).contains(remedy));
@@ -232,6 +235,7 @@ class StatusIT extends AbstractCommandIT {
 
     @Test
     void aConnectorThatKafkaRefusesDoesNotHideTheOthers() throws Exception {
+        logInToKafka();
         jdbcSink();
         String accepted = configFile();
         set("consumer.override.sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required "

@@ -12,7 +12,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
@@ -31,7 +30,7 @@ class VerifyIT extends AbstractVerifyIT {
         set("when.from=key", "when.in=k1,k2,k3,k100,k101");
         pay(1, 2, 1, 50, 100, 101);
         deploy();
-        await().atMost(LIMIT).until(() -> committed() == 6);
+        awaitOffset(6);
         run("dead-letters dismiss NAME --key k101 --execute").exits(0);
         connect().stop(name);
         pay(3);
@@ -71,7 +70,7 @@ class VerifyIT extends AbstractVerifyIT {
         deploy();
         awaitStatus("failed");
         run("skip NAME --record NAME:0:1 --execute").exits(0);
-        await().atMost(LIMIT).until(() -> committed() == 3);
+        awaitOffset(3);
         Run found = verify("NAME", 1, "applied=2 missing=1").prints("skipped");
         sql("alter table NAME drop constraint small");
         follow(found, "", 0);
@@ -81,7 +80,7 @@ class VerifyIT extends AbstractVerifyIT {
         pay(3, 4, 5);
         removeBefore(name, 5);
         connect().resume(name);
-        await().atMost(LIMIT).until(() -> committed() == 6);
+        awaitOffset(6);
         verify("NAME", 1, "applied=1 missing=2").prints(name + ":0:3 to 4", "no command can repair this");
     }
 
@@ -93,7 +92,7 @@ class VerifyIT extends AbstractVerifyIT {
         send("a", "{\"v\":2}");
         send("b", "{\"v\":1}");
         deploy();
-        await().atMost(LIMIT).until(() -> committed() == 3);
+        awaitOffset(3);
         verify("NAME", 0, "applied=2 superseded=1");
 
         deleteDocument("b");
@@ -197,15 +196,14 @@ class VerifyIT extends AbstractVerifyIT {
                 .hides("clear the row's mark");
 
         connect().stop(source());
-        try (Admin admin = stack.servers.kafka().admin()) {
-            admin.deleteTopics(List.of(other)).all().get();
-            await().atMost(LIMIT)
-                    .ignoreExceptions()
-                    .untilAsserted(() -> admin.createTopics(List.of(new NewTopic(other, 1, (short) 1)))
-                            .all()
-                            .get());
-        }
+        stack.admin.deleteTopics(List.of(other)).all().get();
         await().atMost(LIMIT)
+                .ignoreExceptions()
+                .untilAsserted(() -> stack.admin
+                        .createTopics(List.of(new NewTopic(other, 1, (short) 1)))
+                        .all()
+                        .get());
+        awaitCommand()
                 .untilAsserted(() -> verify(source(), 1, "applied=2 cannot-know=3")
                         .prints("an earlier topic of that name")
                         .hides("clear the row's mark"));
@@ -263,6 +261,7 @@ class VerifyIT extends AbstractVerifyIT {
 
     @Test
     void aRowThatDebeziumHasPassedByIsMissingAndThePipelineIsOneTable() throws Exception {
+        logInToKafka();
         outbox();
         sql("insert into NAME (aggregateid, created_at) values ('relayed', now() - interval '2 hours')");
         Map<String, String> source = router(debezium());
@@ -288,7 +287,7 @@ class VerifyIT extends AbstractVerifyIT {
         set("connector.class=DedupeJdbcSink", "event.id.from=header.event", "statements=none");
         set("statements.none.sql=update NAME set type = 'seen' where false");
         deploy();
-        await().atMost(LIMIT).until(() -> committed() == 2);
+        awaitOffset(2);
         assertThat(run("verify").exits(0).out())
                 .containsPattern(source() + " +2 +2 +0(?s:.*)" + name + " +2 +2 +0")
                 .endsWith("Everything is accounted for.\n");
@@ -394,14 +393,14 @@ class VerifyIT extends AbstractVerifyIT {
         Map<String, String> second = new HashMap<>(config);
         second.put("name", source());
         connect().put(source(), second);
-        await().atMost(LIMIT)
+        awaitCommand()
                 .untilAsserted(() -> run("status NAME")
                         .exits(1)
                         .prints(source() + " reads the same topic under the same consumer name"));
         run("verify NAME").exits(1).prints("the same consumer name");
         second.putAll(Map.of("dedupe.consumer", source(), "consumer.override.group.id", group()));
         connect().put(source(), second);
-        await().atMost(LIMIT)
+        awaitCommand()
                 .untilAsserted(() -> run("status NAME").exits(1).prints(source() + " has the same consumer group"));
     }
 
@@ -467,10 +466,15 @@ class VerifyIT extends AbstractVerifyIT {
         deploy();
         for (int row = 1; row <= 3; row++) {
             sql("insert into NAME (aggregateid, aggregatetype) values ('a', '" + topic + "')");
-            awaitOffset(row);
+            long published = row;
+            await().atMost(LIMIT)
+                    .until(() -> connect()
+                            .offsets(name)
+                            .findValuesAsText("kafka_offset")
+                            .contains(Long.toString(published)));
         }
 
-        await().atMost(LIMIT)
+        awaitCommand()
                 .untilAsserted(() -> verify(source() + " NAME", 0, "applied=2 cannot-know=1")
                         .prints("compaction may have removed")
                         .hides("clear the row's mark", "Everything"));

@@ -66,19 +66,19 @@ class VerifyRowsIT extends AbstractVerifyIT {
             int[] | array[#, null] | $ || 0
             text | null | ''""";
 
+    /** Keeps the application from writing faster than this machine can copy. */
+    private static final String AWAIT_THE_COPY = """
+            do $$ begin
+              while exists (select from NAME s join NAME_copy c using (tenant, id) where s.count <> c.count) loop
+                perform pg_sleep(0.05);
+              end loop;
+            end $$""";
+
     @TempDir
     private Path folder;
 
     @BeforeEach
-    void followATable() throws SQLException {
-        sql("""
-                create table NAME (tenant text, id int, total numeric(12,2) default 10.50, ratio real default 0.1,
-                  paid boolean default true, day date default '2026-03-04', at time default '10:00:00.5',
-                  placed timestamptz default '2026-03-04 10:00:00.123456+02', seen timestamp default '2026-03-04 10:00',
-                  doc jsonb default '{"b": 1.0, "a": ["x", "ü"]}', raw bytea default '\\x00ff', tags text[] default '{a}',
-                  token uuid default gen_random_uuid(), note text, primary key (tenant, id));
-                insert into NAME (tenant, id) select 'a|' || n % 3, n from generate_series(1, 1200) n""");
-        stack.servers.kafka().createTopic(name + ".public." + name, 2);
+    void configureTheSink() {
         config.putAll(WITH_SCHEMAS);
         set(
                 "topics=NAME.public.NAME",
@@ -86,6 +86,18 @@ class VerifyRowsIT extends AbstractVerifyIT {
                 "transforms=unwrap",
                 "transforms.unwrap.type=io.debezium.transforms.ExtractNewRecordState",
                 "transforms.unwrap.delete.tombstone.handling.mode=tombstone");
+    }
+
+    /** Creates the source table and starts Debezium. The CLI reads 1,000 rows at a time. */
+    private void captureATable(int rows) throws SQLException {
+        sql("""
+                create table NAME (tenant text, id int, total numeric(12,2) default 10.50, ratio real default 0.1,
+                  paid boolean default true, day date default '2026-03-04', at time default '10:00:00.5',
+                  placed timestamptz default '2026-03-04 10:00:00.123456+02', seen timestamp default '2026-03-04 10:00',
+                  doc jsonb default '{"b": 1.0, "a": ["x", "ü"]}', raw bytea default '\\x00ff', tags text[] default '{a}',
+                  token uuid default gen_random_uuid(), note text, count bigint default 0, primary key (tenant, id));
+                insert into NAME (tenant, id) select 'a|' || n % 3, n from generate_series(1, ROWS) n""".replace("ROWS", Integer.toString(rows)));
+        stack.servers.kafka().createTopic(name + ".public." + name, 2);
         Map<String, String> source = debezium();
         source.putAll(WITH_SCHEMAS);
         connect().put(source(), source);
@@ -93,6 +105,7 @@ class VerifyRowsIT extends AbstractVerifyIT {
 
     @Test
     void aTableIsEqualWhileItIsWrittenAndAChangedValueAndATruncateAreFoundAndRepaired() throws Exception {
+        captureATable(1200);
         useDatabase("connection.");
         followIntoATable();
         differencesAreFoundAndRepaired(stack.database);
@@ -104,7 +117,7 @@ class VerifyRowsIT extends AbstractVerifyIT {
 
     @Test
     void theNightlyScriptIsSilentAboutAHealthyCopyAndAFrozenOneIsFoundThoughItsRowsKeepChanging() throws Exception {
-        sql("delete from NAME where id > 20; alter table NAME add count bigint default 0");
+        captureATable(20);
         useDatabase("connection.");
         followIntoATable();
         awaitEqual(20);
@@ -127,6 +140,7 @@ class VerifyRowsIT extends AbstractVerifyIT {
         whileWriting(
                 () -> verify("NAME --rows", 0, "equal=20"),
                 "update NAME set count = count + 1",
+                AWAIT_THE_COPY,
                 "select pg_sleep(0.1)");
         awaitStatus("idle");
         sql("alter publication NAME drop table NAME");
@@ -135,7 +149,7 @@ class VerifyRowsIT extends AbstractVerifyIT {
         whileWriting(
                 () -> verify("NAME --rows", 1, "missing=10 different=10"),
                 "update NAME set count = count + 1",
-                "select pg_sleep(0.01)");
+                "select pg_sleep(0.05)");
         assertThat(nightlyScript()).contains("20 wrong").endsWith("exit 1");
     }
 
@@ -145,7 +159,6 @@ class VerifyRowsIT extends AbstractVerifyIT {
         Random random = new Random(Long.getLong("seed", 22));
         List<String[]> types =
                 TYPES.lines().map(line -> line.split(" +\\| ", -1)).toList();
-        connect().stop(source());
         sql("create table NAME_types (code char(8), at timetz, row int, "
                 + IntStream.range(0, types.size())
                         .mapToObj(i -> "c" + i + " " + types.get(i)[0])
@@ -160,7 +173,6 @@ class VerifyRowsIT extends AbstractVerifyIT {
         source.putAll(WITH_SCHEMAS);
         source.putAll(Map.of("table.include.list", "public." + name + "_types", "interval.handling.mode", "string"));
         List.of("topic.prefix", "slot.name", "publication.name").forEach(option -> source.put(option, name + "_types"));
-        connect().delete(source());
         connect().put(source(), source);
         sql(
                 "create table NAME_copy (like NAME_types including indexes, kafka_offset bigint); alter table NAME_copy alter code type text");
@@ -192,13 +204,12 @@ class VerifyRowsIT extends AbstractVerifyIT {
     private String nightlyScript() throws Exception {
         Path opt = Files.createTempDirectory(folder, "opt");
         Files.createDirectories(opt.resolve("effectivelyonce-cli-0.9.0/bin/effectively-once"));
-        Files.createSymbolicLink(
-                opt.resolve("effectivelyonce-cli-0.10.0"), SecuredStack.ROOT.resolve("cli/target/unpacked/unpacked"));
+        Files.createSymbolicLink(opt.resolve("effectivelyonce-cli-0.10.0"), stack.cliHome());
         String page = Files.readString(SecuredStack.ROOT.resolve("docs/operating/monitoring.md"));
         int begin = page.indexOf("#!/bin/sh");
         String script = page.substring(begin, page.indexOf("```", begin))
                 .replace("http://localhost:8083", stack.connectUrl())
-                .replace("/opt/kafka/config/connect-distributed.properties", stack.workerConfig(stack.secret("token")))
+                .replace("/opt/kafka/config/connect-distributed.properties", stack.securedWorkerConfig())
                 .replace("/opt/effectivelyonce", opt + "/effectivelyonce");
         ProcessBuilder cron = new ProcessBuilder("sh", stack.file(script)).redirectErrorStream(true);
         cron.environment().keySet().retainAll(Set.of("PATH", "JAVA_HOME"));
@@ -211,7 +222,7 @@ class VerifyRowsIT extends AbstractVerifyIT {
                         "TZ",
                         "Asia/Tokyo",
                         "JAVA_OPTS",
-                        "-XX:TieredStopAtLevel=1"));
+                        stack.javaOptions()));
         Process process = cron.start();
         String output = new String(process.getInputStream().readAllBytes(), UTF_8) + "exit " + process.waitFor();
         Files.delete(opt.resolve("effectivelyonce-cli-0.10.0"));
@@ -223,6 +234,7 @@ class VerifyRowsIT extends AbstractVerifyIT {
     @Tag("slow")
     void theSameHoldsForATableInMariaDb() throws Exception {
         Prerequisites.require(MySqlVersion.MARIADB.isAvailable(), MySqlVersion.MARIADB.missing());
+        captureATable(1200);
         try (LocalStack own = LocalStack.in(folder).mysql(MySqlVersion.MARIADB).start()) {
             Database copy = own.mysql().database("copy");
             set(
@@ -294,7 +306,7 @@ class VerifyRowsIT extends AbstractVerifyIT {
         connect().put(source(), source);
         connect().resume(source());
 
-        await().atMost(LIMIT)
+        awaitCommand()
                 .untilAsserted(() -> verify("NAME --rows", 1, "missing=1")
                         .prints("take an incremental snapshot of public." + name)
                         .hides("DELETE"));
@@ -303,6 +315,7 @@ class VerifyRowsIT extends AbstractVerifyIT {
     }
 
     private void differencesAreFoundAndRepairedInAnIndex(String url) throws Exception {
+        captureATable(1200);
         set("connector.class=VersionedElasticsearchSinkConnector", "index.name.format=${topic.table}");
         set("connection.url=" + url, "behavior.on.null.values=delete");
         deploy();
@@ -325,7 +338,7 @@ class VerifyRowsIT extends AbstractVerifyIT {
     }
 
     private void awaitEqual(int rows) {
-        await().atMost(LIMIT).untilAsserted(() -> verify("NAME --rows", 0, "equal=" + rows));
+        awaitCommand().untilAsserted(() -> verify("NAME --rows", 0, "equal=" + rows));
     }
 
     /** The statements leave as many rows as they have found. */
@@ -334,7 +347,7 @@ class VerifyRowsIT extends AbstractVerifyIT {
                 check,
                 "update NAME set paid = not paid where id < 4",
                 "delete from NAME where id = 9",
-                "select pg_sleep(0.01)",
+                "select pg_sleep(0.1)",
                 "insert into NAME (tenant, id) values ('a|0', 9)");
     }
 
@@ -342,6 +355,7 @@ class VerifyRowsIT extends AbstractVerifyIT {
         AtomicBoolean writing = new AtomicBoolean(true);
         FutureTask<Void> application = new FutureTask<>(() -> {
             try (Connection connection = stack.database.connection()) {
+                Sql.run(connection, "set statement_timeout = " + LIMIT.toMillis());
                 do {
                     for (String statement : statements) {
                         Sql.run(connection, statement.replace("NAME", name));

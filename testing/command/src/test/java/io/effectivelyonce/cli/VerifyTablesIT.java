@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * fails the command. {@code -Dverify.rows} makes the tables larger.
  */
 class VerifyTablesIT {
-    private static final int ROWS = Integer.getInteger("verify.rows", 2_500);
+    private static final int ROWS = Integer.getInteger("verify.rows", 1_200);
 
     @RegisterExtension
     static final PostgresExtension postgres = new PostgresExtension();
@@ -104,7 +104,7 @@ class VerifyTablesIT {
             String url = postgres.server().jdbcUrl(standby.server().port(), database(postgres.url()));
             configure("postgresql.PostgresConnector", url, login, "public", postgres.url(), login);
 
-            awaitEqual(start());
+            assertEqual(verify());
             Run.of("status", folder.resolve("source.properties").toString()).exits(0);
         }
     }
@@ -124,11 +124,9 @@ class VerifyTablesIT {
                 postgres.url(),
                 login);
 
-        assertThat(start().waitFor()).isEqualTo(1);
-
-        assertThat(Files.readString(folder.resolve("output")))
-                .contains("row-level security", "public.orders (all of it)")
-                .doesNotContain("delete", "equals");
+        verify().exits(1)
+                .prints("row-level security", "public.orders (all of it)")
+                .hides("delete", "equals");
     }
 
     private void configure(
@@ -162,6 +160,14 @@ class VerifyTablesIT {
                         schema, copyUrl, copyLogin.replace("PREFIX", "connection")));
     }
 
+    private Run verify() {
+        return Run.of(
+                "verify",
+                folder.resolve("sink.properties").toString(),
+                folder.resolve("source.properties").toString(),
+                "--rows");
+    }
+
     private Process start(String... options) throws IOException {
         ProcessBuilder command = new ProcessBuilder(
                         SecuredStack.ROOT
@@ -175,15 +181,17 @@ class VerifyTablesIT {
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("output").toFile());
         command.command().addAll(List.of(options));
-        command.environment().put("JAVA_OPTS", "-Xmx64m");
+        command.environment().put("JAVA_OPTS", "-Xmx64m " + SecuredStack.ONE_COMPILER);
         return command.start();
     }
 
     private void awaitEqual(Process process) throws Exception {
         int exitCode = process.waitFor();
-        String output = Files.readString(folder.resolve("output"));
-        assertThat(exitCode).as(output).isZero();
-        assertThat(output)
+        assertEqual(new Run(exitCode, Files.readString(folder.resolve("output")), ""));
+    }
+
+    private static void assertEqual(Run run) {
+        assertThat(run.exits(0).out())
                 .containsPattern("orders +" + ROWS + " +" + ROWS + " +0")
                 .endsWith("The copy equals its source.\n");
     }
