@@ -11,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -28,24 +27,28 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ArchivesIT {
     private static final List<String> PLUGINS = ShippedModules.plugins();
 
-    static Stream<Archive> plugins() throws IOException {
-        List<Archive> found = new ArrayList<>();
-        for (String plugin : PLUGINS) {
-            found.addAll(Archive.of(plugin).toList());
-        }
-        assertThat(found).hasSize(2 * PLUGINS.size());
-        return found.stream();
+    /** Only the zip archives, because {@link #theSameFilesAreInZipAndTar} shows that the others have the same contents. */
+    static Stream<Archive> plugins() {
+        return PLUGINS.stream().map(Archive::zipOf);
     }
 
-    static Stream<Archive> all() throws IOException {
-        return Stream.concat(plugins(), Archive.of("bundle"));
+    static Stream<Archive> zips() {
+        return Stream.concat(plugins(), Stream.of(Archive.zipOf("bundle")));
+    }
+
+    static Stream<Archive> all() {
+        return zips().flatMap(zip -> Stream.of(zip, tarOf(zip)));
+    }
+
+    private static Archive tarOf(Archive zip) {
+        return new Archive(zip.file().resolveSibling(zip.name().replace(".zip", ".tar.gz")));
     }
 
     @ParameterizedTest
     @MethodSource("plugins")
     void aPluginIsOneFolderInTheLayoutOfComponentArchives(Archive archive) throws IOException {
         Map<String, byte[]> files = archive.files();
-        String folder = archive.name().replaceAll("\\.(zip|tar\\.gz)$", "/");
+        String folder = archive.name().replace(".zip", "/");
         String plugin = folder.replaceAll("^effectivelyonce-|-[\\d.]+(-SNAPSHOT)?/$", "");
         JsonNode manifest = new ObjectMapper().readTree(files.get(folder + "manifest.json"));
 
@@ -55,11 +58,11 @@ class ArchivesIT {
                 .isEqualTo("effectivelyonce-" + plugin + "-"
                         + manifest.path("version").asText() + "/");
         assertThat(manifest.path("license").path(0).path("name").asText()).isEqualTo("Apache-2.0");
-        assertThat(files).containsKeys(folder + "doc/LICENSE", folder + "doc/NOTICE", folder + "doc/README.md");
+        assertThat(files.keySet()).contains(folder + "doc/LICENSE", folder + "doc/NOTICE", folder + "doc/README.md");
         assertThat(names(files, folder + "etc/")).anyMatch(name -> name.endsWith(".json"));
         // one assertion for all files, because a failed one for a single file would print the whole jar
         assertThat(files.entrySet().stream()
-                        .filter(file -> new String(file.getValue(), StandardCharsets.UTF_8).contains("${project."))
+                        .filter(file -> new String(file.getValue(), StandardCharsets.ISO_8859_1).contains("${project."))
                         .map(Map.Entry::getKey))
                 .isEmpty();
     }
@@ -73,7 +76,7 @@ class ArchivesIT {
                 "jmustache", "BSD-3-Clause",
                 "reactive-streams", "MIT-0");
         Map<String, byte[]> files = archive.files();
-        String folder = archive.name().replaceAll("\\.(zip|tar\\.gz)$", "/");
+        String folder = archive.name().replace(".zip", "/");
         JsonNode manifest = new ObjectMapper().readTree(files.get(folder + "manifest.json"));
 
         assertThat(manifest.path("license").findValuesAsText("name"))
@@ -85,10 +88,10 @@ class ArchivesIT {
     @ParameterizedTest
     @MethodSource("plugins")
     void theArchiveContainsTheGuidesAndFilesForAnOperator(Archive archive) throws IOException {
-        String folder = archive.name().replaceAll("\\.(zip|tar\\.gz)$", "/");
+        String folder = archive.name().replace(".zip", "/");
 
-        assertThat(archive.files())
-                .containsKeys(
+        assertThat(archive.files().keySet())
+                .contains(
                         folder + "doc/guide/getting-started/install.md",
                         folder + "doc/guide/operating/troubleshooting.md",
                         folder + "doc/guide/reference/metrics.md",
@@ -103,7 +106,7 @@ class ArchivesIT {
     @MethodSource("plugins")
     void eachThirdPartyJarHasItsLicenceAndIsInTheBillOfMaterials(Archive archive) throws IOException {
         Map<String, byte[]> files = archive.files();
-        String folder = archive.name().replaceAll("\\.(zip|tar\\.gz)$", "/");
+        String folder = archive.name().replace(".zip", "/");
         Prerequisites.require(
                 files.containsKey(folder + "doc/sbom.json") || !"offline=true".equals(System.getProperty("maven.mode")),
                 "Maven's plugin creates no bill of materials offline");
@@ -134,7 +137,7 @@ class ArchivesIT {
     @MethodSource("plugins")
     void aPluginForDatabasesHasTheUnchangedDriverOfMariaDbWithItsLicence(Archive archive) throws Exception {
         Map<String, byte[]> files = archive.files();
-        String folder = archive.name().replaceAll("\\.(zip|tar\\.gz)$", "/");
+        String folder = archive.name().replace(".zip", "/");
         Path driver = Path.of(Class.forName("org.mariadb.jdbc.Driver")
                 .getProtectionDomain()
                 .getCodeSource()
@@ -165,7 +168,7 @@ class ArchivesIT {
     }
 
     @ParameterizedTest
-    @MethodSource("all")
+    @MethodSource("zips")
     void noLibraryOfTheWorkerIsInTheArchive(Archive archive) throws IOException {
         assertThat(archive.files().keySet())
                 .anyMatch(name -> name.endsWith(".jar"))
@@ -190,14 +193,10 @@ class ArchivesIT {
         }
     }
 
-    /**
-     * Only the zip archives, because the others have the same contents. All of them at once, because a worker scans its own classes each
-     * time.
-     */
+    /** The archives are installed together, because a worker scans its own classes each time. */
     @Test
     void theOldestAndTheNewestWorkerListAllPluginsOfAPluginPath(@TempDir Path folder) throws Exception {
-        for (Archive archive :
-                plugins().filter(each -> each.name().endsWith(".zip")).toList()) {
+        for (Archive archive : plugins().toList()) {
             archive.unpack(folder);
         }
 
@@ -211,8 +210,7 @@ class ArchivesIT {
     void optionsJsonContainsEveryOptionOfThePlugin(Archive archive, @TempDir Path folder) throws Exception {
         try (LoadedPlugin plugin = LoadedPlugin.of(archive, folder)) {
             JsonNode file = new ObjectMapper()
-                    .readTree(
-                            archive.files().get(archive.name().replaceAll("\\.(zip|tar\\.gz)$", "/doc/options.json")));
+                    .readTree(archive.files().get(archive.name().replace(".zip", "/doc/options.json")));
             Set<String> named = new TreeSet<>();
             Set<String> repeated = new TreeSet<>();
             file.path("options")
@@ -232,13 +230,10 @@ class ArchivesIT {
     }
 
     @ParameterizedTest
-    @MethodSource("all")
+    @MethodSource("zips")
     void theSameFilesAreInZipAndTar(Archive archive) throws IOException {
-        String other = archive.name().endsWith(".zip")
-                ? archive.name().replace(".zip", ".tar.gz")
-                : archive.name().replace(".tar.gz", ".zip");
+        Map<String, byte[]> there = tarOf(archive).files();
 
-        Map<String, byte[]> there = new Archive(archive.file().resolveSibling(other)).files();
         assertThat(there.keySet()).isEqualTo(archive.files().keySet());
         archive.files()
                 .forEach((name, content) -> assertThat(Arrays.equals(there.get(name), content))

@@ -67,9 +67,11 @@ public final class Servers implements AutoCloseable {
                 .plugin(Archive.zipOf("bundle").file())
                 .exporter(root.resolve("connect-configs/monitoring/jmx-exporter.yml"))
                 .set("plugin.discovery", VersionMatrix.discovery())
-                // no test kills them, and they must keep their tasks if the machine stalls for a moment
+                // no test kills them, and they must keep their tasks and transactions if the machine stalls for a
+                // moment
                 .set("session.timeout.ms", 30_000)
                 .set("consumer.session.timeout.ms", 30_000)
+                .set("producer.transaction.timeout.ms", 120_000)
                 .set("group.id", "connect-" + line.suffix())
                 .set("config.storage.topic", "configs-" + line.suffix())
                 .set("offset.storage.topic", "offsets-" + line.suffix())

@@ -26,8 +26,11 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.Parameter;
@@ -40,6 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("compatibility")
 @ParameterizedClass
 @MethodSource("io.effectivelyonce.compatibility.VersionMatrix#workersOrDefault")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SourceOnWorkersIT {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final Path ROOT = Path.of(System.getProperty("project.root"));
@@ -48,12 +52,15 @@ class SourceOnWorkersIT {
     private static Path folder;
     private static LocalStack stack;
 
+    /** The database of a source that publishes one event at the start, and is silent during the other tests. */
+    private static Database quiet;
+
     @Parameter
     WorkerVersion version;
 
     /** The broker's week lasts ten seconds. The worker's hour, after which it writes a new key with its own transactional id, lasts two. */
     @BeforeParameterizedClassInvocation
-    static void start(WorkerVersion version) throws IOException {
+    static void start(WorkerVersion version) throws Exception {
         folder = Files.createTempDirectory(ROOT.resolve("testing/compatibility/target"), "source-");
         Path probe = ProbePlugin.in(folder.resolve("probe"));
         stack = LocalStack.in(folder.resolve("stack"))
@@ -66,6 +73,9 @@ class SourceOnWorkersIT {
                         .set("exactly.once.source.support", "disabled")
                         .set("producer.acks", 0))
                 .start();
+        quiet = shop("quiet");
+        rest(true).put("quiet", sample(quiet));
+        publish(quiet, "before");
     }
 
     private static WorkerSettings equip(WorkerSettings worker, WorkerVersion version, Path probe, String cluster) {
@@ -74,6 +84,7 @@ class SourceOnWorkersIT {
                 .plugin(Archive.zipOf("bundle").file())
                 .plugin(probe)
                 .set("session.timeout.ms", 30_000)
+                .set("producer.transaction.timeout.ms", 120_000)
                 .set("offset.flush.interval.ms", 200)
                 .set("group.id", cluster)
                 .set("config.storage.topic", cluster + "-configs")
@@ -153,19 +164,17 @@ class SourceOnWorkersIT {
     }
 
     @Test
+    @Order(Integer.MAX_VALUE)
     void anEventAfterASilenceThatOutlastsTheTransactionalIdIsPublishedOnce() throws Exception {
-        Database shop = shop("quiet");
-        rest(true).put("quiet", sample(shop));
-        publish(shop, "before");
         try (Admin admin = stack.kafka().admin()) {
             await().atMost(LIMIT)
                     .until(() -> admin.listTransactions().all().get().stream()
                             .noneMatch(known -> known.transactionalId().contains("quiet")));
         }
 
-        publish(shop, "after");
+        publish(quiet, "after");
 
-        assertThat(keysUntil(shop, "after")).containsExactly("before", "after");
+        assertThat(keysUntil(quiet, "after")).containsExactly("before", "after");
         rest(true).delete("quiet");
     }
 

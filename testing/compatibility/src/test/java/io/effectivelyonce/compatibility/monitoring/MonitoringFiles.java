@@ -44,6 +44,14 @@ final class MonitoringFiles {
         return Files.writeString(folder.resolve("prometheus.yml"), configuration);
     }
 
+    /** Writes the same files, but with alerts that fire as soon as their expression holds. */
+    static Path immediate(Path folder, List<String> targets) throws IOException {
+        Path configuration = quickened(folder, targets);
+        Path rules = folder.resolve("alerts.yml");
+        Files.writeString(rules, Files.readString(rules).replaceAll("(?m)^ +for: .*\n", ""));
+        return configuration;
+    }
+
     private static String quickened(String rules) {
         Matcher spans = SPAN.matcher(rules.replace("for: 50h", "for: 5m")
                 .replace("for: 72h", "for: 20m")

@@ -25,10 +25,14 @@ record RuleTests(List<Map<String, Object>> tests) {
             FOLDER.resolve("alerts-of-kafka-test.yml"),
             FOLDER.resolve("alerts-of-sources-test.yml"));
 
-    @SuppressWarnings("unchecked") // promtool refuses files with another structure
     static RuleTests read() throws IOException {
+        return read(FILES);
+    }
+
+    @SuppressWarnings("unchecked") // promtool refuses files with another structure
+    static RuleTests read(List<Path> files) throws IOException {
         List<Map<String, Object>> tests = new ArrayList<>();
-        for (Path file : FILES) {
+        for (Path file : files) {
             tests.addAll((List<Map<String, Object>>) yaml(file).get("tests"));
         }
         return new RuleTests(tests);

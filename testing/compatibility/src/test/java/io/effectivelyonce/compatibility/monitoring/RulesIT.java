@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.yaml.snakeyaml.Yaml;
 
 /** Tests the alert rules with Prometheus' own tool. */
 class RulesIT {
@@ -34,9 +35,6 @@ class RulesIT {
         promtool = debian.get().program("usr/bin/promtool");
         Files.copy(MonitoringFiles.alerts(), folder.resolve("alerts.yml"));
         Files.copy(MonitoringFiles.prometheus(), folder.resolve("prometheus.yml"));
-        for (Path tests : RuleTests.FILES) {
-            Files.copy(tests, folder.resolve(tests.getFileName()));
-        }
     }
 
     @Test
@@ -44,10 +42,24 @@ class RulesIT {
         promtool("check", "config", "--lint=all", "--lint-fatal", "prometheus.yml");
     }
 
+    /** promtool evaluates all rules at each step of each test, so each file of tests gets only the alerts that it names. */
     @Test
     void everyAlertFiresOnlyWhenItShould() throws Exception {
         for (Path tests : RuleTests.FILES) {
-            promtool("test", "rules", tests.getFileName().toString());
+            Set<String> named = RuleTests.read(List.of(tests)).alerts(expected -> true);
+            Map<String, Object> rules = RuleTests.yaml(MonitoringFiles.alerts());
+            for (Object group : (List<?>) rules.get("groups")) {
+                ((List<?>) ((Map<?, ?>) group).get("rules"))
+                        .removeIf(rule ->
+                                ((Map<?, ?>) rule).get("alert") instanceof String alert && !named.contains(alert));
+            }
+            Path own = Files.createTempDirectory(folder, "tests");
+            Files.writeString(own.resolve("alerts.yml"), new Yaml().dump(rules));
+
+            promtool(
+                    "test",
+                    "rules",
+                    Files.copy(tests, own.resolve(tests.getFileName())).toString());
         }
     }
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Pauses and deletes a real Debezium connector, while Prometheus scrapes its worker's JMX exporter and postgres_exporter. The rules are
- * those of connect-configs, with seconds instead of minutes.
+ * those of connect-configs without their waiting times, which {@link RulesIT} tests.
  */
 @ExtendWith(SharedServers.class)
 class SourceMonitoringIT {
@@ -55,17 +55,26 @@ class SourceMonitoringIT {
         Database shop = postgres.database(NAME);
         // The exporter refuses the single iteration with which the test servers hash passwords.
         shop.run("set scram_iterations = 4096", "create role monitor login password 'secret' in role pg_monitor");
+        // Each scrape costs the worker much time, so Prometheus starts only when the connector runs.
+        startDebezium(shop);
+        await().pollInterval(PAUSE)
+                .until(() -> shop.rows("select slot_name from pg_replication_slots where active")
+                        .contains(NAME));
         String uri = "postgresql://monitor:secret@127.0.0.1:" + postgres.port() + "/postgres?sslmode=disable";
         try (PostgresExporter exporter = new PostgresExporter(debian(PostgresExporter.PACKAGE), folder, uri);
+                ScrapeRelay ofWorker = new ScrapeRelay(worker.exporter());
+                ScrapeRelay ofPostgres = new ScrapeRelay(exporter.address());
                 PrometheusServer server = PrometheusServer.start(
                         debian("prometheus"),
                         folder,
-                        MonitoringFiles.quickened(folder, List.of(worker.exporter(), exporter.address())))) {
+                        MonitoringFiles.immediate(folder, List.of(ofWorker.address(), ofPostgres.address())))) {
             exporter.start();
             PrometheusApi prometheus = new PrometheusApi(server.url());
-            startDebezium(shop);
             await().pollInterval(PAUSE)
-                    .until(() -> has(prometheus, "pg_replication_slots_active{slot_name='" + NAME + "'} == 1"));
+                    .until(() -> has(prometheus, "pg_replication_slots_active{slot_name='" + NAME + "'} == 1")
+                            && has(
+                                    prometheus,
+                                    "kafka_connect_connector_status{status='running', connector='" + NAME + "'}"));
             assertThat(has(prometheus, "ALERTS{alertname='SourceStopped', connector='" + NAME + "'}"))
                     .isFalse();
 

@@ -6,6 +6,7 @@ import io.effectivelyonce.localstack.MySqlExtension;
 import io.effectivelyonce.localstack.database.DatabaseServer;
 import java.nio.file.Files;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.kafka.connect.connector.Connector;
 import org.junit.jupiter.api.Test;
 
@@ -49,13 +50,11 @@ abstract class AbstractMySqlTablesIT extends AbstractTablesIT {
     }
 
     private Connector connector(String type) throws Exception {
-        if (type.equals(Plugin.SOURCE.type())) {
-            return source.source();
-        }
-        return (Connector) (type.equals(Plugin.HTTP.type()) ? http : jdbc)
-                .sink()
-                .connectors()
-                .call();
+        Plugin plugin = Stream.of(Plugin.SOURCE, Plugin.HTTP)
+                .filter(each -> each.type().equals(type))
+                .findFirst()
+                .orElse(Plugin.JDBC);
+        return (Connector) plugin.instance();
     }
 
     private void assertValid(ReleasedFile sample) throws Exception {

@@ -25,7 +25,6 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,15 +38,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ParameterizedClass
 @ValueSource(strings = {"cc7c8925", "5646f170"})
 abstract class AbstractTablesIT {
-    @RegisterExtension
-    static final PluginExtension jdbc = new PluginExtension(Plugin.JDBC);
-
-    @RegisterExtension
-    static final PluginExtension http = new PluginExtension(Plugin.HTTP);
-
-    @RegisterExtension
-    static final PluginExtension source = new PluginExtension(Plugin.SOURCE);
-
     /** A time before the cutoffs. */
     static final long LONG_AGO = Instant.parse("2026-11-01T00:00:00Z").toEpochMilli();
 
@@ -149,7 +139,7 @@ abstract class AbstractTablesIT {
         IntStream.range(0, 8).forEach(offset -> cluster.append(order(offset, offset)));
         cluster.commit(partition, 7);
 
-        try (SinkTaskHarness task = jdbc.sink().start(connected("connection.", INVOICES), cluster)) {
+        try (SinkTaskHarness task = Plugin.JDBC.sink().start(connected("connection.", INVOICES), cluster)) {
             task.assign(partition).awaitOutcomes();
         }
         assertThat(invoices()).containsExactly("2", "4", "5", "6", "7", "10", "11", "21");
@@ -195,7 +185,7 @@ abstract class AbstractTablesIT {
             Map<String, String> config = connected("delivery.connection.", MAILS);
             config.put("http.api.url", receiver.url() + "/${key}");
             config.put("behavior.on.too.old", "skip");
-            try (SinkTaskHarness task = http.sink().start(config)) {
+            try (SinkTaskHarness task = Plugin.HTTP.sink().start(config)) {
                 task.write(order(1, 1), order(2, 2), order(3, 3), order(4, 4, LONG_AGO), order(5, 5));
             }
             assertThat(receiver.requests())
@@ -211,7 +201,7 @@ abstract class AbstractTablesIT {
     @CsvSource({"1, cde", "2, be"})
     void theSourcePublishesOnlyTheRowsThatKafkaLacks(int format, String rows) throws Exception {
         try (PackagedSource task =
-                new PackagedSource(source.source(), connected("connection.", OUTBOX), offset(format))) {
+                new PackagedSource(Plugin.SOURCE.source(), connected("connection.", OUTBOX), offset(format))) {
             assertThat(task.publishUntil(this::allAreMarked))
                     .map(record -> PackagedSource.row(record).getString("type"))
                     .containsExactly(rows.split(""));
@@ -220,7 +210,8 @@ abstract class AbstractTablesIT {
 
     @Test
     void theSourceKeepsItsRecordsAndMetrics() throws Exception {
-        try (PackagedSource task = new PackagedSource(source.source(), connected("connection.", OUTBOX), Map.of())) {
+        try (PackagedSource task =
+                new PackagedSource(Plugin.SOURCE.source(), connected("connection.", OUTBOX), Map.of())) {
             String row = new String(json(task.publishUntil(this::allAreMarked).get(0)), UTF_8);
             // in MySQL, the name of the row's schema has that of the database
             assertThat(new ObjectMapper().readTree(row.replace(database.name() + ".", "test1.")))
@@ -235,7 +226,7 @@ abstract class AbstractTablesIT {
         Map<String, String> second = connected("connection.", OUTBOX);
         second.put("name", "second");
 
-        assertThat(PackagedSource.errors(source.source(), second)).anyMatch(error -> error.contains("released"));
+        assertThat(PackagedSource.errors(Plugin.SOURCE.source(), second)).anyMatch(error -> error.contains("released"));
     }
 
     private void assertStops(Map<String, String> options, SinkRecord record, String because) {
@@ -245,7 +236,7 @@ abstract class AbstractTablesIT {
     }
 
     void write(Map<String, String> options, SinkRecord... records) throws Exception {
-        try (SinkTaskHarness task = jdbc.sink().start(connected("connection.", options))) {
+        try (SinkTaskHarness task = Plugin.JDBC.sink().start(connected("connection.", options))) {
             task.write(records);
         }
     }

@@ -5,14 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.effectivelyonce.compatibility.LoadedPlugin;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigValue;
 import org.apache.kafka.connect.connector.Connector;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -24,16 +21,13 @@ class AcceptedConfigurationsIT {
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
             names = {"OUTBOX", "SOURCE"})
-    void everyConfigurationThatTheReleasedSinkAcceptedIsStillAccepted(Plugin plugin, @TempDir Path folder)
-            throws Exception {
+    void everyConfigurationThatTheReleasedSinkAcceptedIsStillAccepted(Plugin plugin) throws Exception {
         List<String> refusals = new ArrayList<>();
-        try (LoadedPlugin loaded = LoadedPlugin.callable(plugin.archive(), folder)) {
-            Connector connector = (Connector) loaded.instance(plugin.type());
-            for (JsonNode accepted : ReleasedFile.elementsOfEachRelease("accepted/" + plugin + ".json")) {
-                for (ConfigValue value : connector.validate(config(accepted)).configValues()) {
-                    value.errorMessages()
-                            .forEach(error -> refusals.add(accepted.path("what").asText() + ": " + error));
-                }
+        Connector connector = (Connector) plugin.instance();
+        for (JsonNode accepted : ReleasedFile.elementsOfEachRelease("accepted/" + plugin + ".json")) {
+            for (ConfigValue value : connector.validate(config(accepted)).configValues()) {
+                value.errorMessages()
+                        .forEach(error -> refusals.add(accepted.path("what").asText() + ": " + error));
             }
         }
 

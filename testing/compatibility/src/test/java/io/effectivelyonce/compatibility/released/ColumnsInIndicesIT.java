@@ -16,16 +16,12 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the Elasticsearch sink writes each of Debezium's types into the fields that the releases left. */
 @ExtendWith(SharedServers.class)
 class ColumnsInIndicesIT {
-    @RegisterExtension
-    static final PluginExtension plugin = new PluginExtension(Plugin.ELASTICSEARCH);
-
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final ReleasedFile FIRST = ReleasedFile.of("types/documents-3afc7f6.tsv");
     private static final ReleasedFile LATEST = ReleasedFile.of("types/documents-20a29de4.tsv");
@@ -65,7 +61,7 @@ class ColumnsInIndicesIT {
     @Test
     void aNewIndexGetsTheReleasedValues() throws Exception {
         RecordedColumns.assertWritten(
-                write(plugin.sink(), "new", "schema"), RecordedColumns.expected(LATEST, "document"));
+                write(Plugin.ELASTICSEARCH.sink(), "new", "schema"), RecordedColumns.expected(LATEST, "document"));
     }
 
     /** The mapping of each field whose value the release could write. */
@@ -82,7 +78,7 @@ class ColumnsInIndicesIT {
         }
         String index = release + "-" + mapping;
         search.put("/" + index, JSON.valueToTree(Map.of("mappings", field(fields))));
-        return write(plugin.sink(), index, mapping);
+        return write(Plugin.ELASTICSEARCH.sink(), index, mapping);
     }
 
     /** The files have only the type of a field, or the fields of an object. */

@@ -16,9 +16,6 @@ class ColumnsInTablesIT {
     @RegisterExtension
     static final PostgresExtension postgres = new PostgresExtension();
 
-    @RegisterExtension
-    static final PluginExtension plugin = new PluginExtension(Plugin.JDBC);
-
     private static final ReleasedFile LATEST = ReleasedFile.of("types/rows-20a29de4.tsv");
 
     @ParameterizedTest
@@ -38,19 +35,19 @@ class ColumnsInTablesIT {
             }
         });
 
-        RecordedColumns.assertWritten(writeRows(plugin.sink()), expected);
+        RecordedColumns.assertWritten(writeRows(Plugin.JDBC.sink()), expected);
     }
 
     @Test
     void aNewTableHasTheReleasedTypes() throws Exception {
-        writeRows(plugin.sink());
+        writeRows(Plugin.JDBC.sink());
 
         RecordedColumns.assertWritten(types(), LATEST.column("type"));
     }
 
     @Test
     void aStructBecomesTheReleasedJson() throws Exception {
-        RecordedColumns.assertWritten(writeJson(plugin.sink()), RecordedColumns.expected(LATEST, "in json"));
+        RecordedColumns.assertWritten(writeJson(Plugin.JDBC.sink()), RecordedColumns.expected(LATEST, "in json"));
     }
 
     static Map<String, String> writeRows(PackagedSink sink) throws Exception {

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,8 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @ExtendWith(SharedServers.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class CommandAnswersIT {
-    @RegisterExtension
-    static final PackagedCommand command = new PackagedCommand();
+    private static final PackagedCommand command = PackagedCommand.SHARED;
 
     private static final ObjectMapper JSON = new ObjectMapper();
 

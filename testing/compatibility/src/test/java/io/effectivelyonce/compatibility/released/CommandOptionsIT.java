@@ -7,14 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that the command keeps its subcommands and flags, and the exit codes that need no server. */
 class CommandOptionsIT {
-    @RegisterExtension
-    static final PackagedCommand command = new PackagedCommand();
+    private static final PackagedCommand command = PackagedCommand.SHARED;
 
     /** The beginning of a line of the help that describes a flag, with {@code =} if it takes a value. */
     private static final Pattern FLAG = Pattern.compile("^ {2,6}(?:-\\w, )?(--[\\w-]+=?)", Pattern.MULTILINE);

@@ -2,9 +2,7 @@ package io.effectivelyonce.compatibility.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.effectivelyonce.compatibility.LoadedPlugin;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.Map;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
@@ -12,7 +10,6 @@ import org.apache.kafka.connect.errors.DataException;
 import org.apache.kafka.connect.json.JsonConverter;
 import org.apache.kafka.connect.storage.Converter;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -22,27 +19,21 @@ class ExactJsonConverterIT {
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
             names = {"OUTBOX", "SOURCE"})
-    void jsonBecomesTheReleasedValues(Plugin sink, @TempDir Path folder) throws Exception {
-        try (LoadedPlugin loaded = LoadedPlugin.callable(sink.archive(), folder)) {
-            Converter converter = (Converter) loaded.instance("io.effectivelyonce.sink.json.ExactJsonConverter");
-            converter.configure(Map.of(), false);
+    void jsonBecomesTheReleasedValues(Plugin sink) throws Exception {
+        Converter converter = sink.exactJsonConverter(Map.of());
 
-            assertThat(ReleasedFile.of("20a29de4/exact-json.tsv").column("value"))
-                    .isNotEmpty()
-                    .allSatisfy(
-                            (json, value) -> assertThat(read(converter, json)).isEqualTo(value));
-        }
+        assertThat(ReleasedFile.of("20a29de4/exact-json.tsv").column("value"))
+                .isNotEmpty()
+                .allSatisfy((json, value) -> assertThat(read(converter, json)).isEqualTo(value));
     }
 
     /** Kafka's converter reads a number that isn't finite as 0. */
     @Test
-    void withSchemasItReadsDebeziumsRecordsAsKafkasConverterDoes(@TempDir Path folder) throws Exception {
+    void withSchemasItReadsDebeziumsRecordsAsKafkasConverterDoes() throws Exception {
         Map<String, String> records = ReleasedFile.of("types/columns.tsv").column("record");
         records.values().removeIf(json -> json.matches(".*\"(double|float)\".*(NaN|Infinity).*"));
-        try (LoadedPlugin loaded = LoadedPlugin.callable(Plugin.JDBC.archive(), folder);
-                JsonConverter kafkas = new JsonConverter()) {
-            Converter exact = (Converter) loaded.instance("io.effectivelyonce.sink.json.ExactJsonConverter");
-            exact.configure(Map.of("schemas.enable", "true"), false);
+        try (JsonConverter kafkas = new JsonConverter()) {
+            Converter exact = Plugin.JDBC.exactJsonConverter(Map.of("schemas.enable", "true"));
             kafkas.configure(Map.of("schemas.enable", "true"), false);
 
             assertThat(records).isNotEmpty().allSatisfy((column, json) -> {

@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.effectivelyonce.compatibility.LoadedPlugin;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -20,7 +18,6 @@ import org.apache.kafka.common.config.types.Password;
 import org.apache.kafka.connect.connector.Connector;
 import org.apache.kafka.connect.transforms.Transformation;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -30,16 +27,14 @@ class OptionsIT {
     private static final Map<Plugin, ConfigDef> DEFINITIONS = new EnumMap<>(Plugin.class);
 
     @BeforeAll
-    static void readOptionsOfThePackagedPlugins(@TempDir Path folder) throws Exception {
+    static void readOptionsOfThePackagedPlugins() throws Exception {
         for (Plugin plugin : Plugin.values()) {
-            try (LoadedPlugin loaded = LoadedPlugin.callable(plugin.archive(), folder.resolve(plugin.toString()))) {
-                Object instance = loaded.instance(plugin.type());
-                DEFINITIONS.put(
-                        plugin,
-                        instance instanceof Connector connector
-                                ? connector.config()
-                                : ((Transformation<?>) instance).config());
-            }
+            Object instance = plugin.instance();
+            DEFINITIONS.put(
+                    plugin,
+                    instance instanceof Connector connector
+                            ? connector.config()
+                            : ((Transformation<?>) instance).config());
         }
     }
 

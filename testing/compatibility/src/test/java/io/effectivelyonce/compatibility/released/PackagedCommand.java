@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.compatibility.Archive;
 import io.effectivelyonce.compatibility.Servers;
-import io.effectivelyonce.localstack.server.Folders;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -17,28 +17,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.extension.AfterAllCallback;
-import org.junit.jupiter.api.extension.BeforeAllCallback;
-import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * The command of the archive, for the tests of one class. It has a class loader of its own, which is several times quicker than a process
+ * The command of the archive, which all tests share. It has a class loader of its own, which is several times quicker than a process
  * for each call.
  */
-final class PackagedCommand implements BeforeAllCallback, AfterAllCallback {
+final class PackagedCommand {
+    static final PackagedCommand SHARED = unpack();
+
     private static final String MAIN = "io.effectivelyonce.cli.command.EffectivelyOnce";
 
     /** What the command has printed. */
     record Answer(int exitCode, String out, String err) {}
 
-    private Path folder;
-    private Path home;
-    private URLClassLoader loader;
+    private final Path folder;
+    private final Path home;
+    private final URLClassLoader loader;
 
-    @Override
-    public void beforeAll(ExtensionContext context) throws IOException {
+    private PackagedCommand() throws IOException {
         Archive archive = Archive.zipOf("cli");
-        folder = Files.createTempDirectory("command-");
+        folder = Files.createTempDirectory(
+                Path.of(System.getProperty("project.root"), "testing/compatibility/target"), "command-");
         archive.unpack(folder);
         home = folder.resolve(archive.name().replace(".zip", ""));
         List<URL> jars = new ArrayList<>();
@@ -48,6 +47,14 @@ final class PackagedCommand implements BeforeAllCallback, AfterAllCallback {
             }
         }
         loader = new URLClassLoader(jars.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+    }
+
+    private static PackagedCommand unpack() {
+        try {
+            return new PackagedCommand();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Runs the words of a line. */
@@ -107,11 +114,5 @@ final class PackagedCommand implements BeforeAllCallback, AfterAllCallback {
                 offset.flush.interval.ms=5000
                 """.formatted(
                         servers.kafka().bootstrapServers()));
-    }
-
-    @Override
-    public void afterAll(ExtensionContext context) throws IOException {
-        loader.close();
-        Folders.delete(folder);
     }
 }

@@ -20,7 +20,6 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.connect.storage.Converter;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,9 +29,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * a second effect, or be refused because its key is known with another body.
  */
 class RequestsIT {
-    @RegisterExtension
-    static final PluginExtension plugin = new PluginExtension(Plugin.HTTP);
-
     private static final ReleasedFile FOLDER = ReleasedFile.of("20a29de4/requests");
 
     /** The options for each heading in the file of Debezium's types. */
@@ -49,7 +45,8 @@ class RequestsIT {
     void aReleasedConfigurationSendsTheReleasedRequest(JsonNode released) throws Exception {
         Request expected = new ObjectMapper().convertValue(released.path("request"), Request.class);
 
-        Request sent = send(plugin.sink(), plugin.exactJsonConverter(), released);
+        Request sent =
+                send(Plugin.HTTP.sink(), Plugin.HTTP.exactJsonConverter(Map.of("schemas.enable", "false")), released);
 
         assertThat(sent.line()).isEqualTo(expected.line());
         assertThat(sent.body()).isEqualTo(expected.body());
@@ -60,13 +57,13 @@ class RequestsIT {
     @ValueSource(strings = {"request", "as JsonConverter"})
     void everyTypeOfDebeziumIsSentAsReleased(String format) throws Exception {
         RecordedColumns.assertWritten(
-                sendColumns(plugin.sink(), format),
+                sendColumns(Plugin.HTTP.sink(), format),
                 RecordedColumns.expected(ReleasedFile.of("types/requests-20a29de4.tsv"), format));
     }
 
     @Test
     void everyReleasedMetricStillExists() throws Exception {
-        assertThat(metrics(plugin.sink()))
+        assertThat(metrics(Plugin.HTTP.sink()))
                 .containsAll(ReleasedFile.linesOfEachRelease("metrics/" + Plugin.HTTP + ".txt"));
     }
 
@@ -74,7 +71,7 @@ class RequestsIT {
     @Test
     void theNoteBesideAnOffsetBeginsAsReleased() throws Exception {
         try (RecordingReceiver receiver = new RecordingReceiver(request -> 429);
-                SinkTaskHarness task = plugin.sink().start(Map.of("http.api.url", receiver.url()))) {
+                SinkTaskHarness task = Plugin.HTTP.sink().start(Map.of("http.api.url", receiver.url()))) {
             task.put(PackagedSink.orders(1)).awaitWaiting();
 
             assertThat(task.task().preCommit(task.currentOffsets()).values())

@@ -16,12 +16,6 @@ class RestrictedRoleIT {
     @RegisterExtension
     static final PostgresExtension postgres = new PostgresExtension();
 
-    @RegisterExtension
-    static final PluginExtension http = new PluginExtension(Plugin.HTTP);
-
-    @RegisterExtension
-    static final PluginExtension jdbc = new PluginExtension(Plugin.JDBC);
-
     /** The orders 1 to 5 are sent, rejected, unknown, not done and being sent. */
     private static final String DELIVERIES = "deliveries.sql";
 
@@ -51,7 +45,7 @@ class RestrictedRoleIT {
         restore("recreated-topic.sql");
         long marker = marker();
 
-        try (SinkTaskHarness task = jdbc.sink().start(invoices())) {
+        try (SinkTaskHarness task = Plugin.JDBC.sink().start(invoices())) {
             task.write(PackagedSink.orders(4, 5));
         }
 
@@ -78,7 +72,7 @@ class RestrictedRoleIT {
         try (RecordingReceiver receiver = new RecordingReceiver(request -> 200)) {
             Map<String, String> config = deliveries(receiver, onUnknown);
             config.put("request.body", "{\"changed\": \"${order}\"}");
-            try (SinkTaskHarness task = http.sink().start(config)) {
+            try (SinkTaskHarness task = Plugin.HTTP.sink().start(config)) {
                 task.write(PackagedSink.orders(1, 2, 3, 4, 5, 6));
             }
             return receiver.requests();

@@ -16,13 +16,11 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests the command with what the releases left in Kafka: dead letters, decisions, losses, and the notes beside committed offsets. */
 @ExtendWith(SharedServers.class)
 class StoredInKafkaIT {
-    @RegisterExtension
-    static final PackagedCommand command = new PackagedCommand();
+    private static final PackagedCommand command = PackagedCommand.SHARED;
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final ReleasedFile FOLDER = ReleasedFile.of("cc7c8925/decisions");

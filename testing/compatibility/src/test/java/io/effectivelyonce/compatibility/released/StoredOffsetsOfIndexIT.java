@@ -13,14 +13,10 @@ import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests the sink with an index of cc7c8925 whose versions are offsets. It has written the lamp from offset 0 and the desk from offset 1. */
 @ExtendWith(SharedServers.class)
 class StoredOffsetsOfIndexIT {
-    @RegisterExtension
-    static final PluginExtension plugin = new PluginExtension(Plugin.ELASTICSEARCH);
-
     private static final ReleasedFile FOLDER = ReleasedFile.of("cc7c8925/index");
 
     private final SearchServer search;
@@ -56,7 +52,7 @@ class StoredOffsetsOfIndexIT {
                             + document.path("_version").asLong(),
                     document.path("_source"));
         }
-        return plugin.sink().start(config(search, index));
+        return Plugin.ELASTICSEARCH.sink().start(config(search, index));
     }
 
     static Map<String, String> config(SearchServer search, String index) {

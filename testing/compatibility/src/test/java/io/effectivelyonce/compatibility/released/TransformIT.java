@@ -2,7 +2,6 @@ package io.effectivelyonce.compatibility.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.effectivelyonce.compatibility.LoadedPlugin;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -15,34 +14,18 @@ import java.util.Properties;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.transforms.Transformation;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that the transform creates the same events from recorded rows as in the first release. Each file begins with the configuration. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TransformIT {
     @TempDir
     private static Path folder;
 
-    private LoadedPlugin plugin;
-
     /** The files of events, which are in a folder for each source database. */
     static Stream<ReleasedFile> events() throws IOException {
         return Stream.concat(ReleasedFile.in("transform/mariadb"), ReleasedFile.in("transform/postgresql"));
-    }
-
-    @BeforeAll
-    void loadPackagedTransform() throws IOException {
-        plugin = LoadedPlugin.callable(Plugin.OUTBOX.archive(), folder.resolve("plugin"));
-    }
-
-    @AfterAll
-    void close() throws IOException {
-        plugin.close();
     }
 
     @ParameterizedTest
@@ -68,7 +51,7 @@ class TransformIT {
         properties.load(new StringReader(options));
         Map<String, String> config = new HashMap<>();
         properties.stringPropertyNames().forEach(name -> config.put(name, properties.getProperty(name)));
-        Transformation<SourceRecord> transform = (Transformation<SourceRecord>) plugin.instance(Plugin.OUTBOX.type());
+        Transformation<SourceRecord> transform = (Transformation<SourceRecord>) Plugin.OUTBOX.instance();
         transform.configure(config);
         return transform;
     }
