@@ -63,7 +63,7 @@ abstract class AbstractCommandIT {
 
     /**
      * From now on, commands reach the broker with TLS and SASL. The handshakes double the cost of a command, so the build does this only in
-     * some tests of each subcommand, and in every process.
+     * some tests of each subcommand.
      */
     final void logInToKafka() {
         workerConfig = stack.securedWorkerConfig();

@@ -209,13 +209,13 @@ final class SecuredStack implements AutoCloseable {
         return cliHome;
     }
 
-    /** A process of the CLI's script, which reaches the broker with TLS and SASL. */
+    /** A process of the CLI's script. */
     ProcessBuilder unpacked(String line) {
-        return unpacked(line, javaOptions());
+        return unpacked(line, plainWorkerConfig(), javaOptions());
     }
 
-    private ProcessBuilder unpacked(String line, String options) {
-        List<String> command = arguments(line, securedWorkerConfig());
+    private ProcessBuilder unpacked(String line, String workerConfig, String options) {
+        List<String> command = arguments(line, workerConfig);
         command.add(0, cliHome.resolve("bin/effectively-once").toString());
         ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
         builder.environment().keySet().retainAll(Set.of("PATH", "JAVA_HOME"));
@@ -240,14 +240,18 @@ final class SecuredStack implements AutoCloseable {
             producer.flush();
             run(
                     "status",
-                    unpacked("status " + sink, ONE_COMPILER + " -Xlog:disable -XX:ArchiveClassesAtExit=" + classes));
+                    unpacked(
+                            "status " + sink,
+                            securedWorkerConfig(),
+                            ONE_COMPILER + " -Xlog:disable -XX:ArchiveClassesAtExit=" + classes));
             javaOptions = ONE_COMPILER + (Files.exists(classes) ? " -XX:SharedArchiveFile=" + classes : "");
         }
         return javaOptions;
     }
 
+    /** Runs a process of the CLI's script, which reaches the broker with TLS and SASL. */
     Run runUnpacked(String line) {
-        return run(line, unpacked(line));
+        return run(line, unpacked(line, securedWorkerConfig(), javaOptions()));
     }
 
     private Run run(String line, ProcessBuilder command) {
