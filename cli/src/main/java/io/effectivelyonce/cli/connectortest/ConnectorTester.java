@@ -34,7 +34,7 @@ public record ConnectorTester(Sink sink, Duration timeout, Report report) {
         if (!isValid(false)) {
             return false;
         }
-        List<TestRecord> records = new RecordsFile(file, sink).read();
+        List<TestRecord> records = RecordsFile.read(file, sink);
         if (!isValid(true)) {
             return false;
         }

@@ -166,7 +166,7 @@ final class RecordLine {
         return parser.getLongValue();
     }
 
-    static void require(boolean holds, String problemAndRemedy) {
+    private static void require(boolean holds, String problemAndRemedy) {
         if (!holds) {
             throw new InvalidLineException(problemAndRemedy);
         }

@@ -1,6 +1,6 @@
 package io.effectivelyonce.cli.connectortest;
 
-import static io.effectivelyonce.cli.connectortest.RecordLine.require;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.effectivelyonce.cli.connect.ConfigFiles;
@@ -8,13 +8,14 @@ import io.effectivelyonce.cli.connectortest.RecordLine.InvalidLineException;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.sink.Sink;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
@@ -22,21 +23,22 @@ import org.apache.kafka.common.TopicPartition;
 final class RecordsFile {
     private static final String BYTE_ORDER_MARK = "\uFEFF";
 
-    /** Java decodes bytes that are not UTF-8 to this character. A record can still contain it as a JSON escape. */
-    private static final String UNDECODABLE = "\uFFFD";
-
     private final Path file;
     private final Sink sink;
     private final long now = System.currentTimeMillis();
     private final Map<TopicPartition, Long> nextOffsets = new HashMap<>();
 
-    RecordsFile(Path file, Sink sink) {
+    private RecordsFile(Path file, Sink sink) {
         this.file = file;
         this.sink = sink;
     }
 
     /** Returns the records in the order of their lines. Each partition's offsets count up from 0. */
-    List<TestRecord> read() {
+    static List<TestRecord> read(Path file, Sink sink) {
+        return new RecordsFile(file, sink).read();
+    }
+
+    private List<TestRecord> read() {
         Map<Integer, RecordLine> lines = parseLines();
         if (lines.isEmpty()) {
             throw CommandException.usage(file + " has no records; write one JSON object on each line");
@@ -51,16 +53,14 @@ final class RecordsFile {
 
     /** Returns the lines that aren't blank, by line number. */
     private Map<Integer, RecordLine> parseLines() {
-        List<String> texts = new String(ConfigFiles.bytes(file), UTF_8)
-                .replaceFirst("^" + BYTE_ORDER_MARK, "")
-                .lines()
-                .toList();
+        // This charset keeps each byte, so that a line that isn't UTF-8 can be named.
+        List<String> undecoded =
+                new String(ConfigFiles.bytes(file), ISO_8859_1).lines().toList();
         Map<Integer, RecordLine> lines = new LinkedHashMap<>();
-        for (int number = 1; number <= texts.size(); number++) {
+        for (int number = 1; number <= undecoded.size(); number++) {
             String name = file + ", line " + number;
             try {
-                String text = texts.get(number - 1);
-                require(!text.contains(UNDECODABLE), "it is not UTF-8; save the file in that encoding");
+                String text = decode(undecoded.get(number - 1));
                 if (!text.isBlank()) {
                     RecordLine line = RecordLine.parse(text);
                     requireSubscribedTopic(line);
@@ -74,17 +74,29 @@ final class RecordsFile {
         return lines;
     }
 
+    private static String decode(String undecoded) {
+        try {
+            String text = UTF_8.newDecoder()
+                    .decode(ByteBuffer.wrap(undecoded.getBytes(ISO_8859_1)))
+                    .toString();
+            return text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
+        } catch (CharacterCodingException e) {
+            throw new InvalidLineException("it is not UTF-8; save the file in that encoding");
+        }
+    }
+
     private void requireSubscribedTopic(RecordLine line) {
         String pattern = sink.option("topics.regex");
         List<String> named = pattern.isEmpty() ? sink.topics() : List.of();
         String subscription = pattern.isEmpty() ? "the topics " + named : "the topics that match " + pattern;
-        require(
-                line.topic.isPresent() || named.size() == 1,
-                "it has no field topic, and the connector reads " + subscription);
-        Predicate<String> isRead = pattern.isEmpty() ? named::contains : topic -> topic.matches(pattern);
-        require(
-                line.topic.stream().allMatch(isRead),
-                "its topic is not one of the connector's, which reads " + subscription);
+        if (line.topic.isEmpty() && named.size() != 1) {
+            throw new InvalidLineException("it has no field topic, and the connector reads " + subscription);
+        }
+        if (line.topic
+                .filter(topic -> !named.contains(topic) && (pattern.isEmpty() || !topic.matches(pattern)))
+                .isPresent()) {
+            throw new InvalidLineException("its topic is not one of the connector's, which reads " + subscription);
+        }
     }
 
     private ConsumerRecord<byte[], byte[]> atNextOffset(RecordLine line) {
