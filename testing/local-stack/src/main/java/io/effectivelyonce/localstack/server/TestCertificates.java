@@ -113,6 +113,11 @@ public final class TestCertificates {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-genkeypair"));
         command.addAll(List.of("-J-XX:+UseSerialGC", "-J-XX:TieredStopAtLevel=1"));
+        // The store would otherwise hash its password 10,000 times for each entry, which takes longer than creating the
+        // key.
+        for (String use : List.of("keyPbe", "certPbe", "mac")) {
+            command.add("-J-Dkeystore.pkcs12." + use + "IterationCount=1");
+        }
         command.addAll(List.of("-keyalg", "EC", "-validity", "9", "-keystore", all().toString()));
         command.addAll(List.of("-storetype", "PKCS12", "-storepass", PASSWORD));
         command.addAll(List.of(arguments));
