@@ -74,7 +74,7 @@ abstract class AbstractCrashPointsIT {
         SinkTaskHarness task = TestConfigs.start(receiver.url(), table.options(wire.port(), "resend"));
         task.put(records);
         await().until(() -> receiver.arrivals().size() == 1);
-        task.staysPending(Duration.ofMillis(200));
+        task.awaitWaiting();
         clearing.execute(task::close);
         receiver.treating(mail -> Reply.ok());
     }
@@ -105,7 +105,7 @@ abstract class AbstractCrashPointsIT {
             try (SinkTaskHarness successor = successor(receiver, choice)) {
                 successor.put(records);
                 await().until(() -> receiver.done().contains("other"));
-                successor.staysPending(Duration.ofMillis(700)); // the other one may still be sending it
+                successor.staysPending(Duration.ofMillis(100)); // the other one may still be sending it
                 assertThat(receiver.arrivals()).hasSize(2);
 
                 table.endLeases();

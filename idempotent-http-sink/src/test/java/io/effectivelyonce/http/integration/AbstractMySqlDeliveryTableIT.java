@@ -144,8 +144,12 @@ abstract class AbstractMySqlDeliveryTableIT extends AbstractDeliveryTableIT {
             }
             database.run("ALTER TABLE deliveries " + change);
 
-            try (SinkTaskHarness task = TestConfigs.start(receiver.url(), table.options("fail"))) {
-                assertThat(task.awaitFailureAt(mails.mails(1))).hasMessageContaining(reason);
+            SinkTaskHarness refusing = TestConfigs.start(receiver.url(), table.options("fail"));
+            try {
+                assertThat(refusing.awaitFailureAt(mails.mails(1))).hasMessageContaining(reason);
+            } finally {
+                // The stop waits some seconds for the claim that was never written.
+                new Thread(refusing::close).start();
             }
         }
     }

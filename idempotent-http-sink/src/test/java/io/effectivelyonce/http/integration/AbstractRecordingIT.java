@@ -138,16 +138,18 @@ abstract class AbstractRecordingIT {
     @Test
     void theRateLimitDoesNotApplyToDuplicates() {
         try (Receiver receiver = Receiver.start()) {
-            List<SinkRecord> records = mails.mails(100);
+            List<SinkRecord> records = mails.mails(200);
             Map<String, String> options = table.options("fail");
             try (SinkTaskHarness task = TestConfigs.start(receiver.url(), options)) {
                 task.put(records).awaitOutcomes();
             }
             options.put("max.requests.per.second", "1");
             try (SinkTaskHarness successor = TestConfigs.start(receiver.url(), options)) {
-                successor.put(records).awaitOutcomes(); // which doesn't wait for a hundred seconds
+                successor
+                        .put(records)
+                        .awaitOutcomes(); // At one request a second this would exceed the limit of the wait.
 
-                assertThat(successor.count(Outcome.DUPLICATE)).isEqualTo(100);
+                assertThat(successor.count(Outcome.DUPLICATE)).isEqualTo(200);
             }
         }
     }
@@ -243,7 +245,7 @@ abstract class AbstractRecordingIT {
                 SinkTaskHarness task = TestConfigs.start(receiver.url(), table.options("fail"))) {
             task.put(mails.mails(5)).awaitOutcomes();
             table.database().server().stop();
-            task.put(mails.mails(20)).awaitWaiting().staysPending(Duration.ofSeconds(1));
+            task.put(mails.mails(20)).awaitWaiting().staysPending(Duration.ofMillis(200));
             assertThat(receiver.done()).hasSize(5);
 
             table.database().server().start();

@@ -94,12 +94,14 @@ final class DebeziumPipeline implements AutoCloseable {
         return Stream.of("topic.", "publication", "producer.").anyMatch(key::startsWith);
     }
 
-    /** Starts a source connector and waits until it reads the log. */
-    void capture(Map<String, String> config) {
-        String name = config.get("name");
-        rest().put(name, config);
-        rest().awaitRunning(name, SOON);
-        Awaitility.await().atMost(SOON).until(() -> isStreaming(name));
+    /** Starts source connectors and waits until they read the log. */
+    void capture(List<Map<String, String>> configs) {
+        configs.forEach(config -> rest().put(config.get("name"), config));
+        for (Map<String, String> config : configs) {
+            String name = config.get("name");
+            rest().awaitRunning(name, SOON);
+            Awaitility.await().atMost(SOON).until(() -> isStreaming(name));
+        }
     }
 
     /** Waits until the connector's task has failed, and returns its error. */
@@ -123,7 +125,9 @@ final class DebeziumPipeline implements AutoCloseable {
 
     private boolean isStreaming(String slot) throws SQLException {
         return !database()
-                .rows("select 1 from pg_replication_slots where active and slot_name = '" + slot + "'")
+                .rows(
+                        "select 1 from pg_replication_slots where active and confirmed_flush_lsn is not null and slot_name = '"
+                                + slot + "'")
                 .isEmpty();
     }
 

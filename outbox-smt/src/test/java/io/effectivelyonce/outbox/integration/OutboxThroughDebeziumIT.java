@@ -14,10 +14,14 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests an outbox table and logical messages from the transaction to the consumer. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OutboxThroughDebeziumIT {
     private static final String COLUMNS = """
             (id uuid not null, aggregatetype text not null, aggregateid text not null, type text not null,
@@ -43,6 +47,8 @@ class OutboxThroughDebeziumIT {
                 "alter table outbox add primary key (id)",
                 "create table orders (id int primary key)",
                 "create table customers (id int primary key)",
+                "create table placed (id text primary key, aggregatetype text, aggregateid text, part int, payload text)",
+                "create table large (id text primary key, aggregatetype text, aggregateid text, payload text)",
                 "create table parted " + COLUMNS + " partition by range (at)",
                 "create table parted_2026 partition of parted for values from ('2026-01-01') to ('2027-01-01')",
                 "create publication rooted for table parted with (publish = 'insert', publish_via_partition_root = true)");
@@ -60,14 +66,21 @@ class OutboxThroughDebeziumIT {
                 "topic.creation.quarantine.partitions", "1",
                 "topic.creation.quarantine.replication.factor", "1",
                 "topic.creation.quarantine.retention.ms", "-1"));
-        pipeline.capture(DebeziumPipeline.source(
-                "shop", "public.outbox,public.orders,public.customers,public.parted_.*", captured));
+
         Map<String, String> rooted = new HashMap<>(HEADERS);
         rooted.putAll(Map.of(
                 "table.include.list", "public.parted",
                 "route.topic.replacement", "rooted.${routedByValue}",
                 "publication.autocreate.mode", "disabled"));
-        pipeline.capture(DebeziumPipeline.source("rooted", "public.parted", rooted));
+        Map<String, String> placed = Map.of(
+                "table.fields.additional.placement", "part:partition", "producer.override.max.block.ms", "15000");
+        pipeline.capture(List.of(
+                DebeziumPipeline.source(
+                        "shop", "public.outbox,public.orders,public.customers,public.parted_.*", captured),
+                DebeziumPipeline.source("rooted", "public.parted", rooted),
+                DebeziumPipeline.source("placed", "public.placed", placed),
+                DebeziumPipeline.source("large", "public.large", Map.of())));
+        pipeline.sql("insert into placed values ('row-9', 'Placed', 'order-9', 7, '{}')");
     }
 
     @AfterAll
@@ -171,19 +184,10 @@ class OutboxThroughDebeziumIT {
         }
     }
 
+    /** The row is inserted at the start and this test runs last, so that the producer's timeout passes during the other tests. */
     @Test
+    @Order(Integer.MAX_VALUE)
     void aRowForAMissingPartitionIsLoggedAndFailsTheTaskAfterTheProducersTimeout() throws Exception {
-        pipeline.sql(
-                "create table placed (id text primary key, aggregatetype text, aggregateid text, part int, payload text)");
-        pipeline.capture(DebeziumPipeline.source(
-                "placed",
-                "public.placed",
-                Map.of(
-                        "table.fields.additional.placement",
-                        "part:partition",
-                        "producer.override.max.block.ms",
-                        "15000")));
-        pipeline.sql("insert into placed values ('row-9', 'Placed', 'order-9', 7, '{}')");
 
         assertThat(pipeline.failure("placed"))
                 .contains("Partition 7 of topic outbox.event.Placed with partition count 2 is not present");
@@ -193,8 +197,7 @@ class OutboxThroughDebeziumIT {
 
     @Test
     void aRowWhoseEventIsTooLargeForTheProducerIsLogged() throws Exception {
-        pipeline.sql("create table large (id text primary key, aggregatetype text, aggregateid text, payload text)");
-        pipeline.capture(DebeziumPipeline.source("large", "public.large", Map.of()));
+
         pipeline.sql("insert into large values ('row-10', 'Large', 'order-10', repeat('x', 1100000))");
 
         assertThat(pipeline.failure("large")).contains("max.request.size");
