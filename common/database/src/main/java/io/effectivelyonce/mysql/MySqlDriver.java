@@ -17,6 +17,8 @@ enum MySqlDriver {
         @Override
         Connection connect(Target target, TlsMode tls, Properties properties) throws SQLException {
             properties.putIfAbsent("socketFactory", WatchedSocketFactory.class.getName());
+            // Otherwise the driver searches all jars for its codecs again at each login.
+            properties.putIfAbsent("cacheCodecs", "true");
             properties.setProperty("database", target.database());
             properties.setProperty("allowLocalInfile", "false");
             // The bulk protocol is turned off because it doesn't report the affected rows of each execution.
