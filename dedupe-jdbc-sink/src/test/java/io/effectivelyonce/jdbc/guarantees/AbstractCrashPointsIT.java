@@ -38,7 +38,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The sink dies between any two messages to or from the database: before and after it claims, writes and commits. Another one continues
+ * The sink dies between any two calls to the database: before and after it claims, writes and commits. Another one continues
  * from the committed offset, and then receives everything again, as if no offset had been committed. In the end, the tables contain the
  * same as after a run without crashes, at every point and for every kind of statement.
  *
@@ -84,9 +84,10 @@ abstract class AbstractCrashPointsIT extends SuitePart {
         assertThat(clearing.awaitTermination(1, TimeUnit.MINUTES)).isTrue();
     }
 
-    /** The beginning of each transaction. Messages before the first one write nothing. */
-    private String firstBatch() {
-        return server.pick("SET TRANSACTION", "(topic, `partition`) IN");
+    /** The points begin with the first transaction, because earlier messages write nothing. */
+    private CrashPointProxy crashingAt(int point, int serverPort) {
+        String beginning = server.pick("SET TRANSACTION", "(topic, `partition`) IN");
+        return new CrashPointProxy(serverPort, beginning, new DistinctCrashPoints(), point);
     }
 
     /**
@@ -389,19 +390,14 @@ abstract class AbstractCrashPointsIT extends SuitePart {
     }
 
     /** One run through the log, with or without a crash. */
-    private record Run(Kind kind, int number) {
+    private record Run(Kind kind, int number, TopicPartition partition, List<SinkRecord> log) {
         static Run of(Kind kind) {
-            return new Run(kind, RUNS.incrementAndGet());
-        }
-
-        TopicPartition partition() {
-            return new TopicPartition(SinkRecords.PARTITION.topic(), number);
-        }
-
-        List<SinkRecord> log() {
-            return IntStream.range(0, kind.events())
-                    .mapToObj(n -> SinkRecords.at(partition(), kind.event(number, n)))
+            int number = RUNS.incrementAndGet();
+            TopicPartition partition = new TopicPartition(SinkRecords.PARTITION.topic(), number);
+            List<SinkRecord> log = IntStream.range(0, kind.events())
+                    .mapToObj(n -> SinkRecords.at(partition, kind.event(number, n)))
                     .toList();
+            return new Run(kind, number, partition, log);
         }
 
         List<String> state(ServerUnderTest server) {
@@ -431,7 +427,7 @@ abstract class AbstractCrashPointsIT extends SuitePart {
             points = points(honest, successor);
         }
         List<String> expected = honest.state(server);
-        assertThat(points).isGreaterThan(12);
+        assertThat(points).isGreaterThan(6);
         assertThat(expected).contains(kind.claims() + " claims", Integer.toString(kind.events()));
 
         List<Future<?>> all = IntStream.range(0, THREADS)
@@ -480,7 +476,7 @@ abstract class AbstractCrashPointsIT extends SuitePart {
             }
         };
         try (TcpProxy listening = new TcpProxy(db.server().port(), client -> listener);
-                CrashPointProxy wire = new CrashPointProxy(listening.port(), firstBatch(), NEVER);
+                CrashPointProxy wire = crashingAt(NEVER, listening.port());
                 SinkTaskHarness task = run.kind().start(server, wire.port())) {
             deliverUntilTheEnd(run, task, wire);
             int points = wire.points();
@@ -495,7 +491,7 @@ abstract class AbstractCrashPointsIT extends SuitePart {
     /** Returns the offsets of rejected records. */
     private Set<Long> crash(Run run, int point, SinkTaskHarness successor) {
         Set<Long> rejected = new TreeSet<>();
-        try (CrashPointProxy wire = new CrashPointProxy(db.server().port(), firstBatch(), point)) {
+        try (CrashPointProxy wire = crashingAt(point, db.server().port())) {
             SinkTaskHarness task = run.kind().start(server, wire.port());
             int committed = deliverUntilTheEnd(run, task, wire);
             collect(run, task, rejected);
@@ -521,7 +517,7 @@ abstract class AbstractCrashPointsIT extends SuitePart {
         int all = run.log().size();
         long[] committed = new long[1];
         task.put(run.log());
-        await().pollInterval(Duration.ofMillis(1)).until(() -> {
+        await().pollInterval(Duration.ofMillis(5)).until(() -> {
             boolean over = wire.crashed();
             task.put(List.of());
             committed[0] = Math.max(committed[0], task.committable(run.partition()));

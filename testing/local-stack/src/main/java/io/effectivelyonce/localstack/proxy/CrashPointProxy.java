@@ -9,12 +9,22 @@ import java.util.concurrent.atomic.AtomicInteger;
  * client.
  */
 public final class CrashPointProxy implements AutoCloseable {
-    private final String beginning;
     private final int crashPoint;
     private final AtomicInteger points = new AtomicInteger();
     private final TcpProxy proxy;
     private volatile boolean begun;
     private volatile boolean crashed;
+
+    /** Chooses the messages that have a point before them. By default all have. */
+    public interface Selection {
+        default boolean beforeRequest(String request) {
+            return true;
+        }
+
+        default boolean beforeResponse(String request, String response) {
+            return true;
+        }
+    }
 
     /**
      * Starts the proxy on its own port.
@@ -24,17 +34,28 @@ public final class CrashPointProxy implements AutoCloseable {
      * @param crashPoint the point at which it stops, counted from 0
      */
     public CrashPointProxy(int serverPort, String beginning, int crashPoint) {
-        this.beginning = beginning;
+        this(serverPort, beginning, new Selection() {}, crashPoint);
+    }
+
+    /** Starts a proxy that has only the selected points. */
+    public CrashPointProxy(int serverPort, String beginning, Selection selection, int crashPoint) {
         this.crashPoint = crashPoint;
         this.proxy = new TcpProxy(serverPort, client -> new TcpProxy.Filter() {
+            private volatile String request = "";
+
             @Override
             public boolean passesRequest(byte[] bytes, int length) {
-                return passes(bytes, length);
+                request = new String(bytes, 0, length, StandardCharsets.ISO_8859_1);
+                if (!begun && request.contains(beginning)) {
+                    begun = true;
+                }
+                return passes(selection.beforeRequest(request));
             }
 
             @Override
             public boolean passesAnswer(byte[] bytes, int length) {
-                return passes(bytes, length);
+                String response = new String(bytes, 0, length, StandardCharsets.ISO_8859_1);
+                return passes(selection.beforeResponse(request, response));
             }
         });
     }
@@ -54,14 +75,11 @@ public final class CrashPointProxy implements AutoCloseable {
         return points.get();
     }
 
-    private boolean passes(byte[] bytes, int length) {
-        if (!begun) {
-            begun = new String(bytes, 0, length, StandardCharsets.ISO_8859_1).contains(beginning);
-        }
+    private boolean passes(boolean counts) {
         if (crashed) {
             return false;
         }
-        if (!begun || points.getAndIncrement() != crashPoint) {
+        if (!begun || !counts || points.getAndIncrement() != crashPoint) {
             return true;
         }
         crashed = true;
