@@ -21,10 +21,17 @@ import java.util.function.Supplier;
 /** A task of {@link DedupeJdbcSinkConnector}. Starting it needs no database: it connects when there is something to write. */
 public final class DedupeJdbcSinkTask extends AbstractSinkTask<JdbcEvent> {
 
+    private final Scheduler scheduler;
     private RefreshableConnectionConfig connection;
 
     public DedupeJdbcSinkTask() {
+        this(Scheduler.system());
+    }
+
+    /** @param scheduler gives the writers their clock, which tests replace so that they need not wait */
+    DedupeJdbcSinkTask(Scheduler scheduler) {
         super(JdbcSinkOptions.INSTANCE);
+        this.scheduler = scheduler;
     }
 
     @Override
@@ -40,7 +47,7 @@ public final class DedupeJdbcSinkTask extends AbstractSinkTask<JdbcEvent> {
                 dialect.claimsTable()
                         .flatMap(ClaimsTable::cleaner)
                         .map(steps -> ClaimsCleanerThread.start(connection, steps, name)),
-                Scheduler.system(),
+                scheduler,
                 tolerance,
                 name,
                 metrics);

@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.integration;
 
 import io.effectivelyonce.jdbc.DedupeJdbcSinkConnector;
 import io.effectivelyonce.jdbc.DedupeJdbcSinkTask;
+import io.effectivelyonce.jdbc.SteppedClock;
 import io.effectivelyonce.localstack.DatabaseExtension;
 import io.effectivelyonce.sink.testing.FakeCluster;
 import io.effectivelyonce.sink.testing.FakeSinkTaskContext;
@@ -10,10 +11,12 @@ import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigValue;
+import org.apache.kafka.connect.sink.SinkTask;
 
 /** Configurations as users write them. */
 public final class JdbcSinkProperties {
@@ -37,6 +40,8 @@ public final class JdbcSinkProperties {
             Pattern.compile("did not answer|attempt (failed|timed out)|SQLSTATE (08006|57014)");
 
     private final Map<String, String> config = new LinkedHashMap<>();
+
+    private Supplier<SinkTask> newTask = DedupeJdbcSinkTask::new;
 
     private JdbcSinkProperties() {}
 
@@ -85,6 +90,12 @@ public final class JdbcSinkProperties {
         return this;
     }
 
+    /** Lets records wait for other rows during this number of the clock's steps. */
+    JdbcSinkProperties waitingForRows(SteppedClock clock, int steps) {
+        newTask = clock::newTask;
+        return set("foreign.key.wait.ms", clock.millisOf(steps));
+    }
+
     public Map<String, String> config() {
         return Map.copyOf(config);
     }
@@ -108,13 +119,13 @@ public final class JdbcSinkProperties {
     }
 
     public SinkTaskHarness start() {
-        return SinkTaskHarness.start(DedupeJdbcSinkTask::new, config());
+        return SinkTaskHarness.start(newTask, config());
     }
 
     /** A task that has the usual partition in this cluster, and continues from this offset. */
     public SinkTaskHarness start(FakeCluster cluster, long committed) {
         cluster.commit(SinkRecords.PARTITION, committed);
-        return SinkTaskHarness.start(DedupeJdbcSinkTask::new, new FakeSinkTaskContext(config(), cluster))
+        return SinkTaskHarness.start(newTask, new FakeSinkTaskContext(config(), cluster))
                 .assign(SinkRecords.PARTITION);
     }
 }

@@ -3,11 +3,14 @@ package io.effectivelyonce.jdbc.integration;
 import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.jdbc.SteppedClock;
 import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.testing.FakeCluster;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Tag;
@@ -19,6 +22,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Rows of a copy whose wait would block what they wait for. */
 class LastingWaitsIT {
     private static final int BATCH = 10;
+
+    /** The wait for another row, in steps of the clock. After a tenth of it the wait counts as long. */
+    private static final int WAIT = 600;
+
+    /** For tests in which the wait ends. */
+    private static final int SHORT_WAIT = 30;
+
     private static final String UNCHANGED = "__debezium_unavailable_value";
 
     @RegisterExtension
@@ -29,11 +39,14 @@ class LastingWaitsIT {
     private final SourceRows orders = new SourceRows("orders");
     private final FakeCluster cluster = new FakeCluster();
 
-    private static JdbcSinkProperties copy(int waitMillis) {
+    /** A task stops reading ahead after five seconds without a record, so a step has to be much shorter. */
+    private final SteppedClock clock = new SteppedClock(Duration.ofMillis(200));
+
+    private JdbcSinkProperties copy(int waitSteps) {
         return SourceRows.sink(postgres, "orders")
                 .set("session.replication.role", "replica")
                 .set("batch.size", Integer.toString(BATCH))
-                .set("foreign.key.wait.ms", Integer.toString(waitMillis));
+                .waitingForRows(clock, waitSteps);
     }
 
     private SinkRecord order(int id, String code) {
@@ -42,12 +55,16 @@ class LastingWaitsIT {
 
     @Test
     void rowsOfTwoTasksSwapTheirUniqueValues() {
-        try (SinkTaskHarness one = copy(3_000).start();
-                SinkTaskHarness other = copy(3_000).start()) {
+        try (SinkTaskHarness one = copy(WAIT).start();
+                SinkTaskHarness other = copy(WAIT).start()) {
             SinkRecord second = order(2, "a");
             one.put(order(1, "b"));
-            other.write(new SinkRecord("orders", 1, null, second.key(), second.valueSchema(), second.value(), 0));
-            assertThat(other.deadLetters()).isEmpty();
+            other.put(new SinkRecord("orders", 1, null, second.key(), second.valueSchema(), second.value(), 0));
+            one.awaitWaiting();
+            other.awaitWaiting();
+            stepUntil(() -> clock.step() > WAIT / 5 || one.poll().count(Outcome.APPLIED) > 0);
+
+            assertThat(other.awaitOutcomes().deadLetters()).isEmpty();
             assertThat(one.awaitOutcomes().deadLetters()).isEmpty();
         }
         assertThat(postgres.rows("SELECT id, code FROM orders ORDER BY id")).containsExactly("1 b", "2 a");
@@ -57,13 +74,13 @@ class LastingWaitsIT {
     void theNextTaskRestoresARowThatGaveUpItsValue() {
         cluster.append(order(1, "a"), order(1, "b"));
         try (LogCapture log = new LogCapture();
-                SinkTaskHarness task = copy(3_000).start(cluster, 0).awaitWaiting()) {
-            await().until(() -> log.text().contains("outdated row was removed"));
+                SinkTaskHarness task = copy(WAIT).start(cluster, 0).awaitWaiting()) {
+            stepUntil(() -> log.text().contains("outdated row was removed"));
             assertThat(postgres.rows("SELECT id FROM orders")).containsExactly("2");
             assertThat(task.committable()).isLessThan(2);
         }
         cluster.append(orders.put(1, "code", "c", "note", UNCHANGED));
-        try (SinkTaskHarness task = copy(3_000).start(cluster, 0)) {
+        try (SinkTaskHarness task = copy(WAIT).start(cluster, 0)) {
             assertThat(task.awaitOutcomes().deadLetters()).isEmpty();
         }
         assertThat(postgres.rows("SELECT code, note FROM orders WHERE id = 1")).containsExactly("c new");
@@ -80,10 +97,11 @@ class LastingWaitsIT {
                     CREATE TRIGGER audit AFTER DELETE ON orders EXECUTE FUNCTION audit();
                     ALTER TABLE orders ENABLE ALWAYS TRIGGER audit""");
         }
-        try (SinkTaskHarness task = copy(150)
+        try (SinkTaskHarness task = copy(SHORT_WAIT)
                 .set("session.replication.role", why.equals("no copy") ? "origin" : "replica")
                 .start()) {
-            task.write(orders.put(1, "code", "b", "note", why.equals("large value") ? UNCHANGED : "new"));
+            task.put(orders.put(1, "code", "b", "note", why.equals("large value") ? UNCHANGED : "new"));
+            stepUntil(() -> task.poll().committable() > 0);
             assertThat(task.deadLetters()).hasSize(1);
         }
         assertThat(postgres.count("orders")).isEqualTo(2);
@@ -96,8 +114,8 @@ class LastingWaitsIT {
         cluster.append(orders.put(201, "code", "moved", "note", UNCHANGED));
         IntStream.range(100, 140).forEach(id -> cluster.append(orders.delete(id)));
         try (LogCapture log = new LogCapture();
-                SinkTaskHarness task = copy(4_000).start(cluster, 0)) {
-            await().pollInterval(Duration.ofMillis(5)).until(() -> {
+                SinkTaskHarness task = copy(WAIT).start(cluster, 0)) {
+            stepUntil(() -> {
                 assertThat(task.committable())
                         .as("offset while rows are dropped")
                         .isZero();
@@ -118,7 +136,7 @@ class LastingWaitsIT {
     void moreRowsThanATaskHoldsReverseTheirRanks() {
         IntStream.range(100, 180).forEach(id -> cluster.append(order(id, Integer.toString(id))));
         IntStream.range(100, 180).forEach(id -> cluster.append(order(id, Integer.toString(279 - id))));
-        try (SinkTaskHarness task = copy(4_000).start(cluster, 0)) {
+        try (SinkTaskHarness task = copy(WAIT).start(cluster, 0)) {
             readToTheEnd(task);
             assertThat(task.deadLetters()).isEmpty();
         }
@@ -130,7 +148,7 @@ class LastingWaitsIT {
     @Tag("slow")
     void rowsForWhichNothingFollowsAreRejectedInTheEnd() {
         IntStream.range(100, 140).forEach(id -> cluster.append(order(id, "a")));
-        try (SinkTaskHarness task = copy(500).start(cluster, 0)) {
+        try (SinkTaskHarness task = copy(3 * SHORT_WAIT).start(cluster, 0)) {
             readToTheEnd(task);
             assertThat(task.rewinds()).isPositive();
             assertThat(task.deadLetters()).hasSizeGreaterThanOrEqualTo(40);
@@ -139,8 +157,13 @@ class LastingWaitsIT {
     }
 
     private void readToTheEnd(SinkTaskHarness task) {
-        await().atMost(Duration.ofMinutes(1))
-                .pollInterval(Duration.ofMillis(5))
-                .until(() -> task.poll(BATCH).committable() == cluster.end(orders.partition()));
+        stepUntil(() -> task.poll(BATCH).committable() == cluster.end(orders.partition()));
+    }
+
+    private void stepUntil(BooleanSupplier condition) {
+        await().pollInterval(Duration.ofMillis(5)).until(() -> {
+            clock.step();
+            return condition.getAsBoolean();
+        });
     }
 }

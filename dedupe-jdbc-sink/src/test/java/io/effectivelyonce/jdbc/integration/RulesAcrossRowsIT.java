@@ -4,12 +4,12 @@ import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.effectivelyonce.jdbc.SteppedClock;
 import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.testing.FakeCluster;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
-import io.effectivelyonce.sink.testing.Waiting;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +26,9 @@ class RulesAcrossRowsIT {
     private static final String CASCADE =
             "ALTER TABLE lines DROP CONSTRAINT of_order, ADD CONSTRAINT of_order FOREIGN KEY (parent) REFERENCES orders ON DELETE CASCADE";
 
+    /** The wait for another row, in steps of the clock. */
+    private static final int WAIT = 20;
+
     @RegisterExtension
     static final PostgresExtension postgres = new PostgresExtension("""
             CREATE TABLE orders (id int PRIMARY KEY, code text);
@@ -33,6 +36,7 @@ class RulesAcrossRowsIT {
 
     private final SourceRows orders = new SourceRows("orders");
     private final SourceRows lines = new SourceRows("lines");
+    private final SteppedClock clock = new SteppedClock(Duration.ofMinutes(1));
 
     private static JdbcSinkProperties sink() {
         return SourceRows.sink(postgres, "orders,lines");
@@ -91,16 +95,20 @@ class RulesAcrossRowsIT {
 
     @Test
     void aRowIsNotRejectedWhileAnotherTaskProgressesButOnceNoneDoes() {
-        JdbcSinkProperties sink = sink().set("foreign.key.wait.ms", "1500");
-        try (SinkTaskHarness children = sink.start();
-                SinkTaskHarness parents = sink.start()) {
+        try (SinkTaskHarness children = sink().waitingForRows(clock, WAIT).start();
+                SinkTaskHarness parents = sink().start()) {
             parents.write(orders.put(0, "code", "busy"));
             children.put(lines.put(1, "parent", 1), lines.put(2, "parent", 404)).awaitWaiting();
-            Waiting.awaitDuring(Duration.ofMillis(2_500)).until(() -> {
+            await().until(() -> {
                 parents.write(orders.put(0, "code", "busy"));
-                return children.poll().deadLetters().isEmpty();
+                assertThat(children.poll().deadLetters()).isEmpty();
+                return clock.step() > WAIT * 3 / 2;
             });
             parents.write(orders.put(1, "code", "late"));
+            await().until(() -> {
+                clock.step();
+                return !children.poll().deadLetters().isEmpty();
+            });
             assertThat(children.awaitOutcomes().deadLetters())
                     .singleElement()
                     .satisfies(letter -> assertThat(letter.error()).hasMessageContaining("of_order"));
@@ -128,12 +136,13 @@ class RulesAcrossRowsIT {
     void anOutageDoesNotUseUpTheWait() {
         try (SinkTaskHarness task = sink().without("version.from")
                 .without("version.column")
-                .set("foreign.key.wait.ms", "1500")
+                .waitingForRows(clock, WAIT)
                 .start()) {
             task.write(orders.put(0, "code", "first"));
             task.put(lines.put(1, "parent", 1)).awaitWaiting();
             postgres.run("ALTER TABLE lines RENAME TO away");
-            task.staysPending(Duration.ofMillis(1_600)).put(orders.put(1, "code", "late"));
+            await().until(() -> clock.step() > WAIT * 3 / 2);
+            task.put(orders.put(1, "code", "late"));
             postgres.run("ALTER TABLE away RENAME TO lines");
             assertThat(task.awaitOutcomes().deadLetters()).isEmpty();
         }
