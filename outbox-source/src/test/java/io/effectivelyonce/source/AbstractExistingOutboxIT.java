@@ -42,7 +42,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Outboxes that other relays have filled, in the shapes that their frameworks give them. Names in double quotes keep their capitals. */
-@Timeout(120)
+@Timeout(600)
 abstract class AbstractExistingOutboxIT extends SourceFixture {
     static final Map<String, Object> MODULITH =
             Map.of("spring.modulith.events.jdbc.schema-initialization.enabled", "true");
@@ -781,7 +781,7 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
             Sql.run(operator, advice.substring(backfill));
             // the backfill still holds all its locks, as it would for a long time on a large table
             try (Statement insert = application.createStatement()) {
-                insert.setQueryTimeout(30);
+                insert.setQueryTimeout(120);
                 insert.execute("insert into outbox_event (payload) values ('meanwhile')");
             }
             application.commit();

@@ -1,5 +1,6 @@
 package io.effectivelyonce.source;
 
+import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -222,10 +223,13 @@ abstract class AbstractMySqlSourceIT extends AbstractSourceIT {
         try (TcpProxy proxy = new TcpProxy(database.server().port());
                 SourceHarness source = start("connection.url", url(proxy.port()), "retry.timeout.ms", "0")) {
             source.drain();
+            // A connection counts as idle after a second, and the server counts whole seconds.
+            await().until(() -> database.count(
+                            "information_schema.processlist WHERE db = database() AND id <> connection_id() AND time < 2")
+                    == 0);
             proxy.disconnect();
             proxy.restore();
             insert("a");
-            Thread.sleep(1100); // a connection counts as idle after a second
 
             assertThat(source.drain()).containsExactly("a");
         }

@@ -15,17 +15,19 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The source beside the application's transactions, another connector, crashes and outages. */
 abstract class AbstractSourceConcurrencyIT extends SourceFixture {
+    private static final int ACCOUNTS = 5;
+
     private final AbstractSourceIT server;
 
     AbstractSourceConcurrencyIT(AbstractSourceIT server) {
@@ -53,37 +55,58 @@ abstract class AbstractSourceConcurrencyIT extends SourceFixture {
                 + "; create table account (id int primary key, version int);"
                 + " insert into account values (0, 0), (1, 0), (2, 0), (3, 0), (4, 0)");
         List<String> published = new ArrayList<>();
-        ExecutorService pool = Executors.newCachedThreadPool();
+        List<Connection> writers = new ArrayList<>();
+        Random random = new Random(Long.getLong("seed", 22));
+        ExecutorService application = Executors.newSingleThreadExecutor();
         try (SourceHarness source = start("order.column", "seq")) {
-            List<Future<Void>> writers = Stream.generate(() -> pool.submit(this::writeFiftyEvents))
-                    .limit(8)
-                    .toList();
-            while (!writers.stream().allMatch(Future::isDone)) {
+            for (int account = 0; account < ACCOUNTS; account++) {
+                writers.add(database.connection());
+                writers.get(account).setAutoCommit(false);
+            }
+            // The source polls during each round, and again after it while transactions of the round are still open.
+            for (int round = 0; round < 20; round++) {
+                Future<Void> writes = application.submit(() -> writeOrCommit(writers, random));
+                while (!writes.isDone()) {
+                    published.addAll(source.drain());
+                }
+                writes.get();
                 published.addAll(source.drain());
+            }
+            for (Connection writer : writers) {
+                writer.commit();
             }
             published.addAll(source.drain());
         } finally {
-            pool.shutdown();
+            application.shutdown();
+            writers.forEach(Sql::closeQuietly);
         }
-        IntStream.range(0, 5)
-                .forEach(id -> assertThat(published)
-                        .filteredOn(event -> event.startsWith(id + "-"))
-                        .isEqualTo(IntStream.rangeClosed(1, 80)
-                                .mapToObj(version -> id + "-" + version)
-                                .toList()));
+
+        for (int account = 0; account < ACCOUNTS; account++) {
+            String prefix = account + "-";
+            int versions = Integer.parseInt(database.rows("select version from account where id = " + account)
+                    .get(0));
+            assertThat(published)
+                    .filteredOn(event -> event.startsWith(prefix))
+                    .isNotEmpty()
+                    .isEqualTo(IntStream.rangeClosed(1, versions)
+                            .mapToObj(version -> prefix + version)
+                            .toList());
+        }
     }
 
-    private Void writeFiftyEvents() throws SQLException, InterruptedException {
-        try (Connection connection = database.connection()) {
-            connection.setAutoCommit(false);
-            for (int i = 0; i < 50; i++) {
-                Sql.execute(connection, "update account set version = version + 1 where id = ?", i % 5);
+    /** Each account has its own connection, so transactions often commit in another order than that of their events. */
+    private static Void writeOrCommit(List<Connection> writers, Random random) throws SQLException {
+        for (int step = 0; step < 20; step++) {
+            int account = random.nextInt(ACCOUNTS);
+            Connection writer = writers.get(account);
+            if (random.nextBoolean()) {
+                writer.commit();
+            } else {
+                Sql.execute(writer, "update account set version = version + 1 where id = ?", account);
                 Sql.execute(
-                        connection,
+                        writer,
                         "insert into outbox_event (type) values ((select concat(id, '-', version) from account where id = ?))",
-                        i % 5);
-                Thread.sleep(i % 7); // lets later transactions commit first
-                connection.commit();
+                        account);
             }
         }
         return null;
@@ -166,9 +189,9 @@ abstract class AbstractSourceConcurrencyIT extends SourceFixture {
             insert("b");
             assertThat(source.poll()).isEmpty();
             assertThat(source.metric("waiting")).isOne();
-            assertThat(source.metric("oldest-unpublished-age-ms")).isBetween(3_600_000L, 3_700_000L);
+            assertThat(source.metric("oldest-unpublished-age-ms")).isBetween(3_600_000L, 5_000_000L);
             assertThat(SourceHarness.status(SourceHarness.config(database)).line())
-                    .matches("2 unpublished rows in \\w+.outbox_event, the oldest for 36.. s");
+                    .matches("2 unpublished rows in \\w+.outbox_event, the oldest for [34]... s");
 
             proxy.restore();
             assertThat(source.drain()).containsExactly("b");

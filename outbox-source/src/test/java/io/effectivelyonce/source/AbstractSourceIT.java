@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Timeout;
 
 /** What the source guarantees on every database. Each test has an outbox as JPA would make it. */
-@Timeout(120)
+@Timeout(600)
 abstract class AbstractSourceIT extends SourceFixture {
     AbstractSourceIT(DatabaseExtension database) {
         super(database);

@@ -4,6 +4,7 @@ import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.effectivelyonce.localstack.PostgresExtension;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -47,7 +48,9 @@ abstract class AbstractSourceMarksIT extends SourceFixture {
     private void assertNoTransactionHoldsTheTable() throws SQLException {
         try (Connection connection = database.connection();
                 Statement change = connection.createStatement()) {
-            change.setQueryTimeout(8); // before the server ends an idle transaction
+            // The wait for a lock must end before the server ends an idle transaction.
+            change.execute(
+                    database instanceof PostgresExtension ? "set lock_timeout = '5s'" : "set lock_wait_timeout = 5");
             change.execute("alter table outbox_event add note text");
         }
     }

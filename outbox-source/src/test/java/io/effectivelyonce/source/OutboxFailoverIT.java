@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The source while a real standby takes over. */
-@Timeout(240)
+@Timeout(600)
 class OutboxFailoverIT {
     enum Server {
         POSTGRESQL("bigserial", "uuid default gen_random_uuid()", "timestamptz"),

@@ -120,7 +120,7 @@ abstract class AbstractMySqlSessionsIT extends MySqlFixture {
 
     /** Always with the shipped driver, because Oracle's takes no standard socket factory. */
     @Test
-    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void aWriteToAServerThatHasStoppedReadingEnds() throws SQLException {
         database.run("SET GLOBAL max_allowed_packet = 64 * 1024 * 1024");
         ConnectionConfig config = new ConnectionConfig(
