@@ -142,8 +142,10 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- each class starts a server of its own, and mostly waits for it -->
+          <!-- Many tests wait for a server's locks and timeouts. -->
           <forkCount>3</forkCount>
+          <!-- The suites in the package guarantees take longest, so they must be among the first to start. -->
+          <runOrder>alphabetical</runOrder>
         </configuration>
       </plugin>
       <plugin>

@@ -47,8 +47,13 @@ public record Case(List<String> lines) {
         return values(label).stream().findFirst();
     }
 
-    int batch() {
-        return value("batch").map(Integer::parseInt).orElse(Comparison.BATCH);
+    /** Returns this case with a further line. */
+    public Case with(String line) {
+        return new Case(Stream.concat(lines.stream(), Stream.of(line)).toList());
+    }
+
+    Optional<Integer> batch() {
+        return value("batch").map(Integer::parseInt);
     }
 
     /** Adds the case's options to those of a connection. */

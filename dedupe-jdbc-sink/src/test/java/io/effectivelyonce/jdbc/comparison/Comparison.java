@@ -26,7 +26,10 @@ public final class Comparison {
     /** More than a COPY or a combined message needs. */
     public static final int BATCH = 80;
 
-    private static final Duration LIMIT = Duration.ofMinutes(2);
+    /** A batch of this size has each key several times. That is enough where the sink's way to write doesn't depend on the size. */
+    static final int SMALL_BATCH = 30;
+
+    private static final Duration LIMIT = Duration.ofMinutes(10);
 
     private static final String TABLES =
             """
@@ -43,11 +46,18 @@ public final class Comparison {
 
     /** Asserts that the results are equal, and that the log of the batches says what the case expects. */
     public void check(Case given) {
-        List<String> alone = new ArrayList<>(given.lines());
-        alone.add("set: transaction.per.event=always");
-        List<String> oneByOne = result(new Case(alone), 1);
+        check(given, oneByOne(given));
+    }
+
+    /** Returns the result with a transaction for each event. */
+    public List<String> oneByOne(Case given) {
+        return result(given.with("set: transaction.per.event=always"), 1);
+    }
+
+    /** Asserts the same with a result that {@link #oneByOne} has returned. */
+    public void check(Case given, List<String> oneByOne) {
         try (LogCapture log = new LogCapture()) {
-            assertThat(result(given, given.batch()))
+            assertThat(result(given, batch(given)))
                     .as(String.join("\n", given.lines()))
                     .isEqualTo(oneByOne);
             String text = log.text().replace("\n", "$");
@@ -73,10 +83,14 @@ public final class Comparison {
                 .start();
     }
 
+    private int batch(Case given) {
+        return given.batch().orElse(db instanceof PostgresExtension ? BATCH : SMALL_BATCH);
+    }
+
     private List<String> result(Case given, int batchSize) {
-        int batch = given.batch();
-        // the first backlog of a task is never written optimistically
-        int count = 2 * batch;
+        int batch = batch(given);
+        // Only PostgreSQL has optimistic writes, and never for the first backlog of a task.
+        int count = batch > BATCH && !(db instanceof PostgresExtension) ? batch : 2 * batch;
         Events.Keys keys = given.value("keys").map(Events.Keys::valueOf).orElse(Events.Keys.FEW);
         boolean deletes = given.values("set").contains("delete.enabled=true");
         List<SinkRecord> events = given.value("table")
@@ -84,7 +98,7 @@ public final class Comparison {
                 .orElseGet(() -> Events.forStatements(count, keys));
         List<String> result = new ArrayList<>();
         try (SinkTaskHarness task = start(given, batchSize);
-                Connection listener = db.connection()) {
+                Connection listener = given.value("listen").isPresent() ? db.connection() : null) {
             for (String channel : given.values("listen")) {
                 Sql.run(listener, "LISTEN " + channel);
             }

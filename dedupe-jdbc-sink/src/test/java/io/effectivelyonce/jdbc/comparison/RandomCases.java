@@ -168,6 +168,10 @@ public final class RandomCases {
         lines.addAll(way.lines(key.type(), key.field(), postgres));
         Stream.of(parts).forEach(part -> part.lines().stream().skip(1).forEach(lines::add));
         lines.add("read: SELECT * FROM stock ORDER BY k");
+        // With a trigger each event commits separately, so a batch need not be large enough for a COPY.
+        if (lines.stream().anyMatch(line -> line.matches("(?i)given: .*create (constraint )?trigger .*"))) {
+            lines.add("batch: " + Comparison.SMALL_BATCH);
+        }
         cases.add(new Case(lines));
     }
 }

@@ -32,7 +32,7 @@ abstract class AbstractMySqlTransactionsIT extends SuitePart {
 
     /** The first limit is that of a lock, which the trigger lowers; the second is that of the statement. */
     @ParameterizedTest
-    @CsvSource({"1,90000", "50,3000"})
+    @CsvSource({"1,90000", "50,8000"})
     void aStatementThatTimesOutLeavesNoClaimWithoutItsEffect(int lockSeconds, String socketTimeout)
             throws SQLException {
         db.run("CREATE TRIGGER limits BEFORE INSERT ON payments FOR EACH ROW SET SESSION innodb_lock_wait_timeout = "

@@ -92,7 +92,7 @@ abstract class AbstractOutageIT extends SuitePart {
         db.server().stop();
         try (SinkTaskHarness task = server.payments().start()) {
             task.put(payments(0, 10));
-            task.staysPending(Duration.ofSeconds(1));
+            task.awaitWaiting();
             db.server().start();
             task.awaitOutcomes();
             assertThat(task.deadLetters()).isEmpty();

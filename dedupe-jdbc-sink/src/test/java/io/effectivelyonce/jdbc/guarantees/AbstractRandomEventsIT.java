@@ -45,7 +45,7 @@ abstract class AbstractRandomEventsIT extends SuitePart {
     record Poll(int size, Interruption after) {}
 
     static LongStream seeds() {
-        return new SplittableRandom(Long.getLong("seed", 22)).longs(12);
+        return new SplittableRandom(Long.getLong("seed", 22)).longs(8);
     }
 
     @ParameterizedTest

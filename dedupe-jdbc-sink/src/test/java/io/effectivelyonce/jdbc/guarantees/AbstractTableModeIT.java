@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
+import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
@@ -71,6 +72,9 @@ abstract class AbstractTableModeIT extends TableModePart {
 
     @Test
     void manyRowsAreOneStatementAndHotKeysStayInOrder() {
+        if (db instanceof PostgresExtension postgres) {
+            postgres.logStatements();
+        }
         db.run("CREATE TABLE orders (id int PRIMARY KEY, v text)");
         List<SinkRecord> log = new ArrayList<>();
         for (int n = 0; n < 400; n++) {

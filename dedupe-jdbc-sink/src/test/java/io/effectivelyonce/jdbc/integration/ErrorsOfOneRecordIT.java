@@ -172,16 +172,20 @@ class ErrorsOfOneRecordIT {
                 Integer.parseInt(postgres.rows("SHOW server_version_num").get(0)) >= 170_000,
                 "transaction_timeout needs PostgreSQL 17");
         postgres.run("CREATE TABLE notes (n int)");
-        postgres.run("ALTER DATABASE " + postgres.name() + " SET transaction_timeout = '500ms'");
+        postgres.run("ALTER DATABASE " + postgres.name() + " SET transaction_timeout = '3s'");
         List<SinkRecord> records = IntStream.range(0, 40)
                 .mapToObj(n -> event(n, id(n), "Noted", Map.of("n", n)))
                 .toList();
+        // Only a transaction that has already written 30 rows runs into the timeout.
+        String sql = "INSERT INTO notes SELECT :n::int FROM pg_sleep("
+                + "(SELECT count(*) / 30 * 60 FROM notes WHERE xmin = pg_current_xact_id()::xid))";
         try (SinkTaskHarness task =
-                one("INSERT INTO notes SELECT :n::int FROM pg_sleep(0.02)").start()) {
+                one(sql).set("transaction.per.event", "never").start()) {
             task.put(records);
             task.awaitOutcomes();
             assertThat(task.deadLetters()).isEmpty();
         }
         assertThat(postgres.count("notes")).isEqualTo(40);
+        assertThat(postgres.server().log()).content().contains("transaction timeout");
     }
 }

@@ -17,7 +17,6 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -175,7 +174,7 @@ class FailoverIT {
                         "connection.url",
                         "jdbc:postgresql://" + standby.host() + ":" + standby.port() + "/" + postgres.name());
         try (SinkTaskHarness worker = setup.start(cluster, 10)) {
-            worker.staysPending(Duration.ofSeconds(2));
+            worker.awaitWaiting();
             assertThat(onStandby("SELECT pg_promote()")).isEqualTo("t");
             worker.awaitOutcomes();
             assertThat(worker.deadLetters()).isEmpty();

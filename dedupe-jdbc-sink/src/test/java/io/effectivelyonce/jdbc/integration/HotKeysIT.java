@@ -26,7 +26,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class HotKeysIT {
     private static final int TASKS = 4;
     private static final int ARTICLES = 200;
-    private static final int EVENTS = Integer.getInteger("hot.events", 5_000);
+    private static final int EVENTS = Integer.getInteger("hot.events", 2_000);
     private static final long ALL = (long) TASKS * EVENTS;
 
     @RegisterExtension

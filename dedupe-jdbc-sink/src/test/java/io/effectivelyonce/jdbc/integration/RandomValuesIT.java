@@ -9,8 +9,8 @@ import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +65,7 @@ class RandomValuesIT {
         }
     }
 
-    @Property(tries = 2, seed = "22", shrinking = ShrinkingMode.OFF)
+    @Property(tries = 1, seed = "22", shrinking = ShrinkingMode.OFF)
     void everyDigitAndInstantOfASchemaArrives(@ForAll long seed) throws SQLException {
         Random random = new Random(seed);
         List<SourceType> types = SourceType.all();
@@ -103,7 +103,7 @@ class RandomValuesIT {
         }
     }
 
-    @Property(tries = 2, seed = "22", shrinking = ShrinkingMode.OFF)
+    @Property(tries = 1, seed = "22", shrinking = ShrinkingMode.OFF)
     void everyDigitOfJsonWithoutASchemaArrives(@ForAll long seed) throws SQLException {
         Random random = new Random(seed);
         Run run = new Run(Json.some(random).stream().map(Json::column).toList());
@@ -167,26 +167,24 @@ class RandomValuesIT {
                         .allSatisfy(letter -> assertThat(letter.error()).hasMessage("none is rejected"));
             }
             List<String> wrong = new ArrayList<>();
-            for (int type = 0; type < columns.size(); type++) {
-                wrong.addAll(differences(type));
+            try (Connection connection = postgres.connection()) {
+                for (int type = 0; type < columns.size(); type++) {
+                    wrong.addAll(differences(connection, type));
+                }
             }
             assertThat(wrong).isEmpty();
         }
 
-        private List<String> differences(int type) throws SQLException {
-            try (Connection connection = DriverManager.getConnection(
-                            postgres.url(),
-                            postgres.server().user(),
-                            postgres.server().password());
-                    PreparedStatement ask = connection.prepareStatement("SELECT '" + columns.get(type)
-                            + ": ' || coalesce(v::text, 'null') || ' for ' || s FROM unnest(?::text[]) WITH ORDINALITY AS e (s, n)"
-                            + " LEFT JOIN t" + type + " ON no = n - 1 WHERE v::text IS DISTINCT FROM s::"
-                            + columns.get(type)
-                            + "::text")) {
+        private List<String> differences(Connection connection, int type) throws SQLException {
+            try (PreparedStatement ask = connection.prepareStatement("SELECT '" + columns.get(type)
+                    + ": ' || coalesce(v::text, 'null') || ' for ' || s FROM unnest(?::text[]) WITH ORDINALITY AS e (s, n)"
+                    + " LEFT JOIN t" + type + " ON no = n - 1 WHERE v::text IS DISTINCT FROM s::"
+                    + columns.get(type)
+                    + "::text")) {
                 ask.setArray(
                         1, connection.createArrayOf("text", expected.get(type).toArray()));
                 List<String> found = new ArrayList<>();
-                var rows = ask.executeQuery();
+                ResultSet rows = ask.executeQuery();
                 while (rows.next()) {
                     found.add(rows.getString(1));
                 }

@@ -99,16 +99,15 @@ class ServerLimitsIT {
     @Test
     void aServerThatIsTooSlowForABatchGetsSmallerOnes() {
         postgres.run("CREATE TABLE notes (event_id uuid, body text)");
+        // A cancellation has the SQLSTATE of a timeout, and the number of rows doesn't depend on the machine's speed.
         postgres.run("""
                 CREATE FUNCTION dawdle() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
-                    IF clock_timestamp() > now() + interval '500 ms' THEN
-                        PERFORM pg_sleep(60);
-                    END IF;
-                    PERFORM pg_sleep(0.01);
-                    RETURN NEW;
+                  IF length(set_config('test.rows', concat(current_setting('test.rows', true), '.'), true)) > 50 THEN
+                    PERFORM pg_cancel_backend(pg_backend_pid()), pg_sleep(60);
+                  END IF;
+                  RETURN NEW;
                 END $$;
                 CREATE TRIGGER dawdle BEFORE INSERT ON notes FOR EACH ROW EXECUTE FUNCTION dawdle()""");
-        postgres.run("ALTER DATABASE " + postgres.name() + " SET statement_timeout = '700ms'");
         try (SinkTaskHarness task = notes("INSERT INTO notes VALUES (:event.id, :body)")
                 .set("transaction.per.event", "never")
                 .start()) {

@@ -339,6 +339,7 @@ class TableFaultsIT {
 
     @Test
     void theTableIsReadOnlyOnceForEachOfManyInvalidRows() throws IOException {
+        postgres.logStatements();
         postgres.run("CREATE TABLE orders (body uuid)");
         try (SinkTaskHarness task = JdbcSinkProperties.rows(postgres)
                 .set("insert.mode", "insert")

@@ -12,10 +12,13 @@ import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.postgresql.PGConnection;
 
 /** A task is stopped, or loses a partition, at a bad moment. */
 class TaskShutdownIT {
@@ -44,12 +47,19 @@ class TaskShutdownIT {
     }
 
     /** The server's processes reload a setting one after the other, so only a commit shows that it is in effect. */
-    static boolean aCommitWaits(PostgresExtension server) throws SQLException {
+    static boolean aCommitWaits(PostgresExtension server)
+            throws SQLException, InterruptedException, ExecutionException {
         try (Connection connection = server.connection();
                 Statement statement = connection.createStatement()) {
-            statement.setQueryTimeout(1);
-            statement.execute("SELECT pg_logical_emit_message(true, 'test', '')");
-            // "canceling wait for synchronous replication"
+            String waiting = "pg_stat_activity WHERE wait_event = 'SyncRep' AND pid = "
+                    + connection.unwrap(PGConnection.class).getBackendPID();
+            FutureTask<Boolean> commit =
+                    new FutureTask<>(() -> statement.execute("SELECT pg_logical_emit_message(true, 'test', '')"));
+            new Thread(commit, "test-commit").start();
+            await().until(() -> commit.isDone() || server.count(waiting) == 1);
+            statement.cancel();
+            commit.get();
+            // The server warns that it is "canceling wait for synchronous replication".
             return statement.getWarnings() != null;
         }
     }

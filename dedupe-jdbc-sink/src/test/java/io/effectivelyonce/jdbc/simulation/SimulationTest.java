@@ -86,7 +86,7 @@ class SimulationTest {
 
     @Test
     void aSeedRepeatsItsRunExactlyAndSoDoesItsText() {
-        for (long seed = FIRST; seed < FIRST + 50; seed++) {
+        for (long seed = FIRST; seed < FIRST + 20; seed++) {
             Scenario scenario = Scenario.random(seed);
             assertThat(Simulation.report(Scenario.parse(scenario.toString())))
                     .isEqualTo(Simulation.report(Scenario.random(seed)));

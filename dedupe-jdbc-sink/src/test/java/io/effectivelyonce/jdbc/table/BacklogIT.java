@@ -18,6 +18,7 @@ import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.apache.kafka.connect.sink.SinkRecord;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,6 +77,11 @@ class BacklogIT {
         assertThat(task.count(Outcome.STALE)).isEqualTo(stale);
         assertThat(postgres.rows("SELECT id || '=' || amount FROM orders ORDER BY id"))
                 .isEqualTo(amounts.entrySet().stream().map(Object::toString).toList());
+    }
+
+    @BeforeEach
+    void logStatements() {
+        postgres.logStatements();
     }
 
     private static String serverLogOf(Runnable work) throws IOException {

@@ -2,15 +2,12 @@ package io.effectivelyonce.localstack;
 
 import io.effectivelyonce.localstack.database.Database;
 import io.effectivelyonce.localstack.database.DatabaseServer;
-import io.effectivelyonce.localstack.server.Folders;
 import io.effectivelyonce.localstack.server.Wait;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -18,18 +15,21 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * A database server for the tests of one class, with a new database for each test. In a static field with {@code @RegisterExtension} it
+ * A database server for the tests of one class and its nested classes, with a new database for each test. In a static field with {@code @RegisterExtension} it
  * needs no setup; tests of other test engines call {@link #start}, {@link #newDatabase} and {@link #close}.
  */
 public abstract class DatabaseExtension
         implements BeforeAllCallback, BeforeEachCallback, AfterAllCallback, AutoCloseable {
     private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(60);
 
+    /** The previous database is kept too, because its sessions may still be ending, and dropping it would wait for them. */
+    private static final int DATABASES_KEPT = 2;
+
     private final String tables;
-    private Path folder;
-    private LocalStack stack;
+    private final Deque<String> names = new ArrayDeque<>();
+    private TemporaryStack stack;
     private Database database;
-    private int databases;
+    private int openClasses;
 
     DatabaseExtension(String tables) {
         this.tables = tables;
@@ -37,7 +37,10 @@ public abstract class DatabaseExtension
 
     @Override
     public void beforeAll(ExtensionContext context) {
-        start();
+        // JUnit also calls this for each nested class, which uses the server of the enclosing class.
+        if (openClasses++ == 0) {
+            start();
+        }
     }
 
     @Override
@@ -47,24 +50,37 @@ public abstract class DatabaseExtension
 
     @Override
     public void afterAll(ExtensionContext context) {
-        close();
+        if (--openClasses == 0) {
+            close();
+        }
     }
 
     public DatabaseExtension start() {
-        try {
-            folder = Files.createTempDirectory("database-extension");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        stack = addServer(LocalStack.in(folder)).start();
+        stack = acquire();
         return this;
     }
 
-    /** Creates a new database, which all methods use from now on. */
+    /** Returns a running server without the data of other tests. */
+    TemporaryStack acquire() {
+        return TemporaryStack.start(this::addServer);
+    }
+
+    /** Disposes of a server that this extension no longer needs. */
+    void release(TemporaryStack used) {
+        used.close();
+    }
+
+    /**
+     * Creates a new database, which all methods use from now on. Older ones are dropped, before the system has written their files to the
+     * disk and before they slow down the server's catalog.
+     */
     public void newDatabase() {
         disconnect();
-        databases++;
-        database = server().database("test" + databases);
+        if (names.size() == DATABASES_KEPT) {
+            server().drop(names.remove());
+        }
+        database = server().database("test" + stack.databases().incrementAndGet());
+        names.add(database.name());
         if (!tables.isEmpty()) {
             run(tables);
         }
@@ -75,7 +91,7 @@ public abstract class DatabaseExtension
     public abstract DatabaseServer server();
 
     final LocalStack stack() {
-        return stack;
+        return stack.servers();
     }
 
     /** The JDBC URL of the test's database. */
@@ -137,13 +153,10 @@ public abstract class DatabaseExtension
     @Override
     public void close() {
         disconnect();
+        names.clear();
         if (stack != null) {
-            stack.close();
-        }
-        try {
-            Folders.delete(folder);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            release(stack);
+            stack = null;
         }
     }
 }

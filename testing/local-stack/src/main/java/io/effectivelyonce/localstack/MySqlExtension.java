@@ -46,8 +46,17 @@ public final class MySqlExtension extends DatabaseExtension {
     @Override
     LocalStackBuilder addServer(LocalStackBuilder builder) {
         Prerequisites.require(version.isAvailable(), version.missing());
-        // without the sync only a crash of the machine loses the end of the log, and not the end of a process
-        return builder.mysql(version, settings -> changes.accept(settings.set("sync_binlog", 0)));
+        return builder.mysql(version, settings -> {
+            // Without syncs only a crash of the machine loses written data, and not the end of a process.
+            settings.set("sync_binlog", 0).set("innodb_flush_method", "nosync").set("innodb_doublewrite", "OFF");
+            if (version == MySqlVersion.MARIADB) {
+                settings.set("debug_no_sync", "ON");
+            } else {
+                // These threads spin while they wait for commits.
+                settings.set("innodb_log_writer_threads", "OFF");
+            }
+            changes.accept(settings);
+        });
     }
 
     @Override

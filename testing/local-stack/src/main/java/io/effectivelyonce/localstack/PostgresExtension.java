@@ -1,11 +1,29 @@
 package io.effectivelyonce.localstack;
 
 import io.effectivelyonce.localstack.postgres.PostgresServer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** A PostgreSQL server for the tests of one class, with a new database for each test. */
+/**
+ * A PostgreSQL server for the tests of one class, with a new database for each test. Starting a server takes longer than most tests, so the
+ * next class gets the same server if that can be reset.
+ */
 public final class PostgresExtension extends DatabaseExtension {
+    private static final Queue<TemporaryStack> IDLE = new ConcurrentLinkedQueue<>();
+
+    static {
+        Runtime.getRuntime()
+                .addShutdownHook(new Thread(() -> IDLE.forEach(TemporaryStack::close), "idle-postgres-end"));
+    }
+
     /** Each database is empty at first. */
     public PostgresExtension() {
         this("");
@@ -24,10 +42,50 @@ public final class PostgresExtension extends DatabaseExtension {
 
     @Override
     LocalStackBuilder addServer(LocalStackBuilder builder) {
-        return builder.postgres(settings -> settings.set("log_statement", "all")
-                .set("deadlock_timeout", "200ms")
-                // without fsync only a crash of the machine loses written data, and not the end of a process
-                .set("fsync", "off"));
+        return builder.postgres(settings -> settings.set("deadlock_timeout", "200ms")
+                // A vacuum would change plans and statistics at a random moment.
+                .set("autovacuum", "off")
+                // Each checkpoint, and each table or database that is dropped, visits all buffers.
+                .set("shared_buffers", "32MB")
+                // These three protect only against a crash of the machine, and not against the end of a process.
+                .set("fsync", "off")
+                .set("full_page_writes", "off")
+                .set("wal_init_zero", "off"));
+    }
+
+    /** The server's log then has only what this test causes. */
+    @Override
+    public void beforeEach(ExtensionContext context) {
+        super.beforeEach(context);
+        server().clearLog();
+    }
+
+    @Override
+    TemporaryStack acquire() {
+        return Objects.requireNonNullElseGet(IDLE.poll(), super::acquire);
+    }
+
+    @Override
+    void release(TemporaryStack used) {
+        if (server().isRunning() && !hasHadStandby(used) && server().reset()) {
+            IDLE.add(used);
+        } else {
+            super.release(used);
+        }
+    }
+
+    /** A standby may leave its folder beside those of the server and the logs, where the next one of that name needs it. */
+    private static boolean hasHadStandby(TemporaryStack used) {
+        try (Stream<Path> folders = Files.list(used.folder())) {
+            return folders.count() > 2;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Makes the server log the statements of sessions that connect to the test's database from now on. It always logs errors. */
+    public void logStatements() {
+        run("ALTER DATABASE " + name() + " SET log_statement = 'all'");
     }
 
     @Override

@@ -80,6 +80,7 @@ class CopyInsertIT {
 
     @Test
     void rowsThatGetASerialNumberKeepTheirOrder() {
+        postgres.logStatements();
         postgres.run("CREATE TABLE t (place serial, id int, at timestamptz)");
         try (SinkTaskHarness task = start("INSERT INTO t (id, at) VALUES (:id, :at)")) {
             task.write(events(0, i -> Map.of("id", i, "at", i == 70 ? "2026-11-30" : "2026-11-30T00:00:00Z")));

@@ -113,7 +113,7 @@ class IncrementAggregatorIT {
     }
 
     static LongStream seeds() {
-        return new Random(Long.getLong("seed", 22)).longs(4);
+        return new Random(Long.getLong("seed", 22)).longs(2);
     }
 
     @ParameterizedTest

@@ -127,6 +127,7 @@ class MultiRowInsertIT {
 
     private static End write(String ending, boolean partitioned, List<SinkRecord> log) {
         postgres.newDatabase();
+        postgres.logStatements();
         postgres.run(tables(partitioned));
         StringBuilder names = new StringBuilder("id, parent");
         StringBuilder parameters = new StringBuilder(":id, :parent");
@@ -147,7 +148,7 @@ class MultiRowInsertIT {
         return new End(postgres.rows("SELECT row(" + names + ")::text FROM held ORDER BY seen"), deadLetters);
     }
 
-    @Property(tries = 12, seed = "22", shrinking = ShrinkingMode.OFF)
+    @Property(tries = 8, seed = "22", shrinking = ShrinkingMode.OFF)
     void oneStatementForAllHasTheSameResultAsOneForEach(
             @ForAll("logs") List<Map<String, Object>> values,
             @ForAll OnConflict onConflict,

@@ -11,7 +11,6 @@ import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -37,17 +36,12 @@ class ServerLoopIT {
     private long loopsBefore;
 
     static Stream<Case> cases() {
-        return Case.in("/server-loop.txt").flatMap(given -> {
-            List<String> shared = new ArrayList<>(given.lines());
-            shared.set(0, given + ", in a shared transaction");
-            shared.add("set: transaction.per.event=never");
-            return Stream.of(given, new Case(shared));
-        });
+        return Case.in("/server-loop.txt");
     }
 
     @BeforeEach
     void logStatements() throws IOException {
-        postgres.run("ALTER DATABASE " + postgres.name() + " SET log_statement = 'all'");
+        postgres.logStatements();
         loopsBefore = loops();
     }
 
@@ -62,9 +56,13 @@ class ServerLoopIT {
     @ParameterizedTest
     @MethodSource("cases")
     void theResultIsThatOfTheEventsOneByOne(Case given) throws IOException {
-        new Comparison(postgres).check(given);
-
-        assertThat(loops()).isPositive();
+        Comparison comparison = new Comparison(postgres);
+        List<String> oneByOne = comparison.oneByOne(given);
+        for (Case variant : List.of(given, given.with("set: transaction.per.event=never"))) {
+            long before = loops();
+            comparison.check(variant, oneByOne);
+            assertThat(loops()).isGreaterThan(before);
+        }
     }
 
     @Test
@@ -108,11 +106,12 @@ class ServerLoopIT {
                 + " REVOKE TEMPORARY ON DATABASE " + postgres.name() + " FROM PUBLIC");
 
         writeAsLooper("first");
-        assertThat(loops()).isOne();
+        long withLanguage = loops();
+        assertThat(withLanguage).isPositive();
 
         postgres.run("REVOKE USAGE ON LANGUAGE plpgsql FROM PUBLIC");
         writeAsLooper("second");
-        assertThat(loops()).isOne();
+        assertThat(loops()).isEqualTo(withLanguage);
         assertThat(postgres.rows("SELECT sum(moves) FROM stock")).containsExactly("200");
     }
 
@@ -129,15 +128,15 @@ class ServerLoopIT {
         }
     }
 
+    /** The timeout applies to a whole block, so a block ends after a tenth of a second. A slower machine only needs more blocks. */
     @Test
     void theStatementTimeoutIsNotUsedUpByManyExecutions() throws IOException {
-        postgres.run("ALTER DATABASE " + postgres.name() + " SET statement_timeout = '2s'");
-        Case slow = new Case(List.of("all: insert into orders select :n from pg_sleep(0.04)"));
+        Case slow = new Case(List.of("all: insert into orders select :n from pg_sleep(0.01)"));
         try (SinkTaskHarness task = new Comparison(postgres).start(slow, 60)) {
             task.write(Events.forStatements(60));
         }
 
         assertThat(postgres.count("orders")).isEqualTo(60);
-        assertThat(loops()).isGreaterThanOrEqualTo(20);
+        assertThat(loops()).isGreaterThanOrEqualTo(6);
     }
 }

@@ -9,7 +9,8 @@ import java.util.List;
 
 /** One database of a {@link DatabaseServer}. */
 public final class Database {
-    private static final int ALIVE_SECONDS = 1;
+    /** A broken connection fails at once, so the limit only has to exceed the response time of a slow server. */
+    private static final int ALIVE_SECONDS = 60;
 
     private final DatabaseServer server;
     private final String name;

@@ -9,6 +9,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -59,6 +60,23 @@ public abstract class DatabaseServer extends AbstractServer {
             return new Database(this, missing);
         });
     }
+
+    /**
+     * Drops a database, and returns whether that worked. The server refuses if a session or a replication slot holds on to the database.
+     */
+    public boolean drop(String name) {
+        try (Connection connection = connectToServer();
+                Statement statement = connection.createStatement()) {
+            statement.execute(dropStatement(name));
+            databases.remove(name);
+            return true;
+        } catch (SQLException e) {
+            return false;
+        }
+    }
+
+    /** The SQL that drops a database without a long wait for its sessions. */
+    protected abstract String dropStatement(String database);
 
     /** The JDBC URL of a database at this port, which may be that of a proxy. It has no options, user or password. */
     public abstract String jdbcUrl(int port, String database);

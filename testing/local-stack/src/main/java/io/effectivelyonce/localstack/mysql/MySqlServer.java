@@ -106,11 +106,18 @@ public final class MySqlServer extends DatabaseServer {
     }
 
     @Override
+    protected String dropStatement(String database) {
+        return "SET lock_wait_timeout = 1; DROP DATABASE IF EXISTS `" + database + "`";
+    }
+
+    @Override
     protected Connection connect(String database) throws SQLException {
         Properties properties = new Properties();
         properties.setProperty("user", user());
         properties.setProperty("password", password());
         properties.setProperty("allowMultiQueries", "true");
+        // Otherwise the driver searches all jars for its codecs again at each login.
+        properties.setProperty("cacheCodecs", "true");
         // MySQL encrypts the password of the first login with its RSA key
         properties.setProperty("allowPublicKeyRetrieval", "true");
         properties.setProperty("sslMode", requested.containsKey("ssl_cert") ? "trust" : "disable");

@@ -108,6 +108,8 @@ public final class PgBouncerServer extends AbstractServer implements AutoCloseab
                         "auth_file = " + folder().resolve("users"),
                         "pool_mode = " + mode,
                         tracksStatements() ? "max_prepared_statements = 0" : "",
+                        // After a login that the server has refused, the next one would wait for 15 seconds.
+                        "server_login_retry = 1",
                         "default_pool_size = 3",
                         "server_round_robin = 1"));
         unprivileged = UnprivilegedUser.here();

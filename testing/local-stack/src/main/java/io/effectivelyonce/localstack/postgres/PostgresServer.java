@@ -10,6 +10,7 @@ import io.effectivelyonce.localstack.server.ServerProcess;
 import io.effectivelyonce.localstack.server.Signal;
 import io.effectivelyonce.localstack.server.UnprivilegedUser;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -37,6 +38,15 @@ public final class PostgresServer extends DatabaseServer {
     private static final String SERVICE_DATABASE = "postgres";
     private static final int FIRST_WITH_STRATEGIES = 15;
     private static final String DUPLICATE_DATABASE = "42P04";
+
+    /** Objects that exist in a new server have lower ids. */
+    private static final int FIRST_ADDED_OID = 16_384;
+
+    /** Finds the changes to a server that {@link #reset} doesn't undo. */
+    private static final String UNUSUAL_STATE = """
+            SELECT 1 FROM pg_file_settings WHERE sourcefile LIKE '%.auto.conf'
+            UNION SELECT 1 FROM pg_replication_slots
+            UNION SELECT 1 FROM pg_tablespace WHERE spcname NOT LIKE 'pg%'""";
 
     private final BuildLayout layout;
     private final Path stack;
@@ -86,6 +96,44 @@ public final class PostgresServer extends DatabaseServer {
             if (!DUPLICATE_DATABASE.equals(e.getSQLState())) {
                 throw new ServerFailedException("Database " + name + " could not be created", log(), e);
             }
+        }
+    }
+
+    @Override
+    protected String dropStatement(String database) {
+        return "DROP DATABASE IF EXISTS \"" + database + "\" WITH (FORCE)";
+    }
+
+    /**
+     * Removes the databases and roles that clients have added, and empties the log. Returns false if the server isn't as new
+     * afterwards.
+     */
+    public boolean reset() {
+        Database service = database(SERVICE_DATABASE);
+        try {
+            if (!service.rows(UNUSUAL_STATE).isEmpty()
+                    || !service.rows("SELECT datname FROM pg_database WHERE oid >= " + FIRST_ADDED_OID).stream()
+                            .allMatch(this::drop)) {
+                return false;
+            }
+            service.run(
+                    service.rows("SELECT 'DROP ROLE ' || oid::regrole FROM pg_roles WHERE oid >= " + FIRST_ADDED_OID)
+                            .toArray(String[]::new));
+            boolean asNew = service.rows("SELECT 1 FROM pg_db_role_setting").isEmpty();
+            service.disconnect();
+            clearLog();
+            return asNew;
+        } catch (SQLException e) {
+            return false;
+        }
+    }
+
+    /** Empties the log. The server goes on appending to the same file. */
+    public void clearLog() {
+        try {
+            Files.write(log(), new byte[0]);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
