@@ -130,7 +130,7 @@ class KilledCommandsIT extends AbstractCommandIT {
             service.status = 200;
 
             assertThat(finish("unknown decide NAME not-done --id NAME-k1 --execute", this::awaitRestartedTask))
-                    .containsExactly("0 unknown", "POST restart");
+                    .containsExactly("0 unknown", "POST tasks/0/restart");
 
             awaitStatus("idle");
             assertThat(service.received).hasSize(2);
