@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -284,13 +285,15 @@ class RejectedRequestsTest {
 
     @Test
     void anInvalidRecordOfARevokedPartitionDoesNotHoldUpOthers() throws IOException {
-        try (FakeElasticsearch server = new FakeElasticsearch(
-                        bulk -> FakeElasticsearch.items(bulk, sent -> sent.id().equals("bad") ? 400 : 200));
+        CompletableFuture<Integer> statusOfBad = new CompletableFuture<>();
+        try (FakeElasticsearch server = new FakeElasticsearch(bulk ->
+                        FakeElasticsearch.items(bulk, sent -> sent.id().equals("bad") ? statusOfBad.join() : 200));
                 SinkTaskHarness task =
                         TestConfigs.start(server.url(), Map.of("errors.tolerance", "none", "batch.size", "1"))) {
             task.put(products("bad"));
             await().until(() -> !server.received().isEmpty());
             task.lose(new TopicPartition(topic.name(), 0));
+            statusOfBad.complete(400);
             task.write(SinkRecords.newTopic().product("p1", 1));
         }
     }
