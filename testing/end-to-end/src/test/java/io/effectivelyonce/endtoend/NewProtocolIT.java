@@ -13,10 +13,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.MemberToRemove;
+import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -74,36 +75,34 @@ class NewProtocolIT {
         ConnectRest rest = worker.rest();
         rest.put(name, sink());
         rest.awaitRunning(name, LIMIT);
-        send(20);
-        await().atMost(LIMIT).until(() -> rows().size() == sent);
-        // Connect fails because of a read-only map, which it gets as the result of its first commit
-        new RawTopic(pipeline.stack().kafka().bootstrapServers(), name).awaitReadBy(name);
-
-        try (KafkaConsumer<byte[], byte[]> other = new KafkaConsumer<>(
-                Map.of(
-                        "bootstrap.servers",
-                        pipeline.stack().kafka().bootstrapServers(),
-                        "group.id",
-                        "connect-" + name,
-                        "group.protocol",
-                        "consumer",
-                        "enable.auto.commit",
-                        "false"),
-                new ByteArrayDeserializer(),
-                new ByteArrayDeserializer())) {
-            other.subscribe(List.of(name));
-            await().atMost(LIMIT).pollInSameThread().until(() -> {
-                other.poll(Duration.ofMillis(100));
-                return task(rest).path("state").asText().equals("FAILED");
-            });
-            assertThat(task(rest).path("trace").asText())
-                    .contains("UnsupportedOperationException", "org.apache.kafka.connect.runtime.WorkerSinkTask");
+        // Connect fails when it changes the read-only map that is the result of an asynchronous commit. It begins a
+        // second commit only when it has the first one's result.
+        for (int commit = 0; commit < 2; commit++) {
+            send(10);
+            new RawTopic(pipeline.stack().kafka().bootstrapServers(), name).awaitReadBy(name);
         }
+
+        removeTaskFromGroup();
+        await().atMost(LIMIT).until(() -> task(rest).path("state").asText().equals("FAILED"));
+        assertThat(task(rest).path("trace").asText())
+                .contains("UnsupportedOperationException", "org.apache.kafka.connect.runtime.WorkerSinkTask");
 
         send(20);
         rest.restartFailed(name);
         await().atMost(LIMIT).until(() -> rows().size() >= sent);
         assertThat(rows()).hasSize(sent).doesNotHaveDuplicates();
+    }
+
+    /** An ordinary rebalance fails the task only if it has nothing new to commit, which depends on timing. A removed member commits nothing. */
+    private void removeTaskFromGroup() throws Exception {
+        try (Admin admin = Admin.create(
+                Map.of("bootstrap.servers", pipeline.stack().kafka().bootstrapServers()))) {
+            RemoveMembersFromConsumerGroupOptions member =
+                    new RemoveMembersFromConsumerGroupOptions(List.of(new MemberToRemove(name)));
+            admin.removeMembersFromConsumerGroup("connect-" + name, member)
+                    .all()
+                    .get();
+        }
     }
 
     private JsonNode task(ConnectRest rest) {
@@ -127,6 +126,7 @@ class NewProtocolIT {
     private Map<String, String> sink() {
         Map<String, String> config = LineSink.config(pipeline, name, name, table);
         config.put("consumer.override.group.protocol", "consumer");
+        config.put("consumer.override.group.instance.id", name);
         return config;
     }
 }
