@@ -232,6 +232,23 @@ class PutTest {
         assertThat(scenario.writer.accepted()).hasSize(5);
     }
 
+    /** Connect forgets that a partition was paused if a rebalance ends without it. */
+    @Test
+    void aFullTaskPausesAPartitionAgainThatItGetsBackInALaterRebalance() {
+        TaskScenario scenario = TaskScenario.tolerant(limitedTo(2));
+        scenario.cluster.append(P0, OK, OK);
+        scenario.worker.assign(P0, P1);
+        scenario.worker.poll();
+        scenario.worker.revoke(P1);
+        scenario.worker.poll();
+
+        scenario.worker.assign(P1);
+        assertThat(scenario.worker.paused()).containsExactly(P0);
+        scenario.worker.poll();
+
+        assertThat(scenario.worker.paused()).containsExactlyInAnyOrder(P0, P1);
+    }
+
     @Test
     void limitsMustAllowARecord() {
         assertThatThrownBy(() -> Limits.of(0, 1)).isInstanceOf(IllegalArgumentException.class);
