@@ -18,6 +18,7 @@ import io.effectivelyonce.jdbc.table.TableModeContext;
 import io.effectivelyonce.jdbc.table.TableValidator;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
@@ -28,15 +29,15 @@ final class DatabaseValidator {
     private final DatabaseCheck database;
     private final Dialect dialect;
 
-    private DatabaseValidator(JdbcSinkConfig config) {
+    private DatabaseValidator(JdbcSinkConfig config, Duration stepTimeout) {
         this.config = config;
         this.dialect = Dialects.of(config);
-        this.database = new DatabaseCheck(config.connection());
+        this.database = new DatabaseCheck(config.connection(), stepTimeout);
     }
 
-    /** Returns the problems by option. The check takes at most ten seconds. */
-    static Map<String, String> problems(JdbcSinkConfig config) {
-        DatabaseValidator validator = new DatabaseValidator(config);
+    /** Returns the problems by option. */
+    static Map<String, String> problems(JdbcSinkConfig config, Duration stepTimeout) {
+        DatabaseValidator validator = new DatabaseValidator(config, stepTimeout);
         return validator.database.problems(validator::check);
     }
 

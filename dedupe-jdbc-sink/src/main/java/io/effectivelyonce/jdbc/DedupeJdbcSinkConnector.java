@@ -1,8 +1,10 @@
 package io.effectivelyonce.jdbc;
 
+import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.JdbcSinkOptions;
 import io.effectivelyonce.sink.task.AbstractSinkConnector;
+import java.time.Duration;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -12,13 +14,21 @@ import org.apache.kafka.connect.errors.ConnectException;
  * runs the event's statements. If an event is redelivered, its claim already exists, and it is counted as a duplicate.
  */
 public final class DedupeJdbcSinkConnector extends AbstractSinkConnector {
+    private final Duration stepTimeout;
+
     public DedupeJdbcSinkConnector() {
+        this(ServerCheck.STEP_TIMEOUT);
+    }
+
+    /** @param stepTimeout how long a validation waits for each response of the database */
+    DedupeJdbcSinkConnector(Duration stepTimeout) {
         super(JdbcSinkOptions.INSTANCE, DedupeJdbcSinkTask.class);
+        this.stepTimeout = stepTimeout;
     }
 
     @Override
     protected Map<String, String> serverProblems(Map<String, String> props) {
-        return DatabaseValidator.problems(JdbcSinkConfig.of(props));
+        return DatabaseValidator.problems(JdbcSinkConfig.of(props), stepTimeout);
     }
 
     /**

@@ -129,7 +129,7 @@ class DatabaseValidatorIT {
                             .set("connection.loginTimeout", "3600")
                             .set("connection.connectTimeout", "3600")
                             .set("connection.socketTimeout", "3600")
-                            .validate())
+                            .problems(new DedupeJdbcSinkConnector()))
                     .containsOnlyKeys("connection.url")
                     .asString()
                     .contains("connection.validate=false");

@@ -19,6 +19,7 @@ import io.effectivelyonce.source.table.OutboxTable;
 import io.effectivelyonce.source.table.ReadRows;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,19 +36,19 @@ final class OutboxValidator {
     private final DatabaseCheck database;
     private volatile List<String> advice = List.of();
 
-    private OutboxValidator(Map<String, String> props) {
+    private OutboxValidator(Map<String, String> props, Duration stepTimeout) {
         this.config = SourceConfig.of(props);
-        this.database = new DatabaseCheck(config.connection());
+        this.database = new DatabaseCheck(config.connection(), stepTimeout);
     }
 
     /**
      * Connect's answer has no place for a warning, so the advice becomes the recommended values of the option that turns this check on.
      * That option is then hidden, so that no form offers the advice as a choice.
      */
-    static Config validate(Map<String, String> configured) {
+    static Config validate(Map<String, String> configured, Duration stepTimeout) {
         List<String> advice = new ArrayList<>();
         Config result = SourceOptions.INSTANCE.validate(configured, props -> {
-            OutboxValidator validator = new OutboxValidator(props);
+            OutboxValidator validator = new OutboxValidator(props, stepTimeout);
             Map<String, String> problems = validator.database.problems(validator::check);
             advice.addAll(validator.advice);
             return problems;

@@ -2,6 +2,7 @@ package io.effectivelyonce.source;
 
 import io.effectivelyonce.core.PluginVersion;
 import io.effectivelyonce.core.TaskThread;
+import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.source.config.SourceOptions;
 import java.util.HashMap;
 import java.util.List;
@@ -34,7 +35,7 @@ public final class PollingOutboxSourceConnector extends SourceConnector {
 
     @Override
     public Config validate(Map<String, String> configured) {
-        return OutboxValidator.validate(configured);
+        return OutboxValidator.validate(configured, ServerCheck.STEP_TIMEOUT);
     }
 
     @Override

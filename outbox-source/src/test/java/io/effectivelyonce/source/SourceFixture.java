@@ -3,11 +3,13 @@ package io.effectivelyonce.source;
 import static java.util.stream.Collectors.joining;
 
 import io.effectivelyonce.localstack.DatabaseExtension;
+import io.effectivelyonce.sink.testing.Waiting;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.common.config.Config;
 import org.apache.kafka.common.config.ConfigValue;
 
 /** Validates and starts the source on a test's database. Options are keys and values in turn. */
@@ -24,13 +26,17 @@ abstract class SourceFixture {
         return Stream.concat(Stream.of(options), Stream.of(more)).toArray(String[]::new);
     }
 
+    /** Validates with so long a timeout that the result doesn't depend on the machine's speed. */
+    private Config validate(String... options) {
+        return OutboxValidator.validate(SourceHarness.config(database, options), Waiting.LIMIT);
+    }
+
     /** What validation tells besides problems. */
     final List<String> notes(String... options) {
-        return new PollingOutboxSourceConnector()
-                .validate(SourceHarness.config(database, options)).configValues().stream()
-                        .flatMap(value -> value.recommendedValues().stream())
-                        .map(Object::toString)
-                        .toList();
+        return validate(options).configValues().stream()
+                .flatMap(value -> value.recommendedValues().stream())
+                .map(Object::toString)
+                .toList();
     }
 
     /** The statements that validation recommends. */
@@ -46,11 +52,9 @@ abstract class SourceFixture {
     }
 
     final Map<String, String> problems(String... options) {
-        return new PollingOutboxSourceConnector()
-                .validate(SourceHarness.config(database, options)).configValues().stream()
-                        .filter(value -> !value.errorMessages().isEmpty())
-                        .collect(
-                                Collectors.toMap(ConfigValue::name, value -> String.join("; ", value.errorMessages())));
+        return validate(options).configValues().stream()
+                .filter(value -> !value.errorMessages().isEmpty())
+                .collect(Collectors.toMap(ConfigValue::name, value -> String.join("; ", value.errorMessages())));
     }
 
     final SourceHarness start(String... options) {

@@ -2,6 +2,7 @@ package io.effectivelyonce.database;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,7 +46,7 @@ public interface Database {
     default void adaptToPooler(Connection connection, ConnectionConfig config) throws SQLException {}
 
     /** Sets short timeouts for the current transaction, because the validation of a configuration has only a few seconds. */
-    void limitForValidation(Connection connection) throws SQLException;
+    void limitForValidation(Connection connection, Duration stepTimeout) throws SQLException;
 
     /** Adds to a validation the problems that keep any connector from writing to this server, such as a read-only server. */
     void checkServer(Connection connection, ConnectionConfig config, DatabaseCheck check) throws SQLException;

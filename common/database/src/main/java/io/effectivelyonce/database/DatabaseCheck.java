@@ -4,6 +4,7 @@ import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.database.DatabaseError.LoginProblem;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -13,24 +14,24 @@ import java.util.Optional;
  * pooler is compatible, and then runs the connector's own checks.
  */
 public final class DatabaseCheck {
-    /** The timeout of each step is shorter than that of the whole validation, so that the message can name the step that took too long. */
-    private static final int STEP_SECONDS = 4;
-
     /** The checks that are specific to one connector. */
     public interface Steps {
         void run(Connection connection) throws SQLException;
     }
 
     private final ConnectionConfig config;
+    private final Duration stepTimeout;
     private final Map<String, String> problems = new LinkedHashMap<>();
 
-    public DatabaseCheck(ConnectionConfig config) {
+    /** @param stepTimeout how long a statement may take. The whole validation may take longer, so that the message can name the slow step. */
+    public DatabaseCheck(ConnectionConfig config, Duration stepTimeout) {
         this.config = config;
+        this.stepTimeout = stepTimeout;
     }
 
-    /** Runs all checks within 10 seconds, and returns each problem under the name of the option that causes it. */
+    /** Runs all checks within the time limit of {@link ServerCheck}, and returns each problem under the name of the option that causes it. */
     public Map<String, String> problems(Steps steps) {
-        return ServerCheck.run(DatabaseOptions.URL, () -> check(steps));
+        return ServerCheck.run(DatabaseOptions.URL, stepTimeout, () -> check(steps));
     }
 
     /** Adds problems that a check has found, each under the name of its option. */
@@ -39,9 +40,11 @@ public final class DatabaseCheck {
     }
 
     private Map<String, String> check(Steps steps) {
-        try (Connection connection = ConnectionFactory.connect(config.within(STEP_SECONDS))) {
+        // The driver waits a second longer than the server, so that the server's own error arrives.
+        ConnectionConfig limited = config.within(Math.toIntExact(stepTimeout.toSeconds() + 1));
+        try (Connection connection = ConnectionFactory.connect(limited)) {
             connection.setAutoCommit(false);
-            config.database().checkServer(connection, config.within(STEP_SECONDS), this);
+            config.database().checkServer(connection, limited, this);
             steps.run(connection);
         } catch (SQLException e) {
             unreachable(SqlStateClassifier.beforeAnyRecord(config.kind(), "connecting to the database", e));
@@ -68,7 +71,7 @@ public final class DatabaseCheck {
     /** Runs a check in its own transaction, which is rolled back. */
     public void run(Connection connection, String key, String doing, Check check) throws SQLException {
         try {
-            config.database().limitForValidation(connection);
+            config.database().limitForValidation(connection, stepTimeout);
             check.problem().ifPresent(problem -> problems.put(key, problem));
         } catch (SQLException e) {
             DatabaseException error = SqlStateClassifier.beforeAnyRecord(config.kind(), doing, e);

@@ -3,7 +3,6 @@ package io.effectivelyonce.mysql;
 import static java.util.stream.Collectors.toMap;
 import static java.util.stream.Collectors.toSet;
 
-import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.Database;
 import io.effectivelyonce.database.DatabaseCheck;
@@ -68,8 +67,8 @@ public final class MySqlDatabase implements Database {
     }
 
     @Override
-    public void limitForValidation(Connection connection) throws SQLException {
-        MySqlSessions.limit(connection, Duration.ofSeconds(1), Duration.ofSeconds(ServerCheck.LIMIT_SECONDS));
+    public void limitForValidation(Connection connection, Duration stepTimeout) throws SQLException {
+        MySqlSessions.limit(connection, Duration.ofSeconds(1), stepTimeout.multipliedBy(3));
     }
 
     @Override

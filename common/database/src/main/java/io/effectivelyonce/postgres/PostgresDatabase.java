@@ -16,6 +16,7 @@ import io.effectivelyonce.postgres.PostgresTableDescription.Entry;
 import io.effectivelyonce.postgres.PostgresTableDescription.UniqueIndex;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +31,7 @@ public final class PostgresDatabase implements Database {
      * A statement that waits for a table lock doesn't notice that its connection was closed. Without timeouts, its backend would keep waiting
      * and block all later sessions long after the validation has ended.
      */
-    private static final String BOUNDS = "SET LOCAL lock_timeout = '1s'; SET LOCAL statement_timeout = '3s'";
+    private static final String BOUNDS = "SET LOCAL lock_timeout = '1s'; SET LOCAL statement_timeout = ";
 
     private static final String MAY_CREATE = """
             SELECT has_schema_privilege(oid, 'CREATE') FROM pg_namespace
@@ -89,8 +90,8 @@ public final class PostgresDatabase implements Database {
     }
 
     @Override
-    public void limitForValidation(Connection connection) throws SQLException {
-        Sql.run(connection, BOUNDS);
+    public void limitForValidation(Connection connection, Duration stepTimeout) throws SQLException {
+        Sql.run(connection, BOUNDS + stepTimeout.toMillis());
     }
 
     @Override

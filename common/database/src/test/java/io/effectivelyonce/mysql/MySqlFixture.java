@@ -14,6 +14,7 @@ import io.effectivelyonce.localstack.mysql.MySqlVersion;
 import io.effectivelyonce.localstack.server.TestCertificates;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -83,7 +84,7 @@ abstract class MySqlFixture {
     }
 
     static Map<String, String> problems(ConnectionConfig config) {
-        return new DatabaseCheck(config).problems(connection -> {});
+        return new DatabaseCheck(config, Duration.ofMinutes(2)).problems(connection -> {});
     }
 
     static DatabaseException failure(Executable work) {

@@ -1,7 +1,7 @@
 package io.effectivelyonce.jdbc.integration;
 
-import io.effectivelyonce.jdbc.DedupeJdbcSinkConnector;
 import io.effectivelyonce.jdbc.DedupeJdbcSinkTask;
+import io.effectivelyonce.jdbc.TestConnectors;
 import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.localstack.proxy.TcpProxy;
 import io.effectivelyonce.sink.testing.AbstractSinkIT;
@@ -17,7 +17,7 @@ class JdbcSinkIT extends AbstractSinkIT {
     private final TcpProxy proxy = new TcpProxy(postgres.server().port());
 
     JdbcSinkIT() {
-        super(new DedupeJdbcSinkConnector(), DedupeJdbcSinkTask::new, "connection.url", "event.id.from");
+        super(TestConnectors.withLongTimeout(), DedupeJdbcSinkTask::new, "connection.url", "event.id.from");
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.integration;
 import io.effectivelyonce.jdbc.DedupeJdbcSinkConnector;
 import io.effectivelyonce.jdbc.DedupeJdbcSinkTask;
 import io.effectivelyonce.jdbc.SteppedClock;
+import io.effectivelyonce.jdbc.TestConnectors;
 import io.effectivelyonce.localstack.DatabaseExtension;
 import io.effectivelyonce.sink.testing.FakeCluster;
 import io.effectivelyonce.sink.testing.FakeSinkTaskContext;
@@ -12,7 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigValue;
@@ -34,10 +34,6 @@ public final class JdbcSinkProperties {
                                 + " FOR EACH ROW EXECUTE FUNCTION unchanged()")
                         .collect(Collectors.joining());
     }
-
-    /** The problem that validation reports if its checks in the database took too long. */
-    private static final Pattern LATE =
-            Pattern.compile("did not answer|attempt (failed|timed out)|SQLSTATE (08006|57014)");
 
     private final Map<String, String> config = new LinkedHashMap<>();
 
@@ -101,21 +97,19 @@ public final class JdbcSinkProperties {
     }
 
     /** The problems that validation finds, by option. */
-    public Map<String, List<String>> validate() {
+    public Map<String, List<String>> problems() {
+        return problems(TestConnectors.withLongTimeout());
+    }
+
+    /** The problems that this connector's validation finds, by option. */
+    public Map<String, List<String>> problems(DedupeJdbcSinkConnector connector) {
         Map<String, List<String>> problems = new LinkedHashMap<>();
-        for (ConfigValue value :
-                new DedupeJdbcSinkConnector().validate(config()).configValues()) {
+        for (ConfigValue value : connector.validate(config()).configValues()) {
             if (!value.errorMessages().isEmpty()) {
                 problems.put(value.name(), value.errorMessages());
             }
         }
         return problems;
-    }
-
-    /** The same, but validation is repeated if the machine stalled for the few seconds that the database has to respond. */
-    public Map<String, List<String>> problems() {
-        Map<String, List<String>> problems = validate();
-        return LATE.matcher(problems.toString()).find() ? validate() : problems;
     }
 
     public SinkTaskHarness start() {

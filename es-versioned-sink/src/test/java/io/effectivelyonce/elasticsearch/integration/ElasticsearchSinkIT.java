@@ -1,6 +1,6 @@
 package io.effectivelyonce.elasticsearch.integration;
 
-import io.effectivelyonce.elasticsearch.VersionedElasticsearchSinkConnector;
+import io.effectivelyonce.elasticsearch.TestConnectors;
 import io.effectivelyonce.elasticsearch.VersionedElasticsearchSinkTask;
 import io.effectivelyonce.localstack.proxy.TcpProxy;
 import io.effectivelyonce.sink.testing.AbstractSinkIT;
@@ -18,7 +18,7 @@ class ElasticsearchSinkIT extends AbstractSinkIT {
 
     ElasticsearchSinkIT() {
         super(
-                new VersionedElasticsearchSinkConnector(),
+                TestConnectors.withLongTimeout(),
                 VersionedElasticsearchSinkTask::new,
                 "connection.url",
                 "document.id.from");

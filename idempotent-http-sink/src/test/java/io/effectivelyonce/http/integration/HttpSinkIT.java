@@ -1,7 +1,7 @@
 package io.effectivelyonce.http.integration;
 
-import io.effectivelyonce.http.IdempotentHttpSinkConnector;
 import io.effectivelyonce.http.IdempotentHttpSinkTask;
+import io.effectivelyonce.http.TestConnectors;
 import io.effectivelyonce.localstack.proxy.TcpProxy;
 import io.effectivelyonce.sink.testing.AbstractSinkIT;
 import java.util.Collections;
@@ -24,7 +24,7 @@ class HttpSinkIT extends AbstractSinkIT {
     private final TcpProxy proxy = new TcpProxy(receiver.port());
 
     HttpSinkIT() {
-        super(new IdempotentHttpSinkConnector(), IdempotentHttpSinkTask::new, "http.api.url", "event.id.from");
+        super(TestConnectors.withLongTimeout(), IdempotentHttpSinkTask::new, "http.api.url", "event.id.from");
     }
 
     @Override

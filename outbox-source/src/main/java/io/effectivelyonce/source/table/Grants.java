@@ -1,5 +1,6 @@
 package io.effectivelyonce.source.table;
 
+import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.database.Database;
 import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.Sql;
@@ -36,7 +37,7 @@ public final class Grants {
         try {
             connection.setAutoCommit(false);
             connection.rollback();
-            config.connection().database().limitForValidation(connection);
+            config.connection().database().limitForValidation(connection, ServerCheck.STEP_TIMEOUT);
             Grants grants = new Grants(connection, config.connection().database());
             Optional<String> schema = dialect.closedSchema(connection, config.table());
             if (schema.isPresent()) {

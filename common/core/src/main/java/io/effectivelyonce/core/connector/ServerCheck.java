@@ -27,14 +27,9 @@ public interface ServerCheck {
     Map<String, String> problems() throws InterruptedException, ExecutionException;
 
     /**
-     * Runs a check within the time limit. If the check fails or times out, the problem is reported on the option with the
-     * server's address.
+     * Runs a check whose steps have this timeout. The whole check may take as long as three steps. If the check fails or times out,
+     * the problem is reported on the option with the server's address.
      */
-    static Map<String, String> run(String addressOption, ServerCheck check) {
-        return run(addressOption, STEP_TIMEOUT, check);
-    }
-
-    /** Runs a check whose steps have this timeout. The whole check may take as long as three steps. */
     static Map<String, String> run(String addressOption, Duration stepTimeout, ServerCheck check) {
         long limitSeconds = stepTimeout.multipliedBy(3).toSeconds();
         FutureTask<Map<String, String>> result = new FutureTask<>(check::problems);
