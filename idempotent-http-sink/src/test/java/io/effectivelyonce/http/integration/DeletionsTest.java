@@ -45,8 +45,9 @@ class DeletionsTest {
             task.write(products.mail("a", "1"));
             task.write(products.mail("a", null));
 
-            task.put(products.mail("a", null))
-                    .staysPending(Duration.ofMillis(300)); // no other request has shown that the receiver works
+            task.put(products.mail("a", null));
+            await().until(() -> task.poll().count("retries-total", "404") > 0);
+            task.staysPending(Duration.ofMillis(300)); // no other request has shown that the receiver works
             task.write(products.mail("b", "1"));
 
             assertThat(task.deadLetters()).isEmpty();

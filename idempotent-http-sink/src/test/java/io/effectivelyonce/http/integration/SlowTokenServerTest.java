@@ -17,11 +17,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
 
-/** The first token expires after a second, and the second one is long in coming. */
+/** A token expires after a second, and the next one is long in coming. */
 class SlowTokenServerTest {
     /** A sink that blocked while it fetches a token would never go on, because no request times out during the test. */
     private static final Environment WITHOUT_TIMEOUTS = new Environment() {
@@ -32,18 +32,21 @@ class SlowTokenServerTest {
     };
 
     private final SinkRecords mails = SinkRecords.newTopic();
+    private final AtomicBoolean isSlow = new AtomicBoolean();
+    private final AtomicBoolean isFetching = new AtomicBoolean();
 
-    private static HttpServer startTokenServer(AtomicInteger tokens, CountDownLatch secondToken) throws IOException {
+    /** Tokens come at once until the test makes the server slow, so it doesn't matter how many expire before the first request. */
+    private HttpServer startTokenServer(CountDownLatch secondToken) throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
             try (exchange) {
-                int number = tokens.incrementAndGet();
-                if (number > 1) {
+                String json = "{\"access_token\": \"1\", \"expires_in\": 1}";
+                if (isSlow.get()) {
+                    isFetching.set(true);
                     secondToken.await();
+                    json = "{\"access_token\": \"2\", \"expires_in\": 3600}";
                 }
-                byte[] token = ("{\"access_token\": \"" + number + "\", \"expires_in\": " + (number > 1 ? 3_600 : 1)
-                                + "}")
-                        .getBytes(StandardCharsets.UTF_8);
+                byte[] token = json.getBytes(StandardCharsets.UTF_8);
                 exchange.sendResponseHeaders(200, token.length);
                 exchange.getResponseBody().write(token);
             } catch (InterruptedException e) {
@@ -56,10 +59,9 @@ class SlowTokenServerTest {
 
     @Test
     void anAnswerIsHandledWhileATokenIsFetched() throws IOException {
-        AtomicInteger tokens = new AtomicInteger();
         CountDownLatch secondToken = new CountDownLatch(1);
         CountDownLatch answer = new CountDownLatch(1);
-        HttpServer server = startTokenServer(tokens, secondToken);
+        HttpServer server = startTokenServer(secondToken);
         Map<String, String> options = Map.of(
                 "auth.type", "OAUTH2",
                 "oauth2.token.url", "http://127.0.0.1:" + server.getAddress().getPort(),
@@ -71,10 +73,11 @@ class SlowTokenServerTest {
                         TestConfigs.config(receiver.url(), options))) {
             task.put(mails.mail("a", "1"));
             await().until(() -> receiver.arrivals().size() == 1);
+            isSlow.set(true);
             task.staysPending(Duration.ofSeconds(1)); // The first token has expired after this.
             SinkRecord next = mails.mail("b", "2");
             task.put(next);
-            await().until(() -> tokens.get() == 2);
+            await().untilTrue(isFetching);
             answer.countDown();
             await().until(() -> task.poll().committable() == next.kafkaOffset());
 
