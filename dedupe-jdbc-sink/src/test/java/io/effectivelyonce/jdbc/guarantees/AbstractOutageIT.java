@@ -7,12 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.localstack.proxy.LostCommitProxy;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.junit.jupiter.api.Test;
@@ -165,19 +165,23 @@ abstract class AbstractOutageIT extends SuitePart {
         }
     }
 
+    /** The statement's time limits are far longer than the test waits, so only a cancellation can end it. */
     @Test
     void stoppingATaskCancelsItsRunningStatement() {
+        if (db instanceof PostgresExtension) {
+            db.run("ALTER DATABASE " + db.name() + " SET statement_timeout = '30min'");
+        }
         String sleeping = server.pick(
                 "SELECT pid FROM pg_stat_activity WHERE wait_event = 'PgSleep'",
                 "SELECT id FROM information_schema.processlist WHERE info LIKE '%SELECT benchmar_(%' AND id <> connection_id()");
         try (SinkTaskHarness task = server.statement(
                         server.pick("SELECT pg_sleep(3600)", "SELECT benchmark(100000000000, rand())"))
+                .set("connection.socketTimeout", server.pick("3600", "3600000"))
                 .start()) {
             task.put(payments(0, 10));
             await().until(() -> !db.rows(sleeping).isEmpty());
             task.stop();
-            // sooner than the time limit of statements
-            await().atMost(Duration.ofSeconds(30)).until(() -> db.rows(sleeping).isEmpty());
+            await().until(() -> db.rows(sleeping).isEmpty());
         }
         assertThat(db.count("processed_events")).isZero();
     }

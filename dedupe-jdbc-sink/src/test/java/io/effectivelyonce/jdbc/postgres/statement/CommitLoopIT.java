@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CommitLoopIT {
     private static final int EVENTS = 60;
 
-    /** The event at which the loop waits while a test holds the lock. */
+    /** The event at which the loop waits while a test holds the lock. The sink's lock timeout doesn't end that wait. */
     private static final int HELD = 7;
 
     /** The code by which the protocol marks a request to cancel a statement. */
@@ -44,8 +44,9 @@ class CommitLoopIT {
                 flushes text DEFAULT current_setting('synchronous_commit'),
                 settings text DEFAULT concat_ws(' ', current_setting('transaction_isolation'), current_setting('TimeZone'),
                     current_setting('lock_timeout')));
+            CREATE FUNCTION wait_if_held(int) RETURNS void LANGUAGE sql SET lock_timeout = 0 AS 'SELECT pg_advisory_xact_lock_shared($1)';
             CREATE FUNCTION seen() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
-                PERFORM pg_advisory_xact_lock_shared(new.amount); INSERT INTO seen VALUES (new.amount); RETURN NULL; END $$;
+                PERFORM wait_if_held(new.amount); INSERT INTO seen VALUES (new.amount); RETURN NULL; END $$;
             CREATE TRIGGER seen AFTER INSERT ON payments FOR EACH ROW EXECUTE FUNCTION seen()""");
 
     /** Each has its offset as its amount. */
