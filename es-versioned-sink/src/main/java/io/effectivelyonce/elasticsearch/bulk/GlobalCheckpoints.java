@@ -18,8 +18,14 @@ final class GlobalCheckpoints {
 
     private final ShardClient client;
     private final OperationQueue queue;
+    private final Duration longestWait;
 
     GlobalCheckpoints(ShardClient client, OperationQueue queue) {
+        this(client, queue, LONGEST_WAIT);
+    }
+
+    GlobalCheckpoints(ShardClient client, OperationQueue queue, Duration longestWait) {
+        this.longestWait = longestWait;
         this.client = client;
         this.queue = queue;
     }
@@ -33,7 +39,7 @@ final class GlobalCheckpoints {
     Set<Shard> await(Map<Shard, Long> sequenceNumbers) throws InterruptedException {
         Set<Shard> behind = new HashSet<>(sequenceNumbers.keySet());
         Backoff pauses = new Backoff(FIRST_PAUSE, LONGEST_PAUSE);
-        long until = System.nanoTime() + LONGEST_WAIT.toNanos();
+        long until = System.nanoTime() + longestWait.toNanos();
         do {
             for (String index : behind.stream().map(Shard::index).collect(Collectors.toSet())) {
                 Map<Shard, Long> checkpoints = client.globalCheckpoints(index);

@@ -59,7 +59,7 @@ public final class FakeElasticsearch implements AutoCloseable {
     }
 
     /** Sets the responses to requests for the statistics of an index. */
-    FakeElasticsearch withStatistics(Supplier<Reply> script) {
+    public FakeElasticsearch withStatistics(Supplier<Reply> script) {
         statistics = script;
         return this;
     }

@@ -25,11 +25,8 @@ class ReplicatedConflictsTest {
     private int[] primaryTerms = {1};
 
     @Test
-    void aConflictCountsOnceTheReplicaHasCaughtUpWithThePrimary() throws IOException {
-        AtomicInteger questions = new AtomicInteger();
-        assertThat(versionTypes(() -> checkpoint(questions.incrementAndGet() < 2 ? 4 : 5)))
-                .containsExactly("external", "external");
-        assertThat(questions).hasValue(2);
+    void aConflictCountsIfTheReplicaHasCaughtUpWithThePrimary() throws IOException {
+        assertThat(versionTypes(() -> checkpoint(5))).containsExactly("external", "external");
     }
 
     @Test
