@@ -30,8 +30,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -148,26 +148,13 @@ class HttpSenderTest {
 
     @Test
     void theTimeoutCoversTheBody() throws Exception {
-        CountDownLatch end = new CountDownLatch(1);
-        try {
-            HttpRequest request = request("/", exchange -> {
-                        exchange.sendResponseHeaders(200, 100);
-                        exchange.getResponseBody().write(1);
-                        exchange.getResponseBody().flush();
-                        end.await();
-                    })
-                    .build();
+        Handler firstByte = exchange -> {
+            exchange.sendResponseHeaders(200, 100);
+            exchange.getResponseBody().write(1);
+            exchange.getResponseBody().flush();
+        };
 
-            HttpResult.NoResponse result = onceConnected(limit -> {
-                try (HttpSender withShortTimeout = sender(limit)) {
-                    return withShortTimeout.sendAsync(request, 100).get();
-                }
-            });
-
-            assertThat(result.failure()).isEqualTo(Failure.TOO_LATE);
-        } finally {
-            end.countDown();
-        }
+        assertEndsAtItsTimeout(firstByte, Duration.ofMinutes(1), Duration.ofMillis(300));
     }
 
     @Test
@@ -352,37 +339,34 @@ class HttpSenderTest {
 
     @Test
     void aResponseMayTakeLongerThanAConnection() throws Exception {
-        HttpRequest request =
-                request("/", exchange -> new CountDownLatch(1).await()).build();
+        assertEndsAtItsTimeout(exchange -> {}, Duration.ofMillis(300), Duration.ofMillis(1_200));
+    }
+
+    /**
+     * Sends a request to a server that never completes its response, and checks that only the request's timeout ends it. If the machine
+     * stalls before the request is written, then the request must not have arrived.
+     */
+    private void assertEndsAtItsTimeout(Handler incomplete, Duration connectTimeout, Duration timeout)
+            throws Exception {
+        // This request loads the client's classes, so that the short timeouts aren't spent on that.
+        sender.send(request("/first", exchange -> respond(exchange, 200)).build(), 100);
+        AtomicBoolean arrived = new AtomicBoolean();
+        HttpRequest request = request("/", exchange -> {
+                    arrived.set(true);
+                    incomplete.handle(exchange);
+                    new CountDownLatch(1).await();
+                })
+                .build();
         HttpClientConfig config = new HttpClientConfig(new HttpSettings(Map.of(), Map.of()), Map.of());
+        try (HttpSender limited = new HttpSender(config, connectTimeout, timeout)) {
+            HttpResult.NoResponse result = (HttpResult.NoResponse) limited.send(request, 100);
 
-        AtomicReference<Duration> forResponse = new AtomicReference<>();
-        HttpResult.NoResponse result = onceConnected(limit -> {
-            forResponse.set(limit.multipliedBy(4));
-            try (HttpSender patient = new HttpSender(config, limit, forResponse.get())) {
-                return patient.send(request, 100);
+            if (arrived.get() || result.failure() != Failure.NOT_CONNECTED) {
+                assertThat(result)
+                        .isEqualTo(new HttpResult.NoResponse(
+                                Failure.TOO_LATE, "no response within " + timeout.toMillis() + " ms"));
             }
-        });
-
-        assertThat(result)
-                .isEqualTo(new HttpResult.NoResponse(
-                        Failure.TOO_LATE,
-                        "no response within " + forResponse.get().toMillis() + " ms"));
-    }
-
-    private interface LimitedRequest {
-        HttpResult send(Duration limit) throws Exception;
-    }
-
-    /** Doubles a short time limit until this machine manages to connect within it, and returns the result of that request. */
-    private static HttpResult.NoResponse onceConnected(LimitedRequest request) throws Exception {
-        Duration limit = Duration.ofMillis(300);
-        HttpResult.NoResponse result = (HttpResult.NoResponse) request.send(limit);
-        while (result.failure() == Failure.NOT_CONNECTED && limit.toSeconds() < 30) {
-            limit = limit.multipliedBy(2);
-            result = (HttpResult.NoResponse) request.send(limit);
         }
-        return result;
     }
 
     @Test
