@@ -188,9 +188,10 @@ class OutboxThroughDebeziumIT {
     @Test
     @Order(Integer.MAX_VALUE)
     void aRowForAMissingPartitionIsLoggedAndFailsTheTaskAfterTheProducersTimeout() throws Exception {
-
+        // Kafka names the partition only if the producer got the topic's metadata within its timeout.
         assertThat(pipeline.failure("placed"))
-                .contains("Partition 7 of topic outbox.event.Placed with partition count 2 is not present");
+                .containsPattern(
+                        "(Partition 7 of topic outbox.event.Placed with partition count 2 is|Topic outbox.event.Placed) not present");
         assertThat(pipeline.log())
                 .anySatisfy(line -> assertThat(line).contains("partition 7", "row-9", "public.placed"));
     }
