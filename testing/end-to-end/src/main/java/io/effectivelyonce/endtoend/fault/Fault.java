@@ -1,6 +1,7 @@
 package io.effectivelyonce.endtoend.fault;
 
 import io.effectivelyonce.endtoend.environment.OutboxSource;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -8,6 +9,9 @@ import java.util.Optional;
  * and repeated. Each implementation is a record that holds them.
  */
 public interface Fault {
+    /** How long a fault waits for its effect. The wait ends with the effect, and the limit is so long that a slow machine doesn't reach it. */
+    Duration PATIENCE = Duration.ofMinutes(2);
+
     /** The kind of the fault, for the counts in the summary. */
     String kind();
 

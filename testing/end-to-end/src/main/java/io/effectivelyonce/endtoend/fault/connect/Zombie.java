@@ -11,9 +11,6 @@ import java.time.Duration;
  * interrupted, with partitions that it no longer owns.
  */
 public record Zombie(int worker, Duration frozen) implements Fault {
-    /** On a busy machine the other worker may need more time to take over. */
-    private static final Limit PATIENCE = Limit.ofSeconds(20);
-
     @Override
     public String kind() {
         return "worker frozen beyond its session";
@@ -32,7 +29,9 @@ public record Zombie(int worker, Duration frozen) implements Fault {
             run.environment().workers().get(worker).freeze();
             try {
                 run.keepFor(frozen);
-                return PATIENCE.reaches(() -> !run.environment().operator().hasTasksOn(id)) && busy;
+                return new Limit(PATIENCE)
+                                .reaches(() -> !run.environment().operator().hasTasksOn(id))
+                        && busy;
             } finally {
                 run.environment().workers().get(worker).thaw();
             }

@@ -16,7 +16,6 @@ public record PublishLargePoison(Connector connector) implements Fault {
     private static final int HEADERS = 100_000;
 
     private static final int MORE = 500_000;
-    private static final Limit PATIENCE = Limit.ofSeconds(30);
 
     @Override
     public String kind() {
@@ -36,7 +35,8 @@ public record PublishLargePoison(Connector connector) implements Fault {
         int limit = sink.largestDeadLetter();
         run.poison().publishLarge(topic, limit - HEADERS);
         run.poison().publishLarge(topic, limit);
-        boolean stopped = PATIENCE.reaches(() -> run.environment().operator().hasStopped(sink));
+        boolean stopped =
+                new Limit(PATIENCE).reaches(() -> run.environment().operator().hasStopped(sink));
         sink.raiseLargestDeadLetter(limit + MORE);
         run.environment().operator().hasRepaired(sink);
         return stopped;

@@ -15,7 +15,6 @@ import java.util.TreeMap;
 /** Answers are lost, and the sink without keys may not resend. The operator asks the provider, and records what it says with the command. */
 public record DecideUnknownRequests() implements Fault {
     private static final String OPTION = "behavior.on.unknown";
-    private static final Limit PATIENCE = Limit.ofSeconds(60);
 
     @Override
     public String kind() {
@@ -34,7 +33,8 @@ public record DecideUnknownRequests() implements Fault {
         environment.operator().mustStop(sink, OPTION);
         Runnable resend = sink.setForNow(OPTION, "fail");
         environment.mailWithoutKeys().begin(MailTrouble.ANSWERS_LOST);
-        boolean stopped = PATIENCE.reaches(() -> environment.operator().hasStopped(sink));
+        boolean stopped =
+                new Limit(PATIENCE).reaches(() -> environment.operator().hasStopped(sink));
         environment.mailWithoutKeys().endTrouble();
         sink.stop();
         Map<String, String> idsByDecision = new TreeMap<>();

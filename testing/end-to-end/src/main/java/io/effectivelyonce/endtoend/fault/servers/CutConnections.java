@@ -2,12 +2,9 @@ package io.effectivelyonce.endtoend.fault.servers;
 
 import io.effectivelyonce.endtoend.fault.Fault;
 import io.effectivelyonce.endtoend.fault.ShopRun;
-import java.time.Duration;
 
 /** All connections to the business database are closed while transactions are in progress. */
 public record CutConnections(int times) implements Fault {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
-
     @Override
     public String kind() {
         return "connections to the business database cut";

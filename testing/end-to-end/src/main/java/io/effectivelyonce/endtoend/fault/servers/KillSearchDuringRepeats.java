@@ -17,8 +17,6 @@ import java.time.Duration;
  * in flight, and wait for a response before the others.
  */
 public record KillSearchDuringRepeats(Duration paused) implements Fault {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
-
     @Override
     public String kind() {
         return "search server killed after requests were repeated";

@@ -2,12 +2,9 @@ package io.effectivelyonce.endtoend.fault.servers;
 
 import io.effectivelyonce.endtoend.fault.Fault;
 import io.effectivelyonce.endtoend.fault.ShopRun;
-import java.time.Duration;
 
 /** A bulk request is executed, but its response is lost. */
 public record LoseBulkAnswers(int times) implements Fault {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
-
     @Override
     public String kind() {
         return "answer to a bulk request lost";

@@ -2,12 +2,9 @@ package io.effectivelyonce.endtoend.fault.servers;
 
 import io.effectivelyonce.endtoend.fault.Fault;
 import io.effectivelyonce.endtoend.fault.ShopRun;
-import java.time.Duration;
 
 /** A COMMIT succeeds, but the connection is closed before the response arrives, so the client doesn't know whether it succeeded. */
 public record LoseCommitAnswers(int times) implements Fault {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
-
     @Override
     public String kind() {
         return "answer to COMMIT lost";

@@ -2,7 +2,6 @@ package io.effectivelyonce.endtoend.fault.servers;
 
 import io.effectivelyonce.endtoend.fault.Fault;
 import io.effectivelyonce.endtoend.fault.ShopRun;
-import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 
@@ -16,7 +15,6 @@ public record MigrateTable(String table, String column) implements Fault {
             new MigrateTable("ledger", "amount_cents"),
             new MigrateTable("movements", "pieces"));
     private static final String NOT_NULL = "23502";
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
 
     public static MigrateTable any(Random random) {
         return TABLES.get(random.nextInt(TABLES.size()));

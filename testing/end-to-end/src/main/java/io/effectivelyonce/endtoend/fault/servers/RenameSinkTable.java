@@ -5,7 +5,6 @@ import io.effectivelyonce.endtoend.environment.Connector;
 import io.effectivelyonce.endtoend.environment.Sink;
 import io.effectivelyonce.endtoend.fault.Fault;
 import io.effectivelyonce.endtoend.fault.ShopRun;
-import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 
@@ -17,7 +16,6 @@ public record RenameSinkTable(String table) implements Fault {
     private static final List<String> TABLES = List.of("processed_events", "processed_offsets", "invoices");
     private static final String NO_SUCH_TABLE = "42P01";
     private static final String AWAY = "renamed_by_mistake";
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
 
     public static RenameSinkTable any(Random random) {
         return new RenameSinkTable(TABLES.get(random.nextInt(TABLES.size())));

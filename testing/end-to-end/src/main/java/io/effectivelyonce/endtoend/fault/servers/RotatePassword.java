@@ -3,7 +3,6 @@ package io.effectivelyonce.endtoend.fault.servers;
 import io.effectivelyonce.endtoend.fault.Fault;
 import io.effectivelyonce.endtoend.fault.ShopRun;
 import io.effectivelyonce.localstack.postgres.PgBouncerServer;
-import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -12,7 +11,6 @@ import java.util.Optional;
  */
 public record RotatePassword() implements Fault {
     private static final String REFUSED = "08P01";
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
 
     @Override
     public String kind() {

@@ -7,8 +7,6 @@ import java.time.Duration;
 
 /** The business database shuts down immediately during a request, without a checkpoint, and recovers when it starts again. */
 public record ShutDownImmediately(Duration length) implements Outage {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
-
     @Override
     public String kind() {
         return "business database shut down immediately during a batch";

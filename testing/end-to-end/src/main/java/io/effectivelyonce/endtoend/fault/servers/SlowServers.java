@@ -8,7 +8,6 @@ import java.util.List;
 
 /** Every server that a sink writes to is so slow that work piles up and requests time out, and each finishes them all the same. */
 public record SlowServers(Duration length) implements Outage {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final Duration PER_ITEM = Duration.ofMillis(400);
     private static final String DELAY = """
             create or replace function delay() returns trigger language plpgsql as $$

@@ -10,8 +10,6 @@ import java.time.Duration;
  * doesn't apply while it is still writing. Only an event nearly as large as the producer's limit fills the buffers between them.
  */
 public record StopReading(Duration length) implements Fault {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
-
     @Override
     public String kind() {
         return "business database stops reading in the middle of a COPY";

@@ -6,8 +6,6 @@ import java.time.Duration;
 
 /** The search server answers every request with 429. */
 public record TooManyRequests(Duration length) implements Outage {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
-
     @Override
     public String kind() {
         return "search server answers 429";

@@ -9,8 +9,6 @@ import java.util.List;
 
 /** Both mail providers have a problem, the one with idempotency keys and the one without. */
 public record TroubleMailProviders(MailTrouble trouble, Duration length) implements Outage {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
-
     @Override
     public String kind() {
         return trouble.title();
