@@ -32,7 +32,8 @@ public final class OverloadBench implements Callable<Integer> {
     /**
      * A sink and its server.
      *
-     * @param backlog enough records for the slow time, and for the successes that raise the limits again, also after one more time-out
+     * @param backlog enough records for the slow time, and for the successes that raise the limits again, also after one more time-out.
+     *     One of several tasks may get nearly all of the server's capacity, so each task's partition must hold that many
      */
     private record Case(String name, int tasks, int backlog, Callable<SlowServer> server) {}
 
@@ -73,12 +74,12 @@ public final class OverloadBench implements Callable<Integer> {
                 new Case("jdbc", 1, 240_000, () -> new SlowDatabase(stack, "jdbc")),
                 new Case("jdbc_four_tasks", PARTITIONS, 240_000, () -> new SlowDatabase(stack, "jdbc_four_tasks")),
                 new Case("es", 1, 600_000, () -> SlowHttpServer.slowSearch(30)),
-                new Case("es_four_tasks", PARTITIONS, 600_000, () -> SlowHttpServer.slowSearch(30)),
+                new Case("es_four_tasks", PARTITIONS, 1_200_000, () -> SlowHttpServer.slowSearch(30)),
                 new Case("es_100_documents", 1, 800_000, () -> SlowHttpServer.slowSearch(100)),
                 new Case("es_request_limit", 1, 80_000, SlowHttpServer::searchWithRequestLimit),
                 new Case("es_refusing", 1, 150_000, SlowHttpServer::refusingSearch),
                 new Case("http", 1, 10_000, SlowHttpServer::slowService),
-                new Case("http_four_tasks", PARTITIONS, 10_000, SlowHttpServer::slowService),
+                new Case("http_four_tasks", PARTITIONS, 20_000, SlowHttpServer::slowService),
                 new Case("http_hanging_30", 1, 10_000, () -> SlowHttpServer.hangingService(30)),
                 new Case("http_hanging_100", 1, 10_000, () -> SlowHttpServer.hangingService(100)));
     }
