@@ -76,6 +76,8 @@ class MonitoringIT {
     /** Bound but not listening, so that its address refuses connections like a worker that is down. */
     private final Socket unused = new Socket();
 
+    private final List<ScrapeRelay> relays = new ArrayList<>();
+
     private MailServer mails;
     private PrometheusServer server;
     private PrometheusApi prometheus;
@@ -98,7 +100,10 @@ class MonitoringIT {
         }
         unused.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         List<String> targets = new ArrayList<>(List.of(unusedAddress()));
-        VersionMatrix.workers().forEach(line -> targets.add(servers.worker(line).exporter()));
+        for (FailureScenarios each : troubles) {
+            relays.add(new ScrapeRelay(each.exporter()));
+        }
+        targets.addAll(workers());
         Path folder = Files.createTempDirectory(
                 Path.of(System.getProperty("project.root"), "testing/compatibility/target"), "monitoring-");
         server = PrometheusServer.start(debian.get(), folder, MonitoringFiles.quickened(folder, targets));
@@ -129,6 +134,7 @@ class MonitoringIT {
         if (server != null) {
             server.close();
         }
+        relays.forEach(ScrapeRelay::close);
     }
 
     @Test
@@ -253,7 +259,7 @@ class MonitoringIT {
     }
 
     private Set<String> workers() {
-        return troubles.stream().map(FailureScenarios::exporter).collect(Collectors.toSet());
+        return relays.stream().map(ScrapeRelay::address).collect(Collectors.toSet());
     }
 
     /** The addresses of the workers that have raised the alert since then. */
