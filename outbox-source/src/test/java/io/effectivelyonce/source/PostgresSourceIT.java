@@ -121,19 +121,24 @@ class PostgresSourceIT extends AbstractSourceIT {
                 create index on outbox_event (created_at) where published_at is null;
                 insert into outbox_event (type, payload, created_at)
                 select 'a', to_jsonb(repeat('x', 700000)), clock_timestamp() from generate_series(1, 80)""");
+        // An open session publishes its counts with a delay, so the scans of the inserts are awaited and left out.
+        long before = await().until(PostgresSourceIT::largeValueScans, scans -> scans >= 80);
         try (SourceHarness source = start()) {
             assertThat(source.drain()).hasSize(80);
         }
-        // a session reports its counts when it ends; the index of the large values is scanned once for each insert and
-        // each fetch
-        await().until(() -> postgres.count("pg_stat_user_tables where relname = 'outbox_event' and n_tup_upd = 80") == 1
-                && postgres.count(
-                                "pg_stat_activity where application_name like 'outbox-source%' and datname = current_database()")
-                        == 0);
-        long scans = Long.parseLong(postgres.rows(
+        // A session publishes its remaining counts when it ends.
+        await().until(() -> postgres.count(
+                        "pg_stat_activity where application_name like 'outbox-source%' and datname = current_database()")
+                == 0);
+        long fetches = await().until(() -> largeValueScans() - before, scans -> scans >= 80);
+        assertThat(fetches).isLessThanOrEqualTo(100);
+    }
+
+    /** PostgreSQL scans the index of a table's large values once for each insert and each fetch of such a value. */
+    private static long largeValueScans() {
+        return Long.parseLong(postgres.rows(
                         "select idx_scan from pg_stat_all_tables where relid = (select reltoastrelid from pg_class where relname = 'outbox_event')")
                 .get(0));
-        assertThat(scans - 80).isBetween(80L, 100L);
     }
 
     @Test
