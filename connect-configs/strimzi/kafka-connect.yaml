@@ -42,7 +42,7 @@ spec:
   build:
     output:
       type: docker
-      image: registry.example.com/effectively-once-connect:0.4.0
+      image: registry.example.com/effectively-once-connect:0.5.0
       pushSecret: registry-credentials
     # a folder for each, so that each plugin uses its own jars
     plugins:
@@ -55,27 +55,27 @@ spec:
       - name: outbox-smt
         artifacts:
           - type: zip
-            url: https://archives.example.com/effectivelyonce-outbox-smt-0.4.0.zip
+            url: https://archives.example.com/effectivelyonce-outbox-smt-0.5.0.zip
             sha512sum: filled in by checksums.sh
       - name: outbox-source
         artifacts:
           - type: zip
-            url: https://archives.example.com/effectivelyonce-outbox-source-0.4.0.zip
+            url: https://archives.example.com/effectivelyonce-outbox-source-0.5.0.zip
             sha512sum: filled in by checksums.sh
       - name: dedupe-jdbc-sink
         artifacts:
           - type: zip
-            url: https://archives.example.com/effectivelyonce-dedupe-jdbc-sink-0.4.0.zip
+            url: https://archives.example.com/effectivelyonce-dedupe-jdbc-sink-0.5.0.zip
             sha512sum: filled in by checksums.sh
       - name: es-versioned-sink
         artifacts:
           - type: zip
-            url: https://archives.example.com/effectivelyonce-es-versioned-sink-0.4.0.zip
+            url: https://archives.example.com/effectivelyonce-es-versioned-sink-0.5.0.zip
             sha512sum: filled in by checksums.sh
       - name: idempotent-http-sink
         artifacts:
           - type: zip
-            url: https://archives.example.com/effectivelyonce-idempotent-http-sink-0.4.0.zip
+            url: https://archives.example.com/effectivelyonce-idempotent-http-sink-0.5.0.zip
             sha512sum: filled in by checksums.sh
   template:
     connectContainer:
