@@ -4,7 +4,7 @@ import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.output.Texts;
-import java.util.Arrays;
+import io.effectivelyonce.core.RedactedException;
 import java.util.concurrent.Callable;
 import org.apache.kafka.common.KafkaException;
 import picocli.CommandLine.Command;
@@ -45,9 +45,8 @@ abstract class ReportingCommand implements Callable<Integer> {
             } catch (LinkageError e) {
                 report.error("a plugin can't be loaded (" + e + "); add the jars that it needs to CLASSPATH");
             } catch (RuntimeException e) {
-                // The exception's message is left out, because it may quote a record or a secret.
-                report.error("unexpected " + e.getClass().getName() + " at "
-                        + Arrays.stream(e.getStackTrace()).limit(5).toList() + "; please report this");
+                report.error("unexpected " + e.getClass().getName() + "; please report this with its stack trace");
+                spec.commandLine().getErr().println(RedactedException.of(e).stackTraceText());
             }
             return ExitCodes.FAILED;
         }

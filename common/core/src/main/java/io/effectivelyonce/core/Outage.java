@@ -80,7 +80,11 @@ public final class Outage {
                     attempts,
                     reason);
         }
-        return backoff.next();
+        Duration pause = backoff.next();
+        if (LOG.isDebugEnabled()) {
+            LOG.debug("{} pauses for {} ms after attempt {}: {}", activity, pause.toMillis(), attempts, reason);
+        }
+        return pause;
     }
 
     /** Ends the outage after a success, and logs the recovery if the failure was logged. */

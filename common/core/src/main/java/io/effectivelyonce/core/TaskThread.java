@@ -40,6 +40,7 @@ public final class TaskThread {
                     },
                     name);
             thread.setDaemon(true);
+            thread.setUncaughtExceptionHandler(TaskThread::logUnexpected);
             return thread;
         };
     }
@@ -53,16 +54,16 @@ public final class TaskThread {
             Thread.currentThread().interrupt();
             onFailure.accept(new ConnectException("thread " + name + " was interrupted; restart the task"));
         } catch (RuntimeException | Error e) {
-            // The exception's message is left out, because it may contain values or secrets.
-            LOG.error(
-                    "Unexpected error in thread {}: {} at {}",
-                    name,
-                    e.getClass().getName(),
-                    e.getStackTrace());
+            logUnexpected(Thread.currentThread(), e);
             onFailure.accept(new ConnectException(
                     "unexpected error in thread " + name + " (" + e.getClass().getName()
-                            + "; its stack is in the worker's log); restart the task: nothing is lost"));
+                            + "); restart the task: nothing is lost",
+                    RedactedException.of(e)));
         }
+    }
+
+    private static void logUnexpected(Thread thread, Throwable error) {
+        LOG.error("Unexpected error in thread {}", thread.getName(), RedactedException.of(error));
     }
 
     public void start() {

@@ -10,6 +10,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkTaskContext;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Pauses and resumes partitions, with a call to the consumer only if something changes.
@@ -19,6 +21,8 @@ import org.apache.kafka.connect.sink.SinkTaskContext;
  * without a call.
  */
 final class Backpressure {
+    private static final Logger LOG = LoggerFactory.getLogger(Backpressure.class);
+
     private final SinkTaskContext context;
     private final Map<TopicPartition, Boolean> paused = new HashMap<>();
 
@@ -37,7 +41,11 @@ final class Backpressure {
         Limits half = limits.dividedBy(2);
         Set<TopicPartition> heldUp = tracker.isFull(half) ? tracker.filledBy(writer.heldUp(), half) : Set.of();
         tracker.markHeldUp(heldUp);
-        pause(isFull(tracker, limits, writer) ? tracker.partitions() : heldUp, tracker::partitions);
+        if (isFull(tracker, limits, writer)) {
+            pause(tracker.partitions(), tracker::partitions, "the task is full", limits);
+        } else {
+            pause(heldUp, tracker::partitions, "records that can't be written yet fill half of the task", limits);
+        }
     }
 
     /**
@@ -49,7 +57,8 @@ final class Backpressure {
     }
 
     /** Pauses the given partitions, and resumes all other assigned partitions. */
-    private void pause(Set<TopicPartition> toPause, Supplier<Set<TopicPartition>> assigned) {
+    private void pause(
+            Set<TopicPartition> toPause, Supplier<Set<TopicPartition>> assigned, String reason, Limits limits) {
         if (lastPaused.isPresent() && lastPaused.get().equals(toPause)) {
             return;
         }
@@ -59,9 +68,16 @@ final class Backpressure {
                         !Boolean.valueOf(toPause.contains(partition)).equals(paused.get(partition)))
                 .collect(Collectors.partitioningBy(toPause::contains));
         if (!changed.get(true).isEmpty()) {
+            LOG.debug(
+                    "Pausing {}: {} (its limits are {} records and {} bytes)",
+                    changed.get(true),
+                    reason,
+                    limits.records(),
+                    limits.bytes());
             context.pause(changed.get(true).toArray(TopicPartition[]::new));
         }
         if (!changed.get(false).isEmpty()) {
+            LOG.debug("Resuming {}: the task has room", changed.get(false));
             context.resume(changed.get(false).toArray(TopicPartition[]::new));
         }
         changed.forEach((pauses, partitions) -> partitions.forEach(partition -> paused.put(partition, pauses)));

@@ -12,12 +12,16 @@ import java.util.Set;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkTaskContext;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Decides which offsets may be committed. If the server stores offsets and has lost commits, this class also rewinds the
  * partitions. Only the task thread uses this class.
  */
 final class CommittableOffsets<E> {
+    private static final Logger LOG = LoggerFactory.getLogger(CommittableOffsets.class);
+
     private final SinkTaskContext context;
     private final SinkWriter<E> writer;
     private final Optional<OffsetStore<E>> offsetStore;
@@ -64,20 +68,26 @@ final class CommittableOffsets<E> {
      * unfinished work is dropped.
      */
     void requestRewinds() {
-        offsetStore.map(OffsetStore::lostCommits).orElseGet(Map::of).forEach(this::rewind);
+        offsetStore
+                .map(OffsetStore::lostCommits)
+                .orElseGet(Map::of)
+                .forEach((assignment, stored) -> rewind(assignment, stored, "the server has lost commits"));
         for (PartitionAssignment assignment : toReadAgain) {
             tracker.lowestPending(assignment.partition())
-                    .ifPresent(
-                            pending -> rewind(assignment, upperBound(assignment).orElse(pending)));
+                    .ifPresent(pending -> rewind(
+                            assignment,
+                            upperBound(assignment).orElse(pending),
+                            "the writer has left records to be read again"));
         }
         toReadAgain.clear();
     }
 
-    private void rewind(PartitionAssignment assignment, long stored) {
+    private void rewind(PartitionAssignment assignment, long stored, String reason) {
         if (assignment.isActive()) {
             TopicPartition partition = assignment.partition();
             // the server's offset may have passed a record whose dead letter isn't in the queue yet
             long offset = Math.min(stored, tracker.lowestPending(partition).orElse(stored));
+            LOG.debug("Rewinding {} to offset {}: {}", partition, offset, reason);
             tracker.rewind(partition, offset);
             writer.revoke(Set.of(assignment), Duration.ZERO);
             rewinds.put(partition, offset);
@@ -115,6 +125,35 @@ final class CommittableOffsets<E> {
             offsetStore.get().progress(changed, coming);
         }
         published = now;
+    }
+
+    /** Logs the offset that Connect may commit for each partition, and why that offset is not higher. */
+    void logCommit(Map<TopicPartition, OffsetAndMetadata> safe, Map<TopicPartition, OffsetAndMetadata> delivered) {
+        if (!LOG.isDebugEnabled()) {
+            return;
+        }
+        delivered.forEach((partition, next) -> {
+            if (safe.containsKey(partition)) {
+                long offset = safe.get(partition).offset();
+                LOG.debug(
+                        "Committing offset {} of {}, read up to {}: {}",
+                        offset,
+                        partition,
+                        next.offset(),
+                        offset == next.offset() ? "all records have an outcome" : whyBehind(partition, offset));
+            } else if (tracker.assignment(partition).isPresent()) {
+                LOG.debug("Committing no offset of {}: the server has not confirmed one yet", partition);
+            }
+        });
+    }
+
+    private String whyBehind(TopicPartition partition, long offset) {
+        if (isRewinding(partition)) {
+            return "the partition is being rewound";
+        }
+        return tracker.lowestPending(partition).equals(OptionalLong.of(offset))
+                ? "the record at that offset has no outcome yet"
+                : "the server has not stored a higher offset yet";
     }
 
     /** Returns whether the server has not stored all progress yet. */

@@ -71,6 +71,8 @@ final class DeadLetterReporter<E> {
         inProgress.add(send(entry, named, 1));
         if (logLimiter.tryAcquire()) {
             LOG.warn("Rejected: {}", named.getMessage());
+        } else {
+            LOG.debug("Rejected: {}", named.getMessage());
         }
     }
 
@@ -81,6 +83,9 @@ final class DeadLetterReporter<E> {
      * whether the producer refuses it.
      */
     private Report<E> send(PendingRecord<E> entry, RecordException error, int attempt) {
+        if (attempt > 1) {
+            LOG.debug("Repeating the dead letter of {}: Connect may not have sent attempt {}", entry, attempt - 1);
+        }
         Future<Void> future = submit(entry, error);
         return new Report<>(entry, error, future, tolerance.hasQueue() && future.isDone(), attempt, clock.nanoTime());
     }

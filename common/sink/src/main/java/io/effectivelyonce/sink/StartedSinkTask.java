@@ -1,8 +1,8 @@
 package io.effectivelyonce.sink;
 
+import io.effectivelyonce.core.RedactedException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -16,6 +16,8 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.sink.SinkTaskContext;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A running sink task: converts records, passes them to the writer, processes the results and lets Connect commit offsets up
@@ -32,6 +34,8 @@ import org.apache.kafka.connect.sink.SinkTaskContext;
  * @param <E> what a record is converted to
  */
 public final class StartedSinkTask<E> {
+    private static final Logger LOG = LoggerFactory.getLogger(StartedSinkTask.class);
+
     /**
      * How soon {@code put} is called again while results are pending. Without new records Connect would call it only at the next offset
      * commit.
@@ -69,6 +73,7 @@ public final class StartedSinkTask<E> {
 
     /** This method must be called when the task gets partitions. */
     public void open(Collection<TopicPartition> partitions) {
+        LOG.debug("Opening {}", partitions);
         for (TopicPartition partition : partitions) {
             tracker.open(partition).ifPresent(this::revokeNow);
         }
@@ -126,6 +131,7 @@ public final class StartedSinkTask<E> {
                                 most -> safe.put(partition, most < next.offset() ? new OffsetAndMetadata(most) : next));
             }
         });
+        committable.logCommit(safe, delivered);
         return safe;
     }
 
@@ -134,6 +140,7 @@ public final class StartedSinkTask<E> {
      * server confirms from now on are delivered again, as duplicates.
      */
     public void close(Collection<TopicPartition> partitions) {
+        LOG.debug("Closing {}; records without an outcome will be delivered again", partitions);
         committable.forget(partitions);
         backpressure.partitionsRemoved(partitions);
         Set<PartitionAssignment> ended = tracker.end(partitions);
@@ -163,6 +170,9 @@ public final class StartedSinkTask<E> {
             }
             assignmentFor(record).ifPresent(assignment -> convert(assignment, record, entries));
         }
+        if (LOG.isDebugEnabled() && !records.isEmpty()) {
+            LOG.debug("Passing {} to the writer, of {} polled", BatchSummary.of(entries), records.size());
+        }
         return entries;
     }
 
@@ -174,6 +184,7 @@ public final class StartedSinkTask<E> {
             } else {
                 tracker.skip(assignment, record);
                 outcomes.add(Outcome.FILTERED);
+                trace(record, Outcome.FILTERED);
             }
         } catch (RecordException error) {
             reject(tracker.add(assignment, record, null, 0), error);
@@ -181,16 +192,23 @@ public final class StartedSinkTask<E> {
             reject(tracker.add(assignment, record, null, 0), MemoryErrorClassifier.exception(e));
         } catch (RuntimeException e) {
             tracker.add(assignment, record, null, 0);
-            stopAt(new ConnectException(Coordinates.of(record) + ": reading the record failed unexpectedly ("
-                    + e.getClass().getName() + " at " + Arrays.toString(innermostFrames(e))
-                    + "); please report this. Its message is left out because it may contain values"));
+            stopAt(new ConnectException(
+                    Coordinates.of(record) + ": reading the record failed unexpectedly ("
+                            + e.getClass().getName()
+                            + "); please report this. Its message is left out because it may contain values",
+                    RedactedException.of(e)));
         }
     }
 
-    /** Returns the innermost stack frames, which are enough to find the bug. */
-    private static StackTraceElement[] innermostFrames(RuntimeException e) {
-        StackTraceElement[] all = e.getStackTrace();
-        return Arrays.copyOf(all, Math.min(all.length, 5));
+    private static void trace(SinkRecord record, Outcome outcome) {
+        if (LOG.isTraceEnabled()) {
+            LOG.trace(
+                    "Record {}-{}@{}: {}",
+                    record.originalTopic(),
+                    record.originalKafkaPartition(),
+                    record.originalKafkaOffset(),
+                    outcome.label());
+        }
     }
 
     /**
@@ -212,6 +230,7 @@ public final class StartedSinkTask<E> {
             return Optional.empty();
         }
         if (tracker.hasSeen(assignment.get(), record.originalKafkaOffset())) {
+            LOG.debug("Connect has rewound {} to offset {}", partition, record.originalKafkaOffset());
             tracker.open(partition).ifPresent(this::revokeNow);
             return tracker.assignment(partition);
         }
@@ -226,6 +245,7 @@ public final class StartedSinkTask<E> {
                 reject(rejected.entry(), rejected.error());
             } else if (result instanceof WriteResult.Dropped<E>) {
                 tracker.complete(result.entry());
+                LOG.trace("Record {}: dropped from memory, to be read again", result.entry());
             } else if (result instanceof WriteResult.ReadAgain<E>) {
                 committable.readAgain(result.entry().assignment());
             }
@@ -240,12 +260,14 @@ public final class StartedSinkTask<E> {
     private void rejected(PendingRecord<E> entry, RecordException error) {
         if (tracker.complete(entry)) {
             outcomes.rejected(error.reason());
+            trace(entry.record(), Outcome.REJECTED);
         }
     }
 
     private void complete(PendingRecord<E> entry, Outcome outcome) {
         if (tracker.complete(entry)) {
             outcomes.add(outcome);
+            trace(entry.record(), outcome);
         }
     }
 

@@ -177,6 +177,7 @@ final class BatchWriter {
         Optional<OffsetUpdates> updates =
                 offsets.map(store -> index == 0 ? store.updatesFor(records) : store.markersFor(records, index));
         TransactionResult result = write(session, records, updates, inLoop > 0);
+        TransactionLog.ended(records, inLoop > 0, result, task.scheduler().nanoTime() - begin);
         if (result instanceof Committed committed) {
             // The server's loop may have stopped before the last record.
             List<PendingRecord<JdbcEvent>> written =
@@ -241,7 +242,9 @@ final class BatchWriter {
         if (failure instanceof Refusal refusal && !refusal.error().sparesConnection()) {
             sessions.drop();
         }
-        switch (FailurePolicy.after(failure, history)) {
+        FailurePolicy.Action action = FailurePolicy.after(failure, history);
+        TransactionLog.recovering(records, failure, action);
+        switch (action) {
             case REPEAT -> putBack(records);
             case SPLIT -> split(records);
             case REJECT -> reject(records.get(0), failure);

@@ -1,5 +1,6 @@
 package io.effectivelyonce.core.config;
 
+import io.effectivelyonce.core.RedactedException;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -35,11 +36,12 @@ public final class ConfigRefresher {
             readable = true;
             return read;
         } catch (RuntimeException e) {
-            if (readable) { // The exception's message is left out, because it might contain resolved secrets.
+            if (readable) {
                 LOG.warn(
                         "The configuration could not be read again ({}); the task continues with the previous one."
                                 + " Check what the config providers return.",
-                        e.getClass().getName());
+                        e.getClass().getName(),
+                        RedactedException.of(e));
             }
             readable = false;
             return Optional.empty();

@@ -1,5 +1,6 @@
 package io.effectivelyonce.core.connector;
 
+import io.effectivelyonce.core.RedactedException;
 import io.effectivelyonce.core.TaskThread;
 import java.time.Duration;
 import java.util.Map;
@@ -7,6 +8,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.slf4j.LoggerFactory;
 
 /** The part of a validation that needs a server. */
 @FunctionalInterface
@@ -42,7 +44,8 @@ public interface ServerCheck {
             Thread.currentThread().interrupt();
             return Map.of(addressOption, "could not be checked because the worker is stopping");
         } catch (ExecutionException e) {
-            // The exception's message is left out, because it may contain secrets.
+            LoggerFactory.getLogger(ServerCheck.class)
+                    .warn("The check of {} failed unexpectedly.", addressOption, RedactedException.of(e.getCause()));
             return Map.of(
                     addressOption,
                     "the check failed (" + e.getCause().getClass().getName() + ")" + REMEDY);

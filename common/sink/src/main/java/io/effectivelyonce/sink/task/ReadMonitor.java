@@ -1,5 +1,6 @@
 package io.effectivelyonce.sink.task;
 
+import io.effectivelyonce.core.RedactedException;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -80,7 +81,7 @@ final class ReadMonitor {
             LOG.warn(
                     "The task has stopped looking for lost records and noting its state in its offsets, because that failed"
                             + " unexpectedly. Records are still delivered. Restart the task to turn it on again, and please report this.",
-                    e);
+                    RedactedException.of(e));
         }
     }
 }

@@ -1,0 +1,72 @@
+package io.effectivelyonce.jdbc.writer;
+
+import io.effectivelyonce.jdbc.writer.FailurePolicy.Action;
+import io.effectivelyonce.jdbc.writer.TransactionResult.Committed;
+import io.effectivelyonce.jdbc.writer.TransactionResult.Failure;
+import io.effectivelyonce.jdbc.writer.TransactionResult.RecordFailed;
+import io.effectivelyonce.jdbc.writer.TransactionResult.Refusal;
+import io.effectivelyonce.jdbc.writer.TransactionResult.Repeat;
+import io.effectivelyonce.sink.BatchSummary;
+import io.effectivelyonce.sink.PendingRecord;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Logs each transaction of a writer at DEBUG, and what the writer does after a failure. */
+final class TransactionLog {
+    private static final Logger LOG = LoggerFactory.getLogger(TransactionLog.class);
+
+    private TransactionLog() {}
+
+    /** @param inLoop whether the records were sent to the server's commit loop, which may stop before the last one */
+    static void ended(List<PendingRecord<JdbcEvent>> records, boolean inLoop, TransactionResult result, long nanos) {
+        if (!LOG.isDebugEnabled()) {
+            return;
+        }
+        String form = inLoop ? "Commit loop" : "Transaction";
+        long millis = TimeUnit.NANOSECONDS.toMillis(nanos);
+        if (result instanceof Committed committed) {
+            LOG.debug(
+                    "{} with {} committed in {} ms{}",
+                    form,
+                    describe(records),
+                    millis,
+                    records.isEmpty() ? "" : ": " + BatchSummary.outcomes(committed.results()));
+        } else {
+            LOG.debug("{} with {} failed after {} ms", form, describe(records), millis);
+        }
+    }
+
+    static void recovering(List<PendingRecord<JdbcEvent>> records, Failure failure, Action action) {
+        if (LOG.isDebugEnabled()) {
+            LOG.debug("{} {}: {}", verb(action), describe(records), reason(failure));
+        }
+    }
+
+    private static String describe(List<PendingRecord<JdbcEvent>> records) {
+        return records.isEmpty() ? "only offsets" : BatchSummary.of(records);
+    }
+
+    private static String verb(Action action) {
+        return switch (action) {
+            case REPEAT -> "Repeating";
+            case SPLIT -> "Splitting";
+            case REJECT -> "Rejecting";
+            case KEEP -> "Setting aside what waits for another row among";
+            case PROBE_NEXT_RECORDS -> "Trying the records after";
+            case PAUSE -> "Pausing before repeating";
+            case PAUSE_AND_SPLIT -> "Pausing before splitting";
+            case FAIL -> "Stopping the task at";
+        };
+    }
+
+    private static String reason(Failure failure) {
+        if (failure instanceof Repeat repeat) {
+            return repeat.why();
+        }
+        return failure instanceof RecordFailed failed
+                ? failed.error().getMessage()
+                : ((Refusal) failure).error().getMessage();
+    }
+}
