@@ -35,6 +35,7 @@ public final class OutboxEventRouter<R extends ConnectRecord<R>> implements Tran
     private static final Logger LOGGER = LoggerFactory.getLogger(OutboxEventRouter.class);
 
     private final BoundedCache<String, Boolean> warned = BoundedCache.withStringKeys();
+    private final BoundedCache<String, Boolean> loggedTopics = BoundedCache.withStringKeys();
     private OutboxColumns.Names names;
     private TableFilter tables;
     private OnOtherTable onOtherTable;
@@ -67,6 +68,14 @@ public final class OutboxEventRouter<R extends ConnectRecord<R>> implements Tran
 
     @Override
     public R apply(R record) {
+        R result = transform(record);
+        if (LOGGER.isTraceEnabled() && (result == null || result.equals(record))) {
+            LOGGER.trace("Record of topic {}: {}", record.topic(), result == null ? "dropped" : "passed unchanged");
+        }
+        return result;
+    }
+
+    private R transform(R record) {
         if (record.value() == null) {
             return tombstone(record);
         }
@@ -112,7 +121,7 @@ public final class OutboxEventRouter<R extends ConnectRecord<R>> implements Tran
 
     private R message(R record) {
         try {
-            return messages.routes(record) ? events.event(record, messages.row(record)) : null;
+            return messages.routes(record) ? event(record, messages.row(record)) : null;
         } catch (InvalidRowException error) {
             return invalidRows.handle(record, error);
         }
@@ -154,10 +163,25 @@ public final class OutboxEventRouter<R extends ConnectRecord<R>> implements Tran
             return null;
         }
         try {
-            return events.event(record, OutboxRow.of(change, columns));
+            return event(record, OutboxRow.of(change, columns));
         } catch (InvalidRowException error) {
             return invalidRows.handle(record, error);
         }
+    }
+
+    /** The log names the row by its table and event id, because a source's offset may contain values. */
+    private R event(R record, OutboxRow row) {
+        R event = events.event(record, row);
+        if (LOGGER.isDebugEnabled() && event != null) {
+            RowIdentity identity = row.identity();
+            loggedTopics.get(event.topic(), topic -> {
+                LOGGER.debug("Routing events of table {} to topic {}", identity.table(), topic);
+                return true;
+            });
+            LOGGER.trace(
+                    "Event {} of table {}: routed to topic {}", identity.eventId(), identity.table(), event.topic());
+        }
+        return event;
     }
 
     private R otherTable(R record, String table) {

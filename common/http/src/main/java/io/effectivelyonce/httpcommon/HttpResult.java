@@ -4,6 +4,10 @@ import java.net.http.HttpHeaders;
 
 /** The result of a request. */
 public sealed interface HttpResult {
+    /** Returns the status, or why there is no response. The text is safe to log. */
+    default String summary() {
+        return this instanceof Response response ? "status " + response.status() : ((NoResponse) this).message();
+    }
 
     /** The server has responded, with any status. */
     final class Response implements HttpResult {

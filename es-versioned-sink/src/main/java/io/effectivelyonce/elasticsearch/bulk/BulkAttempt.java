@@ -138,6 +138,7 @@ final class BulkAttempt {
             }
             sent = part.subList(0, work.records());
             if (sent.size() < part.size()) {
+                BulkLog.splitting(part, "the in-flight limit allows fewer records in a request");
                 parts.addFirst(part.subList(sent.size(), part.size()));
             }
             reply = client.send(sent, work);
@@ -205,6 +206,7 @@ final class BulkAttempt {
         ItemResults items = new ItemResults(part, accepted.items());
         List<QueuedOperation> toRepeat = sync.syncConflicts(items);
         if (!toRepeat.isEmpty()) {
+            BulkLog.repeating(toRepeat, "the documents behind their version conflicts may not be on disk yet");
             parts.addFirst(toRepeat);
         }
         if (!items.completed().isEmpty() || !items.invalid().isEmpty()) {
@@ -232,10 +234,11 @@ final class BulkAttempt {
             }
         }
         boolean tooLarge = failed.cause() == Cause.TOO_LARGE;
-        if (tooLarge && split(part)) {
+        if (tooLarge && split(part, failed)) {
             return;
         }
         if (part.size() == 1 && !tooLarge && !repeated) {
+            BulkLog.repeating(part, failed.reason());
             send(part, true);
             return;
         }
@@ -251,17 +254,18 @@ final class BulkAttempt {
             return;
         }
         outage.restartTimeout(Duration.ZERO);
-        if (!split(part) && !poisonPills.checkSingle(part.get(0), failed)) {
+        if (!split(part, failed) && !poisonPills.checkSingle(part.get(0), failed)) {
             toRetry.add(part.get(0));
             retryReason = failed.reason();
         }
     }
 
     /** Puts the two halves of a part before the other parts. Returns false if the part has only one operation. */
-    private boolean split(List<QueuedOperation> part) {
+    private boolean split(List<QueuedOperation> part, BulkReply.Failed failed) {
         if (part.size() == 1) {
             return false;
         }
+        BulkLog.splitting(part, failed.reason());
         int middle = part.size() / 2;
         parts.addFirst(part.subList(middle, part.size()));
         parts.addFirst(part.subList(0, middle));

@@ -101,8 +101,10 @@ final class BulkClient {
         metrics.sending(body.length());
         NodeResponse response = transport.post(path, body);
         BulkReply reply = reply(response, operations, body.plainLength());
+        Duration took = Duration.ofNanos(System.nanoTime() - start);
+        BulkLog.ended(sent, body.length(), response, reply, took);
         if (reply instanceof BulkReply.Accepted) {
-            metrics.accepted(operations, body.length(), Duration.ofNanos(System.nanoTime() - start));
+            metrics.accepted(operations, body.length(), took);
         } else {
             String status = response instanceof Response answered ? Integer.toString(answered.status()) : "none";
             metrics.retried(Map.of(status, operations));

@@ -41,6 +41,7 @@ final class BulkResultHandler {
         List<WriteResult<BulkOperation>> all = queue.complete(completed);
         metrics.superseded(all.size() - completed.size());
         metrics.retried(items.retriesByStatus());
+        BulkLog.completed(all);
         results.put(all);
         items.invalid().forEach(this::rejected);
     }

@@ -110,6 +110,7 @@ final class BulkWorker {
         if (queue.isClosed()) {
             return false; // the task stops: a request that it has given up is no outage
         }
+        BulkLog.repeating(attempt.toRetry(), attempt.retryReason());
         Duration pause = outage.failed(
                 attempt.retryReason(),
                 attempt.toRetry().size() + " operations are waiting to be retried: " + attempt.retryReason());

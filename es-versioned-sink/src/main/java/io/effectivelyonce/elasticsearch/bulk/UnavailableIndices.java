@@ -65,6 +65,7 @@ final class UnavailableIndices {
             return;
         }
         outage.restartTimeout(progress.sinceLast());
+        BulkLog.repeating(refusal.operations(), refusal.reason());
         Duration pause = outage.failed(
                 refusal.reason(),
                 refusal.operations().size() + " operations are waiting to be retried: " + refusal.reason());

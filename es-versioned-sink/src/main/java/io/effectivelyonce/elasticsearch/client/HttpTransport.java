@@ -14,12 +14,16 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Sends requests to the nodes in turn. Uses plain media types and no client library, because the vendors' types and clients work only with some
  * versions of the servers. Thread-safe.
  */
 public final class HttpTransport implements ClusterClient {
+    private static final Logger LOG = LoggerFactory.getLogger(HttpTransport.class);
+
     /** Much larger than a normal response; a larger one isn't read into memory. */
     private static final long MAX_RESPONSE_BYTES = 16L * 1024 * 1024;
 
@@ -106,7 +110,18 @@ public final class HttpTransport implements ClusterClient {
             connection.signatureRefused();
             return new NodeResponse.NoResponse(node, Failure.NOT_CONNECTED, e.getMessage());
         }
-        HttpResult result = sender.send(request.build(), atMost);
+        HttpRequest signed = request.build();
+        long start = System.nanoTime();
+        HttpResult result = sender.send(signed, atMost);
+        if (LOG.isDebugEnabled()) {
+            LOG.debug(
+                    "{} {}{} ended in {} ms: {}",
+                    signed.method(),
+                    node,
+                    URI.create(pathAndQuery).getRawPath(),
+                    Duration.ofNanos(System.nanoTime() - start).toMillis(),
+                    result.summary());
+        }
         if (result instanceof HttpResult.Response response) {
             if (response.status() == 401 || response.status() == 403) {
                 connection.signatureRefused();

@@ -81,5 +81,10 @@ public sealed interface NodeResponse {
      *
      * @param message the node and what happened, for logs; and what to check if the certificate is not trusted
      */
-    record NoResponse(URI node, Failure failure, String message) implements NodeResponse {}
+    record NoResponse(URI node, Failure failure, String message) implements NodeResponse {
+        @Override
+        public String toString() {
+            return message;
+        }
+    }
 }

@@ -9,6 +9,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Provides the current token. A new one is fetched shortly before the current one expires, which is used meanwhile, and once when the receiver
@@ -18,6 +20,8 @@ import java.util.function.LongSupplier;
  * double each time. Otherwise each record would cause such a request.
  */
 final class OAuthTokens {
+    private static final Logger LOG = LoggerFactory.getLogger(OAuthTokens.class);
+
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
 
@@ -89,6 +93,12 @@ final class OAuthTokens {
 
     private void received(HttpResult result, long requested) {
         fetching = false;
+        if (LOG.isDebugEnabled()) {
+            LOG.debug(
+                    "Token request ended in {} ms: {}",
+                    Duration.ofNanos(nanos.getAsLong() - requested).toMillis(),
+                    result.summary());
+        }
         try {
             Token fetched = server.read(result);
             Duration life = fetched.life().orElse(UNLIMITED);

@@ -49,7 +49,7 @@ final class Deletions {
         client.ask(
                 "OPTIONS",
                 delivery.request().uri(),
-                delivery.request(),
+                delivery,
                 exchange -> {
                     boolean allowed = allowsDelete(exchange.result());
                     if (allowed) {

@@ -23,6 +23,8 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.apache.kafka.connect.errors.ConnectException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Sends the requests of records. These are the steps for a record, in the order of the methods here:
@@ -39,11 +41,15 @@ import org.apache.kafka.connect.errors.ConnectException;
  * that the request may have been sent; after the fourth step, it shows the result. Used only by the delivery thread.
  */
 final class Deliveries {
+    private static final Logger LOG = LoggerFactory.getLogger(Deliveries.class);
+
     /** The pause before a request that another task has claimed is looked up again. */
     private static final long CLAIM_RETRY = Duration.ofMillis(500).toNanos();
 
     /** How long results wait to be written together with the next claims, while the receiver has enough to do. */
     private static final long RESULT_WAIT = Duration.ofMillis(50).toNanos();
+
+    private static final String REVOKED = "its partition was revoked";
 
     private final DeliveryQueue queue = new DeliveryQueue();
     private final ReceiverHealth health;
@@ -140,14 +146,14 @@ final class Deliveries {
                 failure -> {
                     preparing = false;
                     health.failed(delivery, failure, now, nanos.getAsLong());
-                    retry(delivery, afterFailure(delivery, failure, nanos.getAsLong()));
+                    retry(delivery, afterFailure(delivery, failure, nanos.getAsLong()), failure.message());
                 });
     }
 
     private void claim(Delivery delivery) {
         long now = nanos.getAsLong();
         if (isStopped() || !delivery.isActive()) {
-            retry(delivery, now);
+            retry(delivery, now, "the task is stopping");
             return;
         }
         Claim claim = claims.of(delivery);
@@ -169,7 +175,8 @@ final class Deliveries {
                 claimed.add(new Claimed(delivery, asked + RequestLog.SEND_WITHIN.toNanos()));
                 sendClaimed();
             } else {
-                release(delivery, asked); // immediately, because the partition's new task waits for it
+                // The claim is released at once, because the partition's new task waits for it.
+                release(delivery, asked, REVOKED);
             }
         } else if (answer instanceof ClaimResponse.Sent) {
             sender.delivered(delivery);
@@ -177,7 +184,7 @@ final class Deliveries {
         } else if (answer instanceof ClaimResponse.TooOld) {
             finish(delivery, Outcome.FILTERED);
         } else {
-            retry(delivery, nanos.getAsLong() + CLAIM_RETRY);
+            retry(delivery, nanos.getAsLong() + CLAIM_RETRY, "another attempt holds the claim of its event");
         }
     }
 
@@ -185,7 +192,7 @@ final class Deliveries {
         while (!claimed.isEmpty()) {
             long now = nanos.getAsLong();
             if (!maySend(claimed.element(), now)) {
-                release(claimed.remove().delivery(), now);
+                release(claimed.remove().delivery(), now, "its claim is too old, or no request may be sent now");
             } else if (limits.canSend()) {
                 send(claimed.remove().delivery(), now);
             } else {
@@ -264,7 +271,7 @@ final class Deliveries {
             delivery.addDoubt(sent, now, result.message());
         }
         if (result.atOnce()) {
-            release(delivery, now);
+            release(delivery, now, result.message());
             return;
         }
         health.failed(delivery, result, sent, now);
@@ -275,7 +282,7 @@ final class Deliveries {
         } else if (!isStopped() && unknownRequests.endsAttempts() && !policy.isHarmlessToSend(delivery, now)) {
             decideUnknown(delivery, now);
         } else {
-            release(delivery, afterFailure(delivery, result, now));
+            release(delivery, afterFailure(delivery, result, now), result.message());
         }
     }
 
@@ -290,8 +297,8 @@ final class Deliveries {
     }
 
     /** Gives up the claim until the next attempt. */
-    private void release(Delivery delivery, long due) {
-        settleFailure(delivery, RequestStatus.NOT_DONE, () -> retry(delivery, due));
+    private void release(Delivery delivery, long due, String reason) {
+        settleFailure(delivery, RequestStatus.NOT_DONE, () -> retry(delivery, due, reason));
     }
 
     /** What may have been processed is recorded as unknown, whatever else has happened to it. */
@@ -308,7 +315,7 @@ final class Deliveries {
             if (recorded) {
                 then.run();
             } else {
-                retry(delivery, nanos.getAsLong() + CLAIM_RETRY);
+                retry(delivery, nanos.getAsLong() + CLAIM_RETRY, "another attempt has taken over its claim");
             }
         });
     }
@@ -329,9 +336,14 @@ final class Deliveries {
         queue.finished(delivery);
     }
 
-    private void retry(Delivery delivery, long due) {
+    private void retry(Delivery delivery, long due, String reason) {
         if (delivery.isActive()) {
             unsettled.remove(delivery);
+            if (LOG.isDebugEnabled()) {
+                long millis =
+                        Duration.ofNanos(Math.max(0, due - nanos.getAsLong())).toMillis();
+                LOG.debug("Repeating {} in {} ms: {}", delivery.pending(), millis, reason);
+            }
             delivery.retryAt(due);
             queue.again(delivery);
         } else {
@@ -346,7 +358,7 @@ final class Deliveries {
         List<Claimed> revoked =
                 claimed.stream().filter(each -> !each.delivery().isActive()).toList();
         claimed.removeAll(revoked);
-        revoked.forEach(each -> release(each.delivery(), nanos.getAsLong()));
+        revoked.forEach(each -> release(each.delivery(), nanos.getAsLong(), REVOKED));
     }
 
     /** Stops sending requests. */

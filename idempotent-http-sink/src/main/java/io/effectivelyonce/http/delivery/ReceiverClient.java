@@ -16,9 +16,13 @@ import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Makes HTTP requests to the receiver, with the credentials. Used only by the delivery thread, on which the callbacks also run. */
 final class ReceiverClient {
+    private static final Logger LOG = LoggerFactory.getLogger(ReceiverClient.class);
+
     /** How much of a response body is read. It is never logged. */
     static final int MAX_RESPONSE_BYTES = 64 * 1024;
 
@@ -78,12 +82,19 @@ final class ReceiverClient {
     }
 
     /** Sends a request that changes nothing, with the general headers of a record's request. */
-    void ask(
-            String method,
-            URI uri,
-            DeliveryRequest about,
-            Consumer<Exchange> answered,
-            Consumer<AttemptResult> notSent) {
+    void ask(String method, URI uri, Delivery delivery, Consumer<Exchange> answered, Consumer<AttemptResult> notSent) {
+        DeliveryRequest about = delivery.request();
+        long start = System.nanoTime();
+        Consumer<Exchange> log = exchange -> {
+            if (LOG.isDebugEnabled()) {
+                LOG.debug(
+                        "{} as a check for {} ended in {} ms: {}",
+                        method,
+                        delivery.pending(),
+                        Duration.ofNanos(System.nanoTime() - start).toMillis(),
+                        exchange.result().summary());
+            }
+        };
         Supplier<HttpRequest.Builder> question = () -> {
             HttpRequest.Builder builder = sender.newRequest(uri).method(method, BodyPublishers.noBody());
             about.headers().stream()
@@ -95,7 +106,7 @@ final class ReceiverClient {
             return builder;
         };
         if (isReady()) {
-            exchange(about.asQuestion(), true, question, answered, notSent);
+            exchange(about.asQuestion(), true, question, log.andThen(answered), notSent);
         } else {
             notSent.accept(AttemptResult.of(AttemptOutcome.DELAYED, "credentials", "a new token is needed"));
         }

@@ -132,15 +132,21 @@ final class ReceiverHealth {
         if (requested.isPresent()) {
             Duration kept = requested.get().compareTo(longestRequested) < 0 ? requested.get() : longestRequested;
             probing = true;
-            begin(kept.toNanos() + random.nextLong(kept.toNanos() / 10 + 1), now);
+            begin(kept.toNanos() + random.nextLong(kept.toNanos() / 10 + 1), now, "the receiver has asked for a pause");
         } else if (sent - pauseBegan >= 0) {
             probing |= allFail(); // a refusal among successes is no reason to send only single requests
-            begin(pauses.next().toNanos(), now);
+            begin(
+                    pauses.next().toNanos(),
+                    now,
+                    allFail() ? "several records in a row have failed" : "the receiver is busy or unavailable");
         }
     }
 
-    private void begin(long nanos, long now) {
+    private void begin(long nanos, long now, String reason) {
         pauseBegan = now;
         pausedUntil = Math.max(pausedUntil - now, nanos) + now;
+        if (LOG.isDebugEnabled()) {
+            LOG.debug("Pausing all requests for {} ms: {}", pauseLeft(now) / 1_000_000, reason);
+        }
     }
 }

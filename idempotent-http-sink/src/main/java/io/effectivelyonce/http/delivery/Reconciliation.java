@@ -83,7 +83,7 @@ final class Reconciliation {
         client.ask(
                 "GET",
                 query.uri(),
-                delivery.request(),
+                delivery,
                 exchange -> {
                     if (exchange.result() instanceof HttpResult.Response response) {
                         query.wasDone(response.status(), new String(response.body(), StandardCharsets.UTF_8))

@@ -8,13 +8,17 @@ import io.effectivelyonce.httpcommon.HttpResult.Failure;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Sends single requests, and says what their responses mean. */
 final class RequestSender implements Sender {
+    private static final Logger LOG = LoggerFactory.getLogger(RequestSender.class);
 
     private final ReceiverClient client;
     private final ResponseClassifier classifier;
@@ -44,14 +48,14 @@ final class RequestSender implements Sender {
 
     @Override
     public void prepare(Delivery delivery, Runnable ready, Consumer<AttemptResult> failed) {
-        client.prepare(probeDue ? () -> probe(delivery.request(), ready, failed) : ready, failed);
+        client.prepare(probeDue ? () -> probe(delivery, ready, failed) : ready, failed);
     }
 
-    private void probe(DeliveryRequest request, Runnable ready, Consumer<AttemptResult> failed) {
+    private void probe(Delivery delivery, Runnable ready, Consumer<AttemptResult> failed) {
         client.ask(
                 "OPTIONS",
-                request.uri(),
-                request,
+                delivery.request().uri(),
+                delivery,
                 exchange -> {
                     int status = exchange.result() instanceof HttpResult.Response response ? response.status() : 0;
                     probeDue = status == 0 || ResponseClassifier.GATEWAY.contains(status);
@@ -80,11 +84,27 @@ final class RequestSender implements Sender {
         long start = clock.nanoTime();
         metrics.sending(delivery.request().body().length);
         Consumer<AttemptResult> ended = result -> {
-            metrics.ended(Duration.ofNanos(clock.nanoTime() - start));
+            Duration took = Duration.ofNanos(clock.nanoTime() - start);
+            metrics.ended(took);
+            log(delivery, result, took);
             probeDue |= probes && result.mayBeDone() && result.outcome().isOutage();
             deletions.confirm(delivery, result, start, then);
         };
         client.send(delivery.request(), keyed, exchange -> ended.accept(classify(delivery, exchange)), ended);
+    }
+
+    /** The address is left out, because it may contain values of the record or a secret. */
+    private static void log(Delivery delivery, AttemptResult result, Duration took) {
+        if (LOG.isDebugEnabled()) {
+            LOG.debug(
+                    "{} for {} with {} bytes ended in {} ms: {} ({})",
+                    delivery.request().method(),
+                    delivery.pending(),
+                    delivery.request().body().length,
+                    took.toMillis(),
+                    result.outcome().name().toLowerCase(Locale.ROOT),
+                    result.message().isEmpty() ? "status " + result.cause() : result.message());
+        }
     }
 
     private AttemptResult classify(Delivery delivery, ReceiverClient.Exchange exchange) {

@@ -18,12 +18,16 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.apache.kafka.connect.errors.ConnectException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Writes the delivery table. Claims and results that arrive during a transaction go into the next one together. While the database is unavailable,
  * no claim is granted, so no request is sent without being recorded.
  */
 public final class DeliveryTableThread implements RequestLog {
+    private static final Logger LOG = LoggerFactory.getLogger(DeliveryTableThread.class);
+
     private final TableConnection connection;
     private final TableTransaction transaction;
     private final Outage outage;
@@ -93,18 +97,29 @@ public final class DeliveryTableThread implements RequestLog {
         while (!parts.isEmpty()) {
             TableWork part = parts.element();
             try {
-                caller.execute(transaction.write(part));
+                long start = System.nanoTime();
+                Runnable callbacks = transaction.write(part);
+                if (LOG.isDebugEnabled()) {
+                    LOG.debug(
+                            "Transaction with {} committed in {} ms",
+                            part,
+                            Duration.ofNanos(System.nanoTime() - start).toMillis());
+                }
+                caller.execute(callbacks);
                 parts.remove();
                 worked = true;
                 outage.end();
             } catch (DatabaseException e) {
                 if (e.kind() == Kind.RECORD && part.canBeReduced()) {
+                    LOG.debug("Splitting {}: {}", part, e.getMessage());
                     parts.addAll(parts.remove().oneByOne());
                 } else if (e.kind() == Kind.RECORD && part.results().isEmpty()) {
                     TableWork.Request request = parts.remove().requests().get(0);
                     caller.execute(() -> request.then().accept(new ClaimResponse.Unwritable(e.getMessage())));
                 } else if (e.kind() != Kind.CONFLICT) {
                     waitOut(e);
+                } else {
+                    LOG.debug("Repeating {}: {}", part, e.getMessage());
                 }
             }
         }

@@ -20,6 +20,12 @@ record TableWork(List<Result> results, List<Request> requests) {
         return results.size() + requests.size();
     }
 
+    /** Returns only the numbers, because claims and results contain bodies. */
+    @Override
+    public String toString() {
+        return requests.size() + " claims and " + results.size() + " results";
+    }
+
     String consumer() {
         return (results.isEmpty() ? requests.get(0).claim() : results.get(0).claim()).consumer();
     }

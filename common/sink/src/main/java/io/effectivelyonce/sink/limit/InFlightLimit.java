@@ -5,6 +5,7 @@ import io.effectivelyonce.core.metrics.Metric;
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -133,6 +134,13 @@ public final class InFlightLimit {
             case TIMEOUT -> rules.timedOut(request);
             case REFUSAL -> rules.refused(request);
             default -> rules.succeeded(request);
+        }
+        if (LOG.isDebugEnabled() && current() != before) {
+            LOG.debug(
+                    "The in-flight limit goes from {} to {} records after a {}",
+                    before,
+                    current(),
+                    end.name().toLowerCase(Locale.ROOT));
         }
         if (current() < before && warning.isDue("")) {
             LOG.warn(
