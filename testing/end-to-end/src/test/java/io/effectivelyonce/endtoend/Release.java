@@ -40,9 +40,14 @@ enum Release {
             "0.2.0",
             "common/core common/sink common/http common/database outbox-smt outbox-source dedupe-jdbc-sink es-versioned-sink"
                     + " idempotent-http-sink"),
-    LAST(
+    FOURTH(
             "5646f170ba6d461007ea2716c26224fc6a8dd768",
             "0.3.0",
+            "common/core common/sink common/http common/database outbox-smt outbox-source dedupe-jdbc-sink es-versioned-sink"
+                    + " idempotent-http-sink"),
+    LAST(
+            "786fdcd79c0a95f9ddb6dae335a70faf4e4c734b",
+            "0.4.0",
             "common/core common/sink common/http common/database outbox-smt outbox-source dedupe-jdbc-sink es-versioned-sink"
                     + " idempotent-http-sink");
 

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests the plugins with the tables that a release left in one kind of database, as a role that may not create or alter tables. The constants
- * say what each release had done by then.
+ * say what each release had done by then. 786fdcd7 has the tables of 5646f170, so its files hold only the new kinds of rows.
  */
 @ParameterizedClass
 @ValueSource(strings = {"cc7c8925", "5646f170"})
@@ -227,6 +227,21 @@ abstract class AbstractTablesIT {
         second.put("name", "second");
 
         assertThat(PackagedSource.errors(Plugin.SOURCE.source(), second)).anyMatch(error -> error.contains("released"));
+    }
+
+    /** With a later time, the retention would never delete the rows that the release has published. */
+    @Test
+    void keepsTheTimeOfTheTakeover() throws Exception {
+        database.run(ReleasedFile.of("786fdcd7/" + kind + "/takeover.sql").text());
+        String owners = "select outbox, connector from outbox_source_owners order by 1";
+        List<String> before = database.rows(owners);
+        Map<String, String> config = connected("connection.", OUTBOX);
+        config.put("published.retention.ms", "86400000");
+
+        try (PackagedSource task = new PackagedSource(Plugin.SOURCE.source(), config, Map.of())) {
+            assertThat(task.publishUntil(this::allAreMarked)).hasSize(5);
+        }
+        assertThat(database.rows(owners)).hasSize(2).isEqualTo(before);
     }
 
     private void assertStops(Map<String, String> options, SinkRecord record, String because) {

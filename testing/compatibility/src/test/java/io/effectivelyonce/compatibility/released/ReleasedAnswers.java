@@ -28,8 +28,18 @@ final class ReleasedAnswers implements AutoCloseable {
             Set.of("notes", "note", "error", "why", "do", "would", "risk", "replay", "invalid", "at", "since", "time");
 
     /** Fields that are free only where they hold text: further sentences, and the login name of whoever ran the test. */
-    private static final Set<String> FREE_TEXT =
-            Set.of("next", "decisions", "afterwards", "correction", "rejected", "offsets", "lost", "rate", "by");
+    private static final Set<String> FREE_TEXT = Set.of(
+            "next",
+            "decisions",
+            "afterwards",
+            "correction",
+            "rejected",
+            "offsets",
+            "lost",
+            "rate",
+            "by",
+            "retry-cause",
+            "retry-error");
 
     private final String file;
     private final ObjectNode answers = JSON.createObjectNode();

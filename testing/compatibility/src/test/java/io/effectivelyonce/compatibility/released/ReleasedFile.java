@@ -34,7 +34,8 @@ record ReleasedFile(Path path) {
 
     /** The same if there may be none. */
     static List<ReleasedFile> existingOfEachRelease(String name) {
-        return Stream.of(of(name), of("20a29de4/" + name), of("cc7c8925/" + name), of("5646f170/" + name))
+        return Stream.of("", "20a29de4/", "cc7c8925/", "5646f170/", "786fdcd7/")
+                .map(folder -> of(folder + name))
                 .filter(file -> Files.exists(file.path()))
                 .toList();
     }

@@ -30,7 +30,8 @@ class SampleConfigurationsIT {
                         ReleasedFile.in("connect-configs"),
                         ReleasedFile.in("20a29de4/connect-configs"),
                         ReleasedFile.in("cc7c8925/connect-configs"),
-                        ReleasedFile.in("5646f170/connect-configs"))
+                        ReleasedFile.in("5646f170/connect-configs"),
+                        ReleasedFile.in("786fdcd7/connect-configs"))
                 .flatMap(files -> files)
                 .filter(file -> file.toString().endsWith(".json"));
     }
@@ -45,6 +46,8 @@ class SampleConfigurationsIT {
         servers.database(PostgresVersion.V18, "shop")
                 .run(ReleasedFile.of("cc7c8925/connect-configs/polling-outbox.sql")
                         .text());
+        servers.database(PostgresVersion.V18, "business")
+                .run(ReleasedFile.of("786fdcd7/connect-configs/catalog.sql").text());
     }
 
     @ParameterizedTest
