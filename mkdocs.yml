@@ -75,6 +75,7 @@ nav:
           - runbook/dead-letters.md
           - runbook/replay.md
           - runbook/failover.md
+          - runbook/another-cluster.md
           - runbook/topics-and-indices.md
       - operating/performance.md
       - compatibility.md
