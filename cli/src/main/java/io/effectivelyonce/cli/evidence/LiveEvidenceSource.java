@@ -1,7 +1,9 @@
 package io.effectivelyonce.cli.evidence;
 
+import io.effectivelyonce.cli.connect.ReusedOffsets;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
+import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.sink.InspectedRecord;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.sink.inspect.DedupeTable;
@@ -30,6 +32,12 @@ final class LiveEvidenceSource implements EvidenceSource {
 
     @Override
     public List<InspectedRecord> lookUp(List<ConsumerRecord<byte[], byte[]>> records) {
+        if (ReusedOffsets.haveStopped(sink.connector())) {
+            // Every verdict and every repair of a single record would rest on the claim or version of another record.
+            throw CommandException.refused(sink.name()
+                    + " has stopped because the offsets in its target belong to other records; "
+                    + ReusedOffsets.REMEDY);
+        }
         return sink.records().lookUp(records);
     }
 

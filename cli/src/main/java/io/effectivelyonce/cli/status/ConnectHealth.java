@@ -1,6 +1,7 @@
 package io.effectivelyonce.cli.status;
 
 import io.effectivelyonce.cli.connect.Connector;
+import io.effectivelyonce.cli.connect.ReusedOffsets;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +30,9 @@ final class ConnectHealth {
     }
 
     private static String remedy(Connector connector, String failure) {
+        if (ReusedOffsets.haveStopped(connector)) {
+            return ReusedOffsets.REMEDY;
+        }
         if (failure.contains("behavior.on.unknown")) {
             return "see: effectively-once unknown list " + connector;
         }

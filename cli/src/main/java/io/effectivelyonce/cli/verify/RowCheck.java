@@ -2,6 +2,7 @@ package io.effectivelyonce.cli.verify;
 
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.Polling;
+import io.effectivelyonce.cli.connect.ReusedOffsets;
 import io.effectivelyonce.cli.verify.SqlTable.Column;
 import io.effectivelyonce.cli.verify.SqlTable.TableRow;
 import io.effectivelyonce.cli.verify.Tally.Example;
@@ -280,6 +281,10 @@ final class RowCheck {
         if (lagging.isPresent()) {
             why += ", but " + lagging.get() + " hasn't caught up";
             return new Example(copy.toString(), "", why, "", "effectively-once status " + lagging.get(), values);
+        }
+        if (followed.sink().option("version.from").equals("offset")) {
+            // The sink would drop a snapshot too, if its records had lower offsets than the copy's versions.
+            first += ReusedOffsets.PRECAUTION;
         }
         return new Example(copy.toString(), "", why, first, remedy, values);
     }

@@ -1,5 +1,6 @@
 package io.effectivelyonce.cli.verify;
 
+import io.effectivelyonce.cli.connect.ReusedOffsets;
 import io.effectivelyonce.cli.evidence.RecordEvidence;
 import io.effectivelyonce.cli.evidence.RecordState;
 import io.effectivelyonce.cli.kafka.OffsetRange;
@@ -93,7 +94,8 @@ final class SupersededRecords {
     private Example example(Held record) {
         String why = record.why()
                 + ", and no newer record writes it: the document was edited, or its key has moved to lower offsets";
-        String first = "read the document in the index, and compare it with what the next command prints";
+        String first = "read the document in the index, and compare it with what the next command prints"
+                + ReusedOffsets.PRECAUTION;
         String preview = "effectively-once preview " + sink.name() + " --record " + record.position();
         return new Example(record.position().toString(), "", why, first, preview);
     }

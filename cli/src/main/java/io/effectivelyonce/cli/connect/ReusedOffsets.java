@@ -1,0 +1,23 @@
+package io.effectivelyonce.cli.connect;
+
+/**
+ * The advice for a sink whose ids or versions are offsets, after its topic was recreated or has moved to another cluster.
+ * The repair depends on what the new topic contains, which only the operator knows, so the advice leads to the runbook.
+ */
+public final class ReusedOffsets {
+    private static final String PAGE = "docs/runbook/another-cluster.md";
+
+    public static final String REMEDY = "follow \"Reused offsets\" in " + PAGE;
+
+    /** Ends the precaution for a sink that has not stopped, because the sinks can't notice every change of a topic. */
+    public static final String PRECAUTION =
+            ". If the topic was recreated, renamed, moved to another cluster or given more partitions, don't go on, but "
+                    + REMEDY;
+
+    private ReusedOffsets() {}
+
+    /** Returns whether a task has stopped because of reused offsets. No other failure of a sink names the page. */
+    public static boolean haveStopped(Connector connector) {
+        return connector.failedWith(PAGE);
+    }
+}
