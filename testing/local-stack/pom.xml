@@ -59,6 +59,18 @@
     </dependency>
     <dependency>
       <groupId>io.effectivelyonce</groupId>
+      <artifactId>part-mirror-maker</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.effectivelyonce</groupId>
       <artifactId>part-debezium-postgres</artifactId>
       <version>${project.version}</version>
       <type>pom</type>

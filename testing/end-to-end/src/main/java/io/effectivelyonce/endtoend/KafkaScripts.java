@@ -11,6 +11,7 @@ import java.util.Map;
 final class KafkaScripts {
     private static final Map<String, String> CLASSES = Map.of(
             "kafka-topics.sh", "TopicCommand",
+            "kafka-get-offsets.sh", "GetOffsetShell",
             "kafka-console-producer.sh", "ConsoleProducer",
             "kafka-console-consumer.sh", "consumer.ConsoleConsumer");
 

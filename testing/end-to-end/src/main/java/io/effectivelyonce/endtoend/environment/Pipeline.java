@@ -6,6 +6,7 @@ import io.effectivelyonce.localstack.LocalStackBuilder;
 import io.effectivelyonce.localstack.connect.ConnectRest;
 import io.effectivelyonce.localstack.connect.WorkerSettings;
 import io.effectivelyonce.localstack.database.Database;
+import io.effectivelyonce.localstack.kafka.KafkaBroker;
 import io.effectivelyonce.localstack.postgres.PostgresServer;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -99,10 +100,15 @@ public final class Pipeline implements AutoCloseable {
 
     /** Creates the samples' dead letter queues, as create-queues.sh does. */
     public void createQueues() {
+        createQueues(stack.kafka());
+    }
+
+    /** Creates the samples' dead letter queues on the broker of any cluster. */
+    public void createQueues(KafkaBroker broker) {
         Connector.SHIPPED.stream()
                 .map(connector -> checkout.config(connector).get("errors.deadletterqueue.topic.name"))
                 .filter(Objects::nonNull)
-                .forEach(queue -> stack.kafka().createTopic(queue, 1, Map.of("retention.ms", "-1")));
+                .forEach(queue -> broker.createTopic(queue, 1, Map.of("retention.ms", "-1")));
     }
 
     /** Registers the connectors as they are in connect-configs, and waits until they run. */

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.UUID;
 
 /**
  * A PostgreSQL server with logical decoding ({@code wal_level=logical}). {@code fsync} and {@code synchronous_commit} are on by default, so
@@ -187,13 +188,35 @@ public final class PostgresServer extends DatabaseServer {
 
     /** Gives another database of this server the schema of one, with {@code pg_dump --schema-only}. The role owns what is created. */
     public void copySchema(Database from, Database to, String role) throws IOException {
-        Map<String, String> environment = clientEnvironment();
         String dump = folder().resolve(to.name() + ".dump").toString();
-        for (List<String> command : List.of(
-                List.of(programs.program("pg_dump"), "--schema-only", "--format=custom", "--file", dump, from.name()),
-                List.of(programs.program("pg_restore"), "--no-owner", "--role", role, "--dbname", to.name(), dump))) {
-            ServerProcess.run(command, environment, folder(), folder().resolve("pg_dump.log"), Duration.ofMinutes(1));
+        runClient("pg_dump", "--schema-only", "--format=custom", "--file", dump, from.name());
+        runClient("pg_restore", "--no-owner", "--role", role, "--dbname", to.name(), dump);
+    }
+
+    /** Writes a backup of the database with {@code pg_dump}, and returns its file. */
+    public Path dump(Database database) throws IOException {
+        Path dump = folder().resolve(database.name() + "-" + UUID.randomUUID() + ".dump");
+        runClient("pg_dump", "--format=custom", "--file", dump.toString(), database.name());
+        return dump;
+    }
+
+    /** Replaces the database by a backup. Its clients lose their connections, and never see a part of the backup. */
+    public void restore(Database database, Path dump) throws IOException, SQLException {
+        String draft = database.name() + "_restored";
+        try (Connection connection = connect("postgres");
+                Statement statement = connection.createStatement()) {
+            statement.execute("create database " + draft);
+            runClient("pg_restore", "--single-transaction", "--dbname", draft, dump.toString());
+            statement.execute("drop database if exists " + database.name() + " with (force)");
+            statement.execute("alter database " + draft + " rename to " + database.name());
         }
+    }
+
+    private void runClient(String program, String... arguments) throws IOException {
+        List<String> command = new ArrayList<>(List.of(programs.program(program)));
+        command.addAll(List.of(arguments));
+        ServerProcess.run(
+                command, clientEnvironment(), folder(), folder().resolve("pg_dump.log"), Duration.ofMinutes(3));
     }
 
     /** Ends all sessions at once, so that the next start has to run recovery ({@code immediate} shutdown). */
