@@ -16,14 +16,6 @@ public interface Statements {
      */
     void run(List<StatementRun> inEventOrder, BatchOrder order, boolean alone) throws DatabaseException;
 
-    /**
-     * Encodes in advance the row that an execution inserts, if that saves {@link #run} time, as on MySQL, and returns the size of the
-     * encoded row in bytes. Any thread may call this method.
-     */
-    default int preEncode(StatementRun run) {
-        return 0;
-    }
-
     /** Returns the restriction on writing events together, or empty if none was found. */
     default Optional<BatchRestriction> batchRestriction() {
         return Optional.empty();

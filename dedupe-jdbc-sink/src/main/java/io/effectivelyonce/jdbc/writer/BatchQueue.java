@@ -24,7 +24,6 @@ final class BatchQueue {
     private final BacklogDetector polls = new BacklogDetector();
     private boolean closed;
     private boolean woken;
-    private boolean backlog;
 
     BatchQueue(int batchSize, Duration linger, Scheduler scheduler) {
         this.batchSize = batchSize;
@@ -74,13 +73,7 @@ final class BatchQueue {
         while (!closed && batch.size() < batchSize && !waiting.isEmpty()) {
             batch.add(waiting.removeFirst());
         }
-        backlog = batch.size() == batchSize;
         return batch;
-    }
-
-    /** Returns whether the latest batch was full, which means that records arrive faster than they are written. */
-    synchronized boolean hasBacklog() {
-        return backlog;
     }
 
     /** Returns a copy of the waiting records. */

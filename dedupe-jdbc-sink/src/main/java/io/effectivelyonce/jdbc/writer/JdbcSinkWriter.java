@@ -10,8 +10,6 @@ import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.dialect.SessionSource;
 import io.effectivelyonce.jdbc.offsets.JdbcOffsetStore;
 import io.effectivelyonce.jdbc.statement.ExplanationLog;
-import io.effectivelyonce.jdbc.statement.StatementRun;
-import io.effectivelyonce.jdbc.statement.Statements;
 import io.effectivelyonce.sink.ErrorTolerance;
 import io.effectivelyonce.sink.Limits;
 import io.effectivelyonce.sink.OffsetStore;
@@ -28,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
@@ -41,12 +38,6 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
     /** A task may hold 64 MB of records. This limit is lower, to leave room for the poll that exceeds it. */
     private static final long BYTES_HELD = 56L << 20;
 
-    /**
-     * Rows are encoded in advance only for records up to this many bytes, and only until the rows of a record take a quarter of this size,
-     * because {@link #BYTES_HELD} doesn't count encoded rows.
-     */
-    private static final int SMALL = 4096;
-
     private final JdbcSinkConfig config;
     private final Optional<JdbcOffsetStore<JdbcEvent>> offsets;
     private final Optional<ClaimsCleanerThread> cleaner;
@@ -55,9 +46,6 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
     private final List<BatchQueue> queues = new ArrayList<>();
 
     private final List<Writer> writers = new ArrayList<>();
-
-    /** Maps each writer's queue to the statements of that writer's latest connection. */
-    private final Map<BatchQueue, Statements> statements = new ConcurrentHashMap<>();
 
     /** Holds the parts of a writer that the task's thread calls. */
     private record Writer(
@@ -107,7 +95,6 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
             SessionSource source = sources.get();
             SessionProvider sessions = new SessionProvider(source, connectedBefore, session -> {
                 offsets.ifPresent(JdbcOffsetStore::checkAllNext);
-                statements.put(queue, session.statements());
                 explanations.update(session.statements(), config);
                 if (first) {
                     session.warnOfSharedConsumer();
@@ -132,7 +119,7 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
     @Override
     public void write(List<PendingRecord<JdbcEvent>> records) {
         if (queues.size() == 1) {
-            add(queues.get(0), records);
+            queues.get(0).add(records);
             return;
         }
         Map<BatchQueue, List<PendingRecord<JdbcEvent>>> byQueue = new LinkedHashMap<>();
@@ -141,24 +128,7 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
                     queues.get(KeyPartitioner.writerFor(record.record().key(), queues.size()));
             byQueue.computeIfAbsent(queue, first -> new ArrayList<>()).add(record);
         }
-        byQueue.forEach(this::add);
-    }
-
-    /**
-     * Queues the records. While the writer has a backlog, the task's thread also encodes their rows, which takes half as long here because
-     * the values are still in the CPU cache.
-     */
-    private void add(BatchQueue queue, List<PendingRecord<JdbcEvent>> records) {
-        Statements current = statements.get(queue);
-        if (current != null && queue.hasBacklog()) {
-            for (PendingRecord<JdbcEvent> record : records) {
-                int room = record.bytes() <= SMALL ? SMALL / 4 : 0;
-                for (StatementRun run : record.event().runs()) {
-                    room -= room > 0 ? current.preEncode(run) : 0;
-                }
-            }
-        }
-        queue.add(records);
+        byQueue.forEach(BatchQueue::add);
     }
 
     @Override

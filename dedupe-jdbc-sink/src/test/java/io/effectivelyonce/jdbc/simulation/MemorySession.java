@@ -319,12 +319,6 @@ final class MemorySession implements WriteSession {
         }
 
         @Override
-        public int preEncode(StatementRun run) {
-            client.note("gets a row that is encoded in advance");
-            return 1;
-        }
-
-        @Override
         public boolean isCurrent() {
             return config.statements().isEmpty() || planned == table.version;
         }

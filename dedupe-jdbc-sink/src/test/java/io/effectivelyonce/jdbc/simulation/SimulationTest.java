@@ -66,7 +66,6 @@ class SimulationTest {
                 .containsKeys(
                         "runs a statement",
                         "runs combined statements",
-                        "gets a row that is encoded in advance",
                         "writes rows",
                         "claims optimistically",
                         "copies rows optimistically",

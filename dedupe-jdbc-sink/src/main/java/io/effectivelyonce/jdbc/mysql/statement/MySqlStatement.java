@@ -14,10 +14,7 @@ import io.effectivelyonce.jdbc.sql.NotCombinableException;
 import io.effectivelyonce.jdbc.sql.TableStatement;
 import io.effectivelyonce.jdbc.statement.StatementExplanation;
 import io.effectivelyonce.jdbc.statement.StatementRun;
-import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.selector.SelectedValue;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -90,26 +87,8 @@ final class MySqlStatement {
                 .orElseGet(() -> singly(runs));
     }
 
-    @SuppressWarnings("ByteBufferBackingArray") // preEncode wraps a whole array
     private String row(StatementRun run) {
-        StatementRun.PreEncodedRow encoded = run.preEncoded().get();
-        return encoded != null && encoded.encoder() == this
-                ? new String(encoded.bytes().array(), StandardCharsets.UTF_8)
-                : insert.orElseThrow().row().with(literals(arguments(run)));
-    }
-
-    /** Converts the execution's values to SQL in advance, as described at {@link Statements#preEncode}. */
-    int preEncode(StatementRun run) {
-        try {
-            if (insert.isPresent()) {
-                byte[] row = row(run).getBytes(StandardCharsets.UTF_8);
-                run.preEncoded().set(new StatementRun.PreEncodedRow(this, ByteBuffer.wrap(row)));
-                return row.length;
-            }
-        } catch (RecordException e) {
-            // The error is ignored here, because the writer will meet it again and reject the record.
-        }
-        return 0;
+        return insert.orElseThrow().row().with(literals(arguments(run)));
     }
 
     int position() {

@@ -108,11 +108,6 @@ public final class MySqlStatements implements Statements {
         }
     }
 
-    @Override
-    public int preEncode(StatementRun run) {
-        return restriction.isPresent() ? 0 : statementOf(run).preEncode(run);
-    }
-
     private List<BoundStatement> singly(List<StatementRun> runs) {
         return RunOrder.adjacent(runs).stream()
                 .flatMap(same -> statementOf(same.get(0)).singly(same).stream())
