@@ -181,6 +181,26 @@ abstract class AbstractMySqlParametersIT extends SuitePart {
             SET n = json_unquote(json_extract(:v, '$.a'))      | "{"a": 1.5}" | n | 2
             SET n = json_value(ids, '$.text') BETWEEN 6 AND :v | 8           | n | 1""";
 
+    /** As texts, 10 would be less than 9. */
+    private static final String ORDERED = """
+            SET n = json_unquote(json_extract(ids, '$.n')) > :v                  | 9   | n | 1
+            SET n = json_unquote(json_extract(ids, '$.n')) < :v                  | 9   | n | 0
+            SET n = :v >= json_unquote(json_extract(ids, '$.n'))                 | 9.5 | n | 0
+            SET n = json_unquote(json_extract(ids, '$.n')) NOT BETWEEN :v AND '99' | 9 | n | 0
+            SET n = coalesce(json_unquote(json_extract(ids, '$.n')), 0) < :v     | 9   | n | 0
+            SET n = json_unquote(json_extract(ids, '$.n')) < coalesce(:v, 0)     | 9   | n | 0
+            SET n = json_unquote(json_extract(ids, '$.n')) < greatest(:v, 0)     | 9   | n | 0
+            SET n = (json_unquote(json_extract(ids, '$.n')), 1) < (:v, 1)        | 9   | n | 0
+            SET n = (SELECT json_unquote(json_extract(ids, '$.n'))) < :v         | 9   | n | 0
+            SET n = trim(json_value(ids, '$.n')) < :v                            | 9   | n | 0
+            SET n = substring_index(sku, '0', -1) > :v                           | 10  | n | 0
+            UPDATE t JOIN (SELECT :id a, :v b) s ON a = id SET n = right(sku, 1) > s.b | 10 | n | 0
+            SET n = json_unquote(json_extract(ids, '$.n')) > :v                  | "9" | n | 0
+            SET n = json_unquote(json_extract(ids, '$.n')) > cast(:v AS char)    | 9   | n | 0
+            SET n = cast(json_unquote(json_extract(ids, '$.n')) AS char) > :v    | 9   | n | 0
+            SET n = json_unquote(json_extract(ids, '$.text')) = :v               | 7   | n | 0
+            SET n = json_unquote(json_extract('[true]', '$[0]')) <> cast(:v AS char) | true | n | 0""";
+
     /** MariaDB compares a whole number with a text exactly. */
     private static final String ONLY_MARIADB = """
             SET n = json_value(ids, '$.big') > :v              | 9007199254740992 | n | 1
@@ -194,6 +214,9 @@ abstract class AbstractMySqlParametersIT extends SuitePart {
     /** MariaDB lacks the arrows. */
     private static final String ONLY_MYSQL = """
             SET n = ids->>'$.big' > :v  | 9007199254740992 | n | !as decimal(65, 0)) around the other side
+            SET n = json_unquote(ids->'$.big') > :v | 9007199254740992 | n | !as decimal(65, 0)) around the other side
+            SET n = json_extract('[true]', '$[0]') = :v                | true | n | 0
+            SET n = json_extract('[true]', '$[0]') <> cast(:v AS json) | true | n | 0
             SET n = ids->>'$.text' = :v | 7                | n | 0
             SET n = ids->>'$.big' = :v  | 9007199254740992 | n | 0
             SET n = ids->>'$.big' = :v  | 9007199254740993 | n | 1
@@ -257,6 +280,11 @@ abstract class AbstractMySqlParametersIT extends SuitePart {
     @Test
     void numbersAndTextsAreExactWhereverTheyStand() {
         check(NUMBERS);
+    }
+
+    @Test
+    void ordersComputedTextAndNumberAsNumbers() {
+        check(ORDERED);
     }
 
     @Test

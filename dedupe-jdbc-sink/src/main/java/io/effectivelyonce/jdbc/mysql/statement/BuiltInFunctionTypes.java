@@ -88,7 +88,11 @@ final class BuiltInFunctionTypes {
         if (RETURN_TIME.contains(function)) {
             return Optional.of(DATETIME);
         }
-        return OF_TEXT.contains(function) || function.equals("json_unquote") ? Optional.of(TEXT) : Optional.empty();
+        return returnsText(function) ? Optional.of(TEXT) : Optional.empty();
+    }
+
+    static boolean returnsText(String function) {
+        return OF_TEXT.contains(function) || function.equals("json_unquote");
     }
 
     /**

@@ -76,10 +76,29 @@ final class OperandTypes {
      */
     MySqlParameter ordered(List<Expression> operands) throws SQLException {
         MySqlParameter equal = equal(operands);
-        if (equal.use() != Use.EQUALS || equal.type().isNumber()) {
-            return equal;
-        }
+        boolean mayBeText = equal.use() == Use.EQUALS && !equal.type().isNumber();
+        return mayBeText || isComputedText(operands) ? keepingNumbers() : equal;
+    }
+
+    /** Returns the type for a parameter that is only a part of such an operand, as in {@code coalesce(:v, 0)}. */
+    MySqlParameter insideOrdered(List<Expression> operands) throws SQLException {
+        return isComputedText(operands) ? keepingNumbers() : compared(operands);
+    }
+
+    private MySqlParameter keepingNumbers() throws SQLException {
         return probe.comparesTextsAsDoubles() ? MySqlParameter.AS_DOUBLE : MySqlParameter.UNKNOWN;
+    }
+
+    /**
+     * Returns whether the operands are texts only because of a function such as JSON_UNQUOTE or SUBSTRING. Such a
+     * function may extract a number, whereas a text column or a cast shows that the user means the order of texts.
+     */
+    private boolean isComputedText(List<Expression> operands) {
+        MySqlParameter compared = compared(operands);
+        return compared.use() == Use.PASSED
+                && compared.type().equals(TEXT)
+                && operands.stream().noneMatch(each -> each.has(0, "CAST"))
+                && operands.stream().flatMap(each -> each.calls().stream()).anyMatch(BuiltInFunctionTypes::returnsText);
     }
 
     /** An operand that consists only of parameters, literals and functions has no type of its own, because its type depends on the record. */
@@ -107,7 +126,8 @@ final class OperandTypes {
             return expected.as(ofAmount(type)).through(Use.PASSED);
         }
         MySqlParameter compared = compared(arguments);
-        return (type.isTime() || compared.isUnknown() ? expected : compared).through(Use.PASSED);
+        return (type.isTime() || compared.isUnknown() || isComputedText(arguments) ? expected : compared)
+                .through(Use.PASSED);
     }
 
     MySqlParameter summand(List<Expression> summands, MySqlParameter expected) {

@@ -270,7 +270,7 @@ final class ParameterTypeResolver {
                 .max()
                 .orElse(1);
         if (width == 1) {
-            MySqlParameter expected = equality ? types.equal(operands) : types.compared(operands);
+            MySqlParameter expected = equality ? types.equal(operands) : types.insideOrdered(operands);
             for (Expression operand : operands) {
                 visit(operand, !equality && operand.bareParameter().isPresent() ? types.ordered(operands) : expected);
             }
@@ -283,7 +283,7 @@ final class ParameterTypeResolver {
                     .flatMap(each ->
                             OperandTypes.columns(each).stream().skip(index).limit(1))
                     .toList();
-            columns.add(equality ? types.equal(column) : types.compared(column));
+            columns.add(equality ? types.equal(column) : types.insideOrdered(column));
         }
         for (Expression operand : operands) {
             row(operand, columns);
