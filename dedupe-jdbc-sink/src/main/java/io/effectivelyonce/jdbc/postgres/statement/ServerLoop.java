@@ -11,6 +11,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Runs executions of any of the statements in their order, in a DO block within the current transaction. The server then parses and plans
@@ -59,6 +60,7 @@ final class ServerLoop {
     /** Creates the loop and tries it on the server. It must be called outside of transactions, because the server may refuse the block. */
     static ServerLoop of(Connection connection, List<StatementExecutor> statements)
             throws SQLException, NotCombinableException {
+        List<String> readers = ServerLoopCheck.readersOfClientStatement(connection);
         StringBuilder cases = new StringBuilder();
         for (StatementExecutor statement : statements) {
             for (String type : statement.types()) {
@@ -70,9 +72,9 @@ final class ServerLoop {
                         "a parameter has the type " + type);
             }
             refuseIf(statement.isCall() && statement.returnsRows(), statement + " calls a procedure that has results");
-            refuseIf(
-                    statement.mentions(ServerLoopCheck.OF_CLIENT_STATEMENT),
-                    statement + " uses statement_timestamp or current_query");
+            for (String reader : readers) {
+                refuseIf(statement.mentions(Set.of(reader)), statement + " uses " + reader);
+            }
             cases.append(statement.inLoop().counting(statement.position()));
         }
         ServerLoop loop = new ServerLoop(connection, BLOCK.formatted(cases));

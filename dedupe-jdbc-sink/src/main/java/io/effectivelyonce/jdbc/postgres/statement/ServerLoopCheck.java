@@ -13,42 +13,63 @@ import io.effectivelyonce.jdbc.sql.NotCombinableException;
 import io.effectivelyonce.postgres.Catalog;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Checks whether a loop on the server can run the events, or whether the sink has to send each event separately. */
 public final class ServerLoopCheck {
-    /** These functions describe the client's statement. In a loop on the server, they would return the same value for all events. */
-    static final Set<String> OF_CLIENT_STATEMENT = Set.of("statement_timestamp", "current_query");
+    /** This condition is true if a parsed expression has the OID of {@code reader}, or a source has its name as a word. */
+    private static final String CALLS_READER = """
+            (strpos(tree, concat(':funcid ', reader, ' ')) > 0 OR CASE WHEN strpos(source, lower(name)) > 0
+                THEN compiled OR name ~ '[^[:alnum:]_]' OR lower(name) = ANY (regexp_split_to_array(source, '[^[:alnum:]_]+')) END)""";
 
     /**
-     * Finds user-defined code that calls one of those functions. The catalog doesn't show which code an event reaches, so all code of the
-     * database is searched. Parsed expressions name a function by its OID.
+     * Selects the functions that read the client's statement, and so would return the same value for all events of a
+     * loop. These are two built-in functions, and the functions of extensions that call one of the others. The source of
+     * a compiled function is only the name of its symbol, so any part of that name counts.
      */
-    private static final String USER_OF_CLIENT_STATEMENT = """
-            SELECT pg_describe_object(class, id, 0) || ' uses ' || name
-            FROM unnest(?::text[]) AS name, (
-                SELECT tableoid, oid, CASE WHEN prosrc = '' THEN to_jsonb(p)::text ELSE concat(prosrc, proargdefaults) END
-                    FROM pg_proc p WHERE oid >= 16384
-                UNION ALL SELECT tableoid, oid, adbin::text FROM pg_attrdef
-                UNION ALL SELECT tableoid, oid, conbin::text FROM pg_constraint WHERE oid >= 16384
-                UNION ALL SELECT tableoid, oid, typdefaultbin::text FROM pg_type WHERE oid >= 16384
-                UNION ALL SELECT tableoid, oid, concat(ev_qual, ev_action) FROM pg_rewrite WHERE oid >= 16384
-                UNION ALL SELECT tableoid, oid, tgqual::text FROM pg_trigger
-                UNION ALL SELECT tableoid, oid, concat(polqual, polwithcheck) FROM pg_policy) AS code (class, id, source)
-            WHERE strpos(lower(source), name) > 0 OR strpos(source, concat(':funcid ', ('pg_catalog.' || name)::regproc::oid, ' ')) > 0
-            ORDER BY class, id, name LIMIT 1""";
+    private static final String READERS = """
+            WITH RECURSIVE functions AS MATERIALIZED (
+                SELECT tableoid AS class, oid AS id, proname, lower(prosrc) AS source, probin IS NOT NULL AS compiled,
+                    concat(proargdefaults, CASE WHEN prosrc = '' THEN to_jsonb(p) END) AS tree,
+                    oid IN (SELECT objid FROM pg_depend WHERE classid = 'pg_proc'::regclass AND deptype = 'e') AS of_extension
+                FROM pg_proc p WHERE oid >= 16384),
+            readers (reader, name) AS (
+                SELECT oid, proname FROM pg_proc WHERE proname IN ('statement_timestamp', 'current_query') AND oid < 16384
+                UNION SELECT id, proname FROM readers, functions WHERE of_extension AND %s)
+            """.formatted(CALLS_READER);
+
+    /**
+     * Finds other code that uses one of those functions. The catalog doesn't show which code an event reaches, so all
+     * code of the database is searched. Triggers, operators and casts appear as dependents of their functions.
+     */
+    private static final String USER_OF_READER = READERS + """
+            SELECT pg_describe_object(class, id, 0) || ' uses ' || name FROM (
+                SELECT class, id, name FROM readers, (
+                    SELECT class, id, tree, source, compiled FROM functions
+                    UNION ALL SELECT *, '', false FROM (
+                        SELECT tableoid, oid, adbin::text FROM pg_attrdef
+                        UNION ALL SELECT tableoid, oid, conbin::text FROM pg_constraint WHERE oid >= 16384
+                        UNION ALL SELECT tableoid, oid, typdefaultbin::text FROM pg_type WHERE oid >= 16384
+                        UNION ALL SELECT tableoid, oid, concat(ev_qual, ev_action) FROM pg_rewrite WHERE oid >= 16384
+                        UNION ALL SELECT tableoid, oid, tgqual::text FROM pg_trigger
+                        UNION ALL SELECT tableoid, oid, concat(polqual, polwithcheck) FROM pg_policy) AS parsed) AS code
+                WHERE %s
+                UNION ALL SELECT classid, objid, name
+                FROM readers JOIN pg_depend ON refclassid = 'pg_proc'::regclass AND refobjid = reader AND reader >= 16384) AS uses
+            WHERE NOT (class = 'pg_proc'::regclass AND id IN (SELECT reader FROM readers))
+            ORDER BY class, id, name LIMIT 1""".formatted(CALLS_READER);
 
     private ServerLoopCheck() {}
 
+    /** Returns the names of the server's and the extensions' functions that read the client's statement. */
+    static List<String> readersOfClientStatement(Connection connection) throws SQLException {
+        return Catalog.uncompiled(connection, READERS + "SELECT name FROM readers", row -> row.getString(1));
+    }
+
     /** Refuses a loop if any code in the database could behave differently in a loop than in statements that a client sends. */
     static void refuseIfCodeCouldNotice(Connection connection) throws SQLException, NotCombinableException {
-        Optional<String> use = Catalog.uncompiled(
-                        connection,
-                        USER_OF_CLIENT_STATEMENT,
-                        row -> row.getString(1),
-                        Catalog.array(connection, OF_CLIENT_STATEMENT))
-                .stream()
+        Optional<String> use = Catalog.uncompiled(connection, USER_OF_READER, row -> row.getString(1)).stream()
                 .findFirst();
         refuseIf(use.isPresent(), use.orElse(""));
     }

@@ -7,6 +7,7 @@ import io.effectivelyonce.jdbc.comparison.Comparison;
 import io.effectivelyonce.jdbc.comparison.Events;
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.io.IOException;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Executions in the server's loop have the result of the events one by one. {@code -Dseed} tries other events. */
@@ -29,6 +31,14 @@ class ServerLoopIT {
     private static final Pattern LOOP = Pattern.compile("(?i)parameters: \\$1 = '\\{[0-9].*,end}'");
 
     private static final String UPDATE = "update stock set n = n * 2 % 1000 + :q where k = :k";
+
+    /** Besides its own dblink_current_query, the extension gets two functions as an extension for auditing has them. */
+    private static final String EXTENSION = """
+            CREATE EXTENSION dblink;
+            CREATE FUNCTION began() RETURNS timestamptz LANGUAGE sql AS 'SELECT statement_timestamp()';
+            CREATE FUNCTION audit() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN PERFORM began(); RETURN NULL; END';
+            ALTER EXTENSION dblink ADD FUNCTION began();
+            ALTER EXTENSION dblink ADD FUNCTION audit()""";
 
     @RegisterExtension
     static final PostgresExtension postgres = new PostgresExtension();
@@ -94,6 +104,36 @@ class ServerLoopIT {
                 "log: but the DO block failed with ");
 
         assertThat(loops()).isZero();
+    }
+
+    @Test
+    void keepsLoopDespiteUnusedExtensionsAndSimilarNames() {
+        postgres.run(EXTENSION + "; CREATE VIEW activity AS SELECT query AS current_query FROM pg_stat_activity;"
+                + " CREATE FUNCTION similar_name() RETURNS int LANGUAGE sql AS 'SELECT 1 AS last_statement_timestamp'");
+
+        assertThat(logOf("select :k::int")).contains("commits separately in a loop on the server");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            SELECT 1                                                                 | dblink_current_query() | statement 'one' uses dblink_current_query
+            CREATE FUNCTION own() RETURNS text LANGUAGE sql AS 'SELECT Began()::text' | 1                      | function own() uses began
+            CREATE TABLE t (q text DEFAULT dblink_current_query())                   | 1                      | of table t uses dblink_current_query
+            CREATE TABLE t (); CREATE TRIGGER a AFTER INSERT ON t EXECUTE FUNCTION audit() | 1                | trigger a on table t uses audit""")
+    void avoidsLoopIfExtensionsReaderIsUsed(String given, String selected, String reason) {
+        postgres.run(EXTENSION + "; " + given);
+
+        assertThat(logOf("select :k::int, " + selected)).contains("A loop on the server would be faster", reason);
+    }
+
+    private static String logOf(String sql) {
+        try (LogCapture log = new LogCapture();
+                SinkTaskHarness task = JdbcSinkProperties.oneStatement(postgres)
+                        .set("statements.one.sql", sql)
+                        .start()) {
+            task.write(Events.forStatements(2));
+            return log.text();
+        }
     }
 
     @Test
