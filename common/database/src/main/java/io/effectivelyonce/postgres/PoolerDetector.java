@@ -71,7 +71,7 @@ public final class PoolerDetector {
     /**
      * Compares two process ids. A pooler reports an invented id when the connection is opened, while a query returns the server's real id.
      */
-    private static boolean isPooled(Connection connection) throws SQLException {
+    public static boolean isPooled(Connection connection) throws SQLException {
         return server(connection) != connection.unwrap(PGConnection.class).getBackendPID();
     }
 

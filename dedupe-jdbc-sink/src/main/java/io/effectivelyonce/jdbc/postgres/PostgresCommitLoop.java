@@ -55,6 +55,7 @@ final class PostgresCommitLoop implements CommitLoop {
                 "loop settings" text;
             BEGIN
                 PERFORM set_config('effectively_once.loop', '', false), set_config('synchronous_commit', 'off', true)%s;
+                %s
                 COMMIT;
                 SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
                 "loop at" := 7;
@@ -72,6 +73,7 @@ final class PostgresCommitLoop implements CommitLoop {
                     "loop at" := "loop at" + 1;
                 END LOOP;
                 ROLLBACK AND CHAIN;
+                %s
                 "loop settings" := %s;
                 %s;
                 PERFORM set_config('effectively_once.loop', "loop commits"::text, true);
@@ -98,18 +100,21 @@ final class PostgresCommitLoop implements CommitLoop {
     private final PostgresStatements statements;
     private final PostgresOffsetsTable offsetsTable;
     private final CommitLoopClaims claims;
+    private final ReplicaRoleScope replicaRole;
 
     PostgresCommitLoop(
             Connection connection,
             JdbcSinkConfig config,
             PostgresTransactionStarter begin,
-            PostgresStatements statements) {
+            PostgresStatements statements,
+            ReplicaRoleScope replicaRole) {
         this.connection = connection;
         this.config = config;
         this.begin = begin;
         this.statements = statements;
         this.offsetsTable = new PostgresOffsetsTable(config.offsets().orElseThrow());
         this.claims = new CommitLoopClaims(config);
+        this.replicaRole = replicaRole;
     }
 
     @Override
@@ -213,10 +218,12 @@ final class PostgresCommitLoop implements CommitLoop {
         boolean lendsTimeout = ofOffsets.containsKey(TIMEOUT);
         String block = BLOCK.formatted(
                 lendsTimeout ? ", " + set(TIMEOUT, "0", false) : "",
+                replicaRole.beforeLoop(),
                 setAll(ofEvents),
                 labels.entrySet().stream()
                         .map(branch -> branch.getKey().checking(branch.getValue()))
                         .collect(Collectors.joining()),
+                replicaRole.afterLoop(),
                 setAll(ofOffsets),
                 offsetsTable.raise(OFFSETS));
         return "SELECT set_config('effectively_once.loop', ?, false) IS NULL, " + set("synchronous_commit", "off", true)

@@ -40,7 +40,8 @@ import org.slf4j.LoggerFactory;
  * Wraps a writer's connection to PostgreSQL, with the statements that are prepared on it.
  *
  * <p>Nothing is set on the session itself, because a transaction pooler shares the session with other clients. The isolation level and
- * timeouts are set inside each transaction, in the message of its first statement.
+ * timeouts are set inside each transaction, in the message of its first statement. {@link ReplicaRoleScope} is the
+ * exception.
  */
 final class PostgresSession extends JdbcSession {
     private static final Logger LOG = LoggerFactory.getLogger(PostgresSession.class);
@@ -90,7 +91,10 @@ final class PostgresSession extends JdbcSession {
             settings.putAll(rules.settings());
         });
         this.starter = new PostgresTransactionStarter(connection, config, settings);
-        this.loop = offsets.map(table -> new PostgresCommitLoop(connection, config, starter, statements));
+        ReplicaRoleScope replicaRole = settings.containsKey("session_replication_role")
+                ? ReplicaRoleScope.establish(connection)
+                : ReplicaRoleScope.NOTHING_IN_LOOP;
+        this.loop = offsets.map(table -> new PostgresCommitLoop(connection, config, starter, statements, replicaRole));
         ConnectionFactory.waitFor(connection, starter.settings().statementLimit(), others.current());
         connection.setAutoCommit(false);
     }

@@ -1,7 +1,9 @@
 package io.effectivelyonce.jdbc.integration;
 
+import static io.effectivelyonce.sink.testing.SinkRecords.fields;
 import static io.effectivelyonce.sink.testing.SinkRecords.id;
 import static io.effectivelyonce.sink.testing.SinkRecords.payment;
+import static io.effectivelyonce.sink.testing.SinkRecords.row;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -113,10 +115,7 @@ class PoolerIT {
         eachAppliedOnce(49);
 
         // the pooler gives out its server connections in turn
-        try (Connection next = DriverManager.getConnection(
-                pooler.url(postgres.name()),
-                postgres.server().user(),
-                postgres.server().password())) {
+        try (Connection next = pooledConnection()) {
             for (int turn = 0; turn < 4; turn++) {
                 assertThat(Sql.text(
                                 next,
@@ -125,6 +124,83 @@ class PoolerIT {
                         .hasValue("on00");
             }
         }
+    }
+
+    /** The server calls the immutable function whenever it plans the trigger's statement. */
+    private static JdbcSinkProperties copyWithTrigger(String url) {
+        postgres.run("""
+                CREATE TABLE orders (n int CHECK (n >= 0));
+                CREATE SEQUENCE plans;
+                CREATE TABLE seen (plan bigint, role text);
+                CREATE FUNCTION planned() RETURNS bigint IMMUTABLE LANGUAGE plpgsql AS $$ BEGIN RETURN nextval('plans'); END $$;
+                CREATE FUNCTION seen() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+                    INSERT INTO seen VALUES (planned(), current_setting('session_replication_role')); RETURN NULL; END $$;
+                CREATE TRIGGER seen AFTER INSERT ON orders FOR EACH ROW EXECUTE FUNCTION seen();
+                ALTER TABLE orders ENABLE ALWAYS TRIGGER seen""");
+        return JdbcSinkProperties.rows(postgres)
+                .set("connection.url", url)
+                .set("insert.mode", "insert")
+                .set("session.replication.role", "replica");
+    }
+
+    private static List<SinkRecord> orders(int count) {
+        return IntStream.range(0, count)
+                .mapToObj(n -> row(n, null, fields("n", n)))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, auto", "false, auto", "false, always"})
+    void keepsPlansBetweenEventsOfReplica(boolean pooled, String transactionPerEvent) {
+        try (SinkTaskHarness task = copyWithTrigger(pooled ? pooler.url(postgres.name()) : postgres.url())
+                .set("transaction.per.event", transactionPerEvent)
+                .start()) {
+            task.write(orders(60));
+        }
+
+        assertThat(postgres.count("seen WHERE role = 'replica'")).isEqualTo(60);
+        assertThat(postgres.count("(SELECT DISTINCT plan FROM seen) AS plans")).isLessThan(30);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void hidesReplicaRoleFromNextClient(boolean loopFails) throws SQLException {
+        List<SinkRecord> records = new ArrayList<>(orders(20));
+        records.add(row(20, null, fields("n", loopFails ? -1 : 20)));
+        try (SinkTaskHarness task = copyWithTrigger(pooler.url(postgres.name())).start();
+                Connection one = pooledConnection();
+                Connection two = pooledConnection();
+                Connection three = pooledConnection()) {
+            // This opens the whole pool, so that the message after a failure needn't get the session that has failed.
+            assertDefaultRole(one, two, three);
+            task.write(records);
+
+            assertThat(task.deadLetters()).hasSize(loopFails ? 1 : 0);
+            assertThat(postgres.count("orders")).isEqualTo(loopFails ? 20 : 21);
+            assertDefaultRole(one, two, three);
+        }
+    }
+
+    /** The clients' transactions overlap, so that each client gets another server connection. */
+    private static void assertDefaultRole(Connection... clients) throws SQLException {
+        for (Connection client : clients) {
+            client.setAutoCommit(false);
+            assertThat(
+                            Sql.text(
+                                    client,
+                                    "SELECT current_setting('session_replication_role') || ' ' || current_setting('exit_on_error')"))
+                    .hasValue("origin off");
+        }
+        for (Connection client : clients) {
+            client.rollback();
+        }
+    }
+
+    private static Connection pooledConnection() throws SQLException {
+        return DriverManager.getConnection(
+                pooler.url(postgres.name()) + "?prepareThreshold=0",
+                postgres.server().user(),
+                postgres.server().password());
     }
 
     @Test
