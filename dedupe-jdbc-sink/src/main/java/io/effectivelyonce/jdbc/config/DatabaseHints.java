@@ -15,6 +15,8 @@ public final class DatabaseHints {
             Map.of(
                     "23502",
                     "give the column a default, or name it in the statement",
+                    "40001",
+                    "if this continues, find out which other session or which trigger keeps changing these rows or their table",
                     "40P01",
                     ORDER,
                     "1213",

@@ -13,6 +13,7 @@ import io.effectivelyonce.jdbc.writer.TransactionResult.Committed;
 import io.effectivelyonce.jdbc.writer.TransactionResult.Failure;
 import io.effectivelyonce.jdbc.writer.TransactionResult.RecordFailed;
 import io.effectivelyonce.jdbc.writer.TransactionResult.Refusal;
+import io.effectivelyonce.jdbc.writer.TransactionResult.Repeat;
 import io.effectivelyonce.jdbc.writer.TransactionResult.Unavailable;
 import io.effectivelyonce.sink.Coordinates;
 import io.effectivelyonce.sink.PendingRecord;
@@ -55,6 +56,9 @@ final class BatchWriter {
 
     /** Holds the records of the batch that are not yet written. Records of different parts never share a transaction. */
     private final Deque<List<PendingRecord<JdbcEvent>>> parts = new ArrayDeque<>();
+
+    /** Holds the reason for each repeat since the writer last made progress or took another action. */
+    private final List<String> repeats = new ArrayList<>();
 
     private boolean hasWritten;
     private int pauses;
@@ -145,6 +149,7 @@ final class BatchWriter {
                 attempt(part);
             }
         }
+        repeats.clear();
         outage.reset();
         references.publish();
     }
@@ -164,7 +169,7 @@ final class BatchWriter {
             session = sessions.session();
         } catch (DatabaseException e) {
             pauses = 0;
-            History history = new History(0, sessions.hasConnected(), 0, false, NextRecords.NONE);
+            History history = new History(0, sessions.hasConnected(), 0, List.copyOf(repeats), false, NextRecords.NONE);
             recover(part, FailurePolicy.classify(e, false, false), history);
             return;
         }
@@ -191,7 +196,10 @@ final class BatchWriter {
             putBack(part.subList(size, part.size()));
             NextRecords known =
                     size == 1 && records.get(0) == suspect ? NextRecords.WRITTEN_BEFORE : NextRecords.NOT_TRIED;
-            recover(records, (Failure) result, new History(size, hasWritten, pauses, true, known));
+            recover(
+                    records,
+                    (Failure) result,
+                    new History(size, hasWritten, pauses, List.copyOf(repeats), true, known));
         }
     }
 
@@ -228,6 +236,7 @@ final class BatchWriter {
     private void committed(List<PendingRecord<JdbcEvent>> records, Committed committed, Duration took) {
         hasWritten |= !records.isEmpty();
         pauses = 0;
+        repeats.clear();
         outage.end();
         references.written(records);
         task.metrics().committed(committed, took);
@@ -244,6 +253,11 @@ final class BatchWriter {
         }
         FailurePolicy.Action action = FailurePolicy.after(failure, history);
         TransactionLog.recovering(records, failure, action);
+        if (action == FailurePolicy.Action.REPEAT && failure instanceof Repeat repeat) {
+            repeats.add(repeat.why());
+        } else {
+            repeats.clear();
+        }
         switch (action) {
             case REPEAT -> putBack(records);
             case SPLIT -> split(records);
@@ -252,7 +266,7 @@ final class BatchWriter {
             case PROBE_NEXT_RECORDS ->
                 recover(records, failure, history.with(probeNextRecords(records.get(0), (Refusal) failure)));
             case PAUSE -> {
-                pause(records, ((Refusal) failure).error());
+                pause(records, FailurePolicy.reasonForPause(failure, history));
                 pauses += history.records() > 0 ? 1 : 0;
                 putBack(records);
             }

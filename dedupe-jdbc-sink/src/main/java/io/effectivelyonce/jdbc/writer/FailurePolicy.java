@@ -7,12 +7,15 @@ import io.effectivelyonce.jdbc.writer.TransactionResult.Failure;
 import io.effectivelyonce.jdbc.writer.TransactionResult.Misconfigured;
 import io.effectivelyonce.jdbc.writer.TransactionResult.RecordFailed;
 import io.effectivelyonce.jdbc.writer.TransactionResult.RecordOrTable;
+import io.effectivelyonce.jdbc.writer.TransactionResult.Refusal;
 import io.effectivelyonce.jdbc.writer.TransactionResult.Repeat;
 import io.effectivelyonce.jdbc.writer.TransactionResult.Unavailable;
 import io.effectivelyonce.jdbc.writer.TransactionResult.WaitsForRow;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.limit.InFlightLimit;
 import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
 
 /**
  * Decides what a writer does after a failure. Each database has a table that maps error codes to a {@link FailureCause}. {@link #classify}
@@ -25,6 +28,12 @@ final class FailurePolicy {
      * locked row.
      */
     private static final int PAUSES_BEFORE_SPLIT = 3;
+
+    /**
+     * After this many repeats in a row, the writer treats the cause as an outage, which the log and the metrics report.
+     * A healthy transaction may need a few repeats, for example to read its tables and then to take another lock.
+     */
+    private static final int REPEATS_BEFORE_PAUSE = 10;
 
     private static final Duration WAIT_FOR_SIMILAR_RECORDS = Duration.ofMinutes(2);
 
@@ -72,15 +81,17 @@ final class FailurePolicy {
      * @param records how many records the transaction had; 0 if it had only offsets or never began
      * @param worked whether the same operation has worked before, so that the configuration can't have been wrong
      * @param pauses how often the writer has paused since its last commit or split
+     * @param repeats the reasons of the repeats that have directly preceded this attempt
      * @param mayWait false once it is known that none of the records may wait for another row
      */
-    record History(int records, boolean worked, int pauses, boolean mayWait, NextRecords nextRecords) {
+    record History(
+            int records, boolean worked, int pauses, List<String> repeats, boolean mayWait, NextRecords nextRecords) {
         History withoutWaiting() {
-            return new History(records, worked, pauses, false, nextRecords);
+            return new History(records, worked, pauses, repeats, false, nextRecords);
         }
 
         History with(NextRecords tried) {
-            return new History(records, worked, pauses, mayWait, tried);
+            return new History(records, worked, pauses, repeats, mayWait, tried);
         }
     }
 
@@ -115,10 +126,23 @@ final class FailurePolicy {
                 .withDetail(RecordException.BEFORE_DETAIL + error.serverText());
     }
 
+    /** Returns the error that the writer reports while it pauses after this failure. */
+    static DatabaseException reasonForPause(Failure failure, History history) {
+        return failure instanceof Refusal refusal
+                ? refusal.error()
+                : DatabaseException.lastingConflict(
+                        "the transaction was repeated " + history.repeats().size() + " times in a row, because "
+                                + String.join(", and ", new LinkedHashSet<>(history.repeats())));
+    }
+
     static Action after(Failure failure, History history) {
         boolean alone = history.records() <= 1;
-        if (failure instanceof Repeat) {
-            return Action.REPEAT;
+        if (failure instanceof Repeat repeat) {
+            if (!alone && history.repeats().contains(repeat.why())) {
+                // The batch may be its own cause, for example if it makes the server add a partition to its table.
+                return Action.SPLIT;
+            }
+            return history.repeats().size() < REPEATS_BEFORE_PAUSE ? Action.REPEAT : Action.PAUSE;
         }
         if (failure instanceof WaitsForRow && history.mayWait()) {
             return Action.KEEP;

@@ -154,10 +154,6 @@ class VerdictsTest {
 
     private DatabaseException refusal(String step) {
         note(step + "!");
-        if (history.size() > LONGEST) {
-            // a conflict is repeated without a pause
-            scheduler.sleep(Duration.ofSeconds(1).toNanos());
-        }
         return new DatabaseException(cause.orElseThrow(), "XX000", "refused");
     }
 
