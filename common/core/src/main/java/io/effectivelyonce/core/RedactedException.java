@@ -5,6 +5,7 @@ import java.io.StringWriter;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Set;
+import org.apache.kafka.connect.errors.ConnectException;
 
 /**
  * A copy of an unexpected exception that is safe to log. It has the classes and stack frames of the exception, of all
@@ -31,6 +32,16 @@ public final class RedactedException extends Exception {
     /** Returns the copy, whose message is the name of the original's class. */
     public static RedactedException of(Throwable original) {
         return new RedactedException(original, Collections.newSetFromMap(new IdentityHashMap<>()));
+    }
+
+    /**
+     * Returns the error with which a task stops at an unexpected exception. The copy is suppressed and not the cause,
+     * because operators and the CLI read the last cause in a task's status as the reason.
+     */
+    public static ConnectException taskFailure(String message, Throwable original) {
+        ConnectException failure = new ConnectException(message);
+        failure.addSuppressed(of(original));
+        return failure;
     }
 
     /** Returns the stack trace with all causes, as a log would show it. */

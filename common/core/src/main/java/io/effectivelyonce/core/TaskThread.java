@@ -55,10 +55,10 @@ public final class TaskThread {
             onFailure.accept(new ConnectException("thread " + name + " was interrupted; restart the task"));
         } catch (RuntimeException | Error e) {
             logUnexpected(Thread.currentThread(), e);
-            onFailure.accept(new ConnectException(
+            onFailure.accept(RedactedException.taskFailure(
                     "unexpected error in thread " + name + " (" + e.getClass().getName()
                             + "); restart the task: nothing is lost",
-                    RedactedException.of(e)));
+                    e));
         }
     }
 
