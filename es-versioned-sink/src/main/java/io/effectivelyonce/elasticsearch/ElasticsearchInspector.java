@@ -180,8 +180,10 @@ public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
             return Optional.empty();
         }
         if (response.status() >= 300) {
-            throw new ConnectException(
-                    response.node() + " refuses " + method + " " + path + " (" + response + "): " + response.reason());
+            throw new ConnectException(response.node() + " refuses " + method + " " + path + " (" + response + "): "
+                    + (response.status() == 429 && response.reason().isEmpty()
+                            ? "the server throttles requests; run the command again later"
+                            : response.reason()));
         }
         return Optional.of(response.json());
     }

@@ -160,7 +160,7 @@ record IndexMove(SearchCluster cluster, String from, String to) {
                     .forEachEntry((shard, copies) -> copies.findValues("max_seq_no")
                             .forEach(last -> shards.merge(shard, last.asLong(), Math::max)));
         } catch (ConnectException e) {
-            if (!String.valueOf(e.getMessage()).contains("403")) {
+            if (!String.valueOf(e.getMessage()).contains("(status 403")) {
                 throw e;
             }
         }

@@ -123,13 +123,23 @@ public final class HttpTransport implements ClusterClient {
                     result.summary());
         }
         if (result instanceof HttpResult.Response response) {
-            if (response.status() == 401 || response.status() == 403) {
+            int status = isThrottledByAmazon(response) ? 429 : response.status();
+            if (status == 401 || status == 403) {
                 connection.signatureRefused();
             }
-            return new NodeResponse.Response(node, response.status(), response.body());
+            return new NodeResponse.Response(node, status, response.body());
         }
         HttpResult.NoResponse none = (HttpResult.NoResponse) result;
         return new NodeResponse.NoResponse(node, none.failure(), node + ": " + none.message());
+    }
+
+    /**
+     * Amazon OpenSearch Service throttles requests of any kind with status 403 and these words. Callers get status 429
+     * instead, so that none of them concludes that a privilege is missing.
+     */
+    private static boolean isThrottledByAmazon(HttpResult.Response response) {
+        return response.status() == 403
+                && new String(response.body(), StandardCharsets.UTF_8).contains("Request throttled");
     }
 
     /** Aborts the requests in flight; their outcome is unknown. */

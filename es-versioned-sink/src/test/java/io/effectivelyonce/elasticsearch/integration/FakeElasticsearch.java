@@ -11,6 +11,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -27,6 +28,7 @@ public final class FakeElasticsearch implements AutoCloseable {
     private final HttpServer http;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<Bulk> received = new CopyOnWriteArrayList<>();
+    private volatile Function<HttpExchange, Optional<Reply>> gateway = request -> Optional.empty();
     private volatile Supplier<Reply> statistics = () -> new Reply(200, "{}");
 
     /** An operation as it was received. */
@@ -61,6 +63,12 @@ public final class FakeElasticsearch implements AutoCloseable {
     /** Sets the responses to requests for the statistics of an index. */
     public FakeElasticsearch withStatistics(Supplier<Reply> script) {
         statistics = script;
+        return this;
+    }
+
+    /** Lets a script respond to requests of any kind in place of the server, as a gateway does. */
+    public FakeElasticsearch behind(Function<HttpExchange, Optional<Reply>> script) {
+        gateway = script;
         return this;
     }
 
@@ -119,7 +127,10 @@ public final class FakeElasticsearch implements AutoCloseable {
             InputStream sent = exchange.getRequestBody();
             byte[] body = (compressed ? new GZIPInputStream(sent) : sent).readAllBytes();
             Reply reply = new Reply(200, "{}");
-            if (exchange.getRequestURI().getPath().equals("/")) {
+            Optional<Reply> intercepted = gateway.apply(exchange);
+            if (intercepted.isPresent()) {
+                reply = intercepted.get();
+            } else if (exchange.getRequestURI().getPath().equals("/")) {
                 reply = greeting;
             } else if (exchange.getRequestURI().getPath().contains("/_stats")) {
                 reply = statistics.get();
