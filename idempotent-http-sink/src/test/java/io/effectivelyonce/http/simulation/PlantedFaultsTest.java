@@ -40,6 +40,7 @@ class PlantedFaultsTest {
             a new body under an old key            # 16  # Delivery         # stored.body().map(request::withBody).orElse(request) # request
             a doubt that a failover erases         # 138 # Delivery         # else if (given.attempt() > attempt)                  # else
             a question that counts as an attempt   # 25  # Deliveries       # limits.requestBegan(sent);                           # limits.requestBegan(sent); delivery.attempted();
+            a PUT in doubt that is sent again      # 0   # RetryPolicy      # !recorded && delivery.request().isIdempotent()       # delivery.request().isIdempotent()
             records of one key side by side        # 0   # DeliveryQueue    # if (waiting == null) {                               # if (waiting == null || waiting == NONE) {
             """)
     void theRunsFind(String fault, int likelyRun, String type, String right, String wrong) throws Exception {
@@ -87,7 +88,8 @@ class PlantedFaultsTest {
         public AssertionError get() {
             Scenario failing = new Scenario(
                     1,
-                    new Setup(Setup.Protection.TABLE, OnUnknown.FAIL, 1, 1, 10, true, false, true, 0),
+                    new Setup(
+                            Setup.Protection.TABLE, OnUnknown.FAIL, 1, 1, 10, true, false, true, 0, Setup.Method.POST),
                     List.of(new Event(1, 0, 0, false), new Event(2, 0, 0, false)),
                     List.of(
                             new Fault(0, Fault.Kind.LOST_OFFSET_COMMIT, 0),

@@ -76,7 +76,7 @@ final class Receiver {
     /** Takes a request from a task, and passes on its result later. */
     void receive(Request request, Consumer<HttpResult> respond) {
         history.note(request.task(), "sends " + request.method(), request.event());
-        boolean isPayment = request.method().equals("POST");
+        boolean isPayment = request.method().equals(setup.method().name());
         if (isPayment) {
             checks.sending(request);
         }

@@ -16,7 +16,8 @@ record Scenario(long schedule, Setup setup, List<Event> events, List<Fault> faul
 
     static Scenario random(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
-        Setup setup = Setup.random(random);
+        Setup.Method[] methods = Setup.Method.values();
+        Setup setup = Setup.random(random, methods[Math.floorMod(seed, methods.length)]);
         List<Event> events = events(random);
         return new Scenario(random.nextLong(), setup, events, faults(random, setup, events.size()));
     }
@@ -109,7 +110,8 @@ record Scenario(long schedule, Setup setup, List<Event> events, List<Fault> faul
                 all.add(new Scenario(schedule, setup, fewer, faults));
             }
         }
-        for (String plain : List.of("tasks=1", "inFlight=1", "slow=false", "synchronous=true", "first=0")) {
+        for (String plain :
+                List.of("tasks=1", "inFlight=1", "slow=false", "synchronous=true", "first=0", "method=POST")) {
             Setup simpler = ScenarioText.with(Setup.class, setup, plain);
             if (!simpler.equals(setup)) {
                 all.add(new Scenario(schedule, simpler, events, faults));

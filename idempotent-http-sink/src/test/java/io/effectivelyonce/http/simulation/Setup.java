@@ -24,7 +24,8 @@ record Setup(
         boolean resendsRejected,
         boolean slow,
         boolean synchronous,
-        int first) {
+        int first,
+        Method method) {
 
     static final Duration TIMEOUT = Duration.ofSeconds(2);
 
@@ -37,7 +38,15 @@ record Setup(
         KEYS
     }
 
-    static Setup random(SplittableRandom random) {
+    /** The receiver pays for each request of any method, as a service does whose PUT has a side effect. */
+    enum Method {
+        POST,
+        PUT,
+        PATCH,
+        DELETE
+    }
+
+    static Setup random(SplittableRandom random, Method method) {
         Protection protection = Protection.values()[random.nextInt(5) / 2];
         OnUnknown[] choices = {
             OnUnknown.FAIL, OnUnknown.FAIL, OnUnknown.RECONCILE, OnUnknown.RECONCILE, OnUnknown.SKIP, OnUnknown.RESEND
@@ -51,7 +60,9 @@ record Setup(
                 random.nextInt(4) > 0,
                 random.nextInt(3) == 0,
                 random.nextBoolean(),
-                random.nextBoolean() ? 0 : 100);
+                random.nextBoolean() ? 0 : 100,
+                // Without a table, the sink rightly trusts that a PUT or a DELETE can be repeated.
+                protection == Protection.KEYS ? Method.POST : method);
     }
 
     boolean hasKeys() {
@@ -69,6 +80,7 @@ record Setup(
         props.put("errors.tolerance", "all");
         props.put("errors.deadletterqueue.topic.name", "dead");
         props.put("http.api.url", "http://receiver.invalid/payments/${header.id}");
+        props.put("request.method", method.name());
         props.put("request.body", template(0));
         props.put("event.id.from", "header.id");
         props.put("event.id.type", "text");

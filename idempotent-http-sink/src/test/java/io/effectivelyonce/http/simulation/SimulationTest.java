@@ -40,6 +40,8 @@ class SimulationTest {
                         "responds with 409",
                         "responds with 404",
                         "sends OPTIONS",
+                        "sends POST",
+                        "sends PUT",
                         "decides",
                         "reports a dead letter");
     }

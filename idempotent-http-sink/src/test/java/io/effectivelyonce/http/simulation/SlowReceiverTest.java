@@ -81,7 +81,16 @@ class SlowReceiverTest implements SimulatedSink {
             cluster.append(new Event(n, 0, n, false).record(n));
         }
         Map<String, String> config = new Setup(
-                        Setup.Protection.KEYS, OnUnknown.RESEND, 1, IN_FLIGHT, 86_400, true, true, true, 0)
+                        Setup.Protection.KEYS,
+                        OnUnknown.RESEND,
+                        1,
+                        IN_FLIGHT,
+                        86_400,
+                        true,
+                        true,
+                        true,
+                        0,
+                        Setup.Method.POST)
                 .properties();
         config.put("http.request.timeout.ms", Long.toString(TIMEOUT / 1_000_000));
         History history = new History(scheduler, false, new HashMap<>());
