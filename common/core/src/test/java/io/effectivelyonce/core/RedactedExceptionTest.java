@@ -44,6 +44,9 @@ class RedactedExceptionTest {
                         reported::complete)
                 .start();
 
-        assertThat(reported.join()).hasRootCauseMessage("java.io.IOException").hasMessageNotContaining("hunter2");
+        assertThat(reported.join())
+                .hasStackTraceContaining("java.io.IOException")
+                .hasNoCause()
+                .hasMessageNotContaining("hunter2");
     }
 }

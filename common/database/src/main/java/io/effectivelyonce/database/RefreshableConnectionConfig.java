@@ -3,6 +3,7 @@ package io.effectivelyonce.database;
 import io.effectivelyonce.core.config.ConfigRefresher;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -34,6 +35,11 @@ public final class RefreshableConnectionConfig implements ConnectionFactory {
         }
     }
 
+    /** See {@link ConfigRefresher#staleCredentialsCheck}. */
+    public BooleanSupplier staleCredentialsCheck() {
+        return refresher.staleCredentialsCheck();
+    }
+
     /** Remembers a refused login, so that the task reads its configuration again. Any thread may call this method. */
     public void connectionFailed(DatabaseException error) {
         if (error.refusesLogin()) {
@@ -43,6 +49,6 @@ public final class RefreshableConnectionConfig implements ConnectionFactory {
 
     /** Reads the configuration again if a login was refused since the last call. Only the task thread may call this method. */
     public void refreshIfRefused(Supplier<ConnectionConfig> configuration) {
-        refresher.readIfRefused(configuration).ifPresent(read -> current = read);
+        refresher.refreshIfRefused(() -> current = configuration.get());
     }
 }

@@ -12,6 +12,7 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -141,10 +142,17 @@ public final class HttpClientConfig {
      * called by the task thread, because only that may request the configuration from Connect.
      */
     public void refreshIfRefused(Supplier<HttpSettings> configuration) {
-        refresher
-                .readIfRefused(configuration)
-                .filter(newSettings -> !newSettings.hasSameValuesAs(settings))
-                .ifPresent(newSettings -> refresh(newSettings));
+        refresher.refreshIfRefused(() -> {
+            HttpSettings newSettings = configuration.get();
+            if (!newSettings.hasSameValuesAs(settings)) {
+                refresh(newSettings);
+            }
+        });
+    }
+
+    /** See {@link ConfigRefresher#staleCredentialsCheck}. */
+    public BooleanSupplier staleCredentialsCheck() {
+        return refresher.staleCredentialsCheck();
     }
 
     /** The configured proxy, or else that of the JVM for an address. Its host name is not resolved yet, because its address may change. */

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -40,6 +41,7 @@ final class BulkAttempt {
     private final PoisonPillDetector poisonPills;
     private final ShardSync sync;
     private final boolean searchesServerErrors;
+    private final BooleanSupplier staleCredentials;
 
     /** The parts that are still to be sent, in this order. */
     private final Deque<List<QueuedOperation>> parts = new ArrayDeque<>();
@@ -71,6 +73,7 @@ final class BulkAttempt {
         this.limit = limit;
         this.poisonPills = new PoisonPillDetector(client, resultHandler);
         this.sync = sync;
+        this.staleCredentials = client.staleCredentialsCheck();
         this.searchesServerErrors = searchesServerErrors;
     }
 
@@ -281,7 +284,9 @@ final class BulkAttempt {
 
     /** Once a write has succeeded, the configuration is right and the problem is an outage, so the operations are retried instead. */
     private void failIfNeverSucceeded(String message, Duration failsAfter) {
-        if (!progress.hasEverSucceeded() && progress.sinceStart().compareTo(failsAfter) >= 0) {
+        if (!progress.hasEverSucceeded()
+                && !staleCredentials.getAsBoolean()
+                && progress.sinceStart().compareTo(failsAfter) >= 0) {
             failure = failure.or(() -> Optional.of(new ConnectException(message)));
         }
     }

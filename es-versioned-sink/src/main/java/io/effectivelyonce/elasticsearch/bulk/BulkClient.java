@@ -1,5 +1,6 @@
 package io.effectivelyonce.elasticsearch.bulk;
 
+import io.effectivelyonce.core.config.ConfigRefresher;
 import io.effectivelyonce.elasticsearch.bulk.BulkReply.Cause;
 import io.effectivelyonce.elasticsearch.bulk.BulkResponse.Item;
 import io.effectivelyonce.elasticsearch.client.HttpTransport;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.connect.data.Schema;
 
@@ -60,6 +62,11 @@ final class BulkClient {
         this.compresses = compresses;
         this.inFlight = inFlight;
         this.metrics = metrics;
+    }
+
+    /** See {@link ConfigRefresher#staleCredentialsCheck}. */
+    BooleanSupplier staleCredentialsCheck() {
+        return transport.staleCredentialsCheck();
     }
 
     /** Prepares an index before its first write. Returns why it can't be written to at the moment; empty if it can. */

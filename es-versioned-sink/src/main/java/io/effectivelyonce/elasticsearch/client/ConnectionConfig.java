@@ -1,5 +1,6 @@
 package io.effectivelyonce.elasticsearch.client;
 
+import io.effectivelyonce.core.config.ConfigRefresher;
 import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.httpcommon.CustomHeaders;
 import io.effectivelyonce.httpcommon.HttpClientConfig;
@@ -8,6 +9,7 @@ import java.net.http.HttpRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.common.config.ConfigException;
 
@@ -41,6 +43,14 @@ public final class ConnectionConfig {
     public void refreshIfRefused(Supplier<Map<String, String>> configuration) {
         http.refreshIfRefused(() -> SecurityOptions.settings(configuration.get()));
         signer.ifPresent(signing -> signing.refreshIfRefused(configuration));
+    }
+
+    /** See {@link ConfigRefresher#staleCredentialsCheck}. */
+    BooleanSupplier staleCredentialsCheck() {
+        BooleanSupplier login = http.staleCredentialsCheck();
+        BooleanSupplier signature =
+                signer.map(RequestSigner::staleCredentialsCheck).orElse(() -> false);
+        return () -> login.getAsBoolean() || signature.getAsBoolean();
     }
 
     HttpClientConfig http() {

@@ -1,5 +1,6 @@
 package io.effectivelyonce.elasticsearch.client;
 
+import io.effectivelyonce.core.config.ConfigRefresher;
 import io.effectivelyonce.httpcommon.HttpResult;
 import io.effectivelyonce.httpcommon.HttpResult.Failure;
 import io.effectivelyonce.httpcommon.HttpSender;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -140,6 +142,11 @@ public final class HttpTransport implements ClusterClient {
     private static boolean isThrottledByAmazon(HttpResult.Response response) {
         return response.status() == 403
                 && new String(response.body(), StandardCharsets.UTF_8).contains("Request throttled");
+    }
+
+    /** See {@link ConfigRefresher#staleCredentialsCheck}. */
+    public BooleanSupplier staleCredentialsCheck() {
+        return connection.staleCredentialsCheck();
     }
 
     /** Aborts the requests in flight; their outcome is unknown. */

@@ -10,6 +10,7 @@ import java.net.http.HttpRequest;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.http.SdkHttpMethod;
@@ -61,13 +62,18 @@ final class RequestSigner {
 
     /** Takes the key that a config provider has now. Must be called on the task's thread. */
     void refreshIfRefused(Supplier<Map<String, String>> configuration) {
-        refresher
-                .readIfRefused(() -> sourceFor(AwsOptions.parse(configuration.get())))
-                .filter(next -> next != credentials)
-                .ifPresent(next -> {
-                    close();
-                    credentials = next;
-                });
+        refresher.refreshIfRefused(() -> {
+            AwsCredentialsSource next = sourceFor(AwsOptions.parse(configuration.get()));
+            if (next != credentials) {
+                close();
+                credentials = next;
+            }
+        });
+    }
+
+    /** See {@link ConfigRefresher#staleCredentialsCheck}. */
+    BooleanSupplier staleCredentialsCheck() {
+        return refresher.staleCredentialsCheck();
     }
 
     private AwsCredentialsSource sourceFor(OptionValues next) {

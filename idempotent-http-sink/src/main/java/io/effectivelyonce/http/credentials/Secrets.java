@@ -49,7 +49,7 @@ final class Secrets {
 
     /** Reads the configuration again if the secrets were refused since the last call. */
     void refreshIfRefused(Supplier<Map<String, String>> current) {
-        refresher.readIfRefused(current).ifPresent(this::replace);
+        refresher.refreshIfRefused(() -> replace(current.get()));
     }
 
     private synchronized void replace(Map<String, String> read) {

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.slf4j.Logger;
@@ -96,6 +97,7 @@ public final class DeliveryTableThread implements RequestLog {
         Deque<TableWork> parts = new ArrayDeque<>(List.of(work));
         while (!parts.isEmpty()) {
             TableWork part = parts.element();
+            BooleanSupplier staleCredentials = connection.staleCredentialsCheck();
             try {
                 long start = System.nanoTime();
                 Runnable callbacks = transaction.write(part);
@@ -117,7 +119,7 @@ public final class DeliveryTableThread implements RequestLog {
                     TableWork.Request request = parts.remove().requests().get(0);
                     caller.execute(() -> request.then().accept(new ClaimResponse.Unwritable(e.getMessage())));
                 } else if (e.kind() != Kind.CONFLICT) {
-                    waitOut(e);
+                    waitOut(e, worked || staleCredentials.getAsBoolean());
                 } else {
                     LOG.debug("Repeating {}: {}", part, e.getMessage());
                 }
@@ -125,9 +127,9 @@ public final class DeliveryTableThread implements RequestLog {
         }
     }
 
-    private void waitOut(DatabaseException failure) throws InterruptedException {
+    private void waitOut(DatabaseException failure, boolean mayBeTemporary) throws InterruptedException {
         String reason = failure.getMessage() + ". What to do: " + hints.of(failure);
-        if ((failure.kind() == Kind.CONFIGURATION && !worked) || queue.isClosed()) {
+        if ((failure.kind() == Kind.CONFIGURATION && !mayBeTemporary) || queue.isClosed()) {
             throw new ConnectException(reason);
         }
         waitCause = failure.waitCause();

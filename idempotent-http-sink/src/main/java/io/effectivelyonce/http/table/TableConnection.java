@@ -1,9 +1,11 @@
 package io.effectivelyonce.http.table;
 
+import io.effectivelyonce.core.config.ConfigRefresher;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.RefreshableConnectionConfig;
 import io.effectivelyonce.http.config.HttpSinkConfig;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 
 /** A task's way to the delivery table. Only {@link #cut} may be called on other threads than the one that writes. */
 public abstract class TableConnection {
@@ -21,6 +23,11 @@ public abstract class TableConnection {
      * @throws DatabaseException if the commit failed or its outcome is unknown; the same content can then be written again
      */
     abstract DeliveryTable.Written write(TableWork work, Duration lease) throws DatabaseException;
+
+    /** See {@link ConfigRefresher#staleCredentialsCheck}. */
+    BooleanSupplier staleCredentialsCheck() {
+        return () -> false;
+    }
 
     /** The time until old results have to be deleted. */
     abstract Duration untilCleanup();

@@ -11,6 +11,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,6 +58,11 @@ final class TableSession extends TableConnection {
             rollBack(open, e);
             throw e;
         }
+    }
+
+    @Override
+    BooleanSupplier staleCredentialsCheck() {
+        return config.staleCredentialsCheck();
     }
 
     private Connection open() throws DatabaseException {

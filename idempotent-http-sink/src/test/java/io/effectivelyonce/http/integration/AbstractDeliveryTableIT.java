@@ -1,13 +1,19 @@
 package io.effectivelyonce.http.integration;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.http.table.SameRules;
+import io.effectivelyonce.sink.testing.SinkRecords;
+import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -44,6 +50,32 @@ abstract class AbstractDeliveryTableIT {
         options.put("delivery.resend.rejected", Boolean.toString(resendsRejected));
 
         new SameRules(new HttpSinkConfig(options), Long.getLong("seed", 22)).check();
+    }
+
+    @Test
+    void usesPasswordRotatedBeforeFirstRecord() {
+        Map<String, String> options = table.options("fail");
+        String current = options.put("delivery.connection.password", "outdated");
+        try (Receiver receiver = Receiver.start();
+                SinkTaskHarness task = TestConfigs.start(receiver.url(), options)) {
+            Map<String, String> rotated = new HashMap<>(task.context().configs());
+            rotated.put("delivery.connection.password", current);
+            task.context().configure(rotated);
+
+            task.write(SinkRecords.newTopic().mails(1));
+        }
+        assertThat(table.statuses()).containsExactly("sent");
+    }
+
+    @Test
+    void failsAtPasswordThatStaysWrong() {
+        Map<String, String> options = table.options("fail");
+        options.put("delivery.connection.password", "wrong");
+        try (Receiver receiver = Receiver.start();
+                SinkTaskHarness task = TestConfigs.start(receiver.url(), options)) {
+            assertThat(task.awaitFailureAt(SinkRecords.newTopic().mails(1)))
+                    .hasMessageContaining("delivery.connection.password");
+        }
     }
 
     @Nested

@@ -40,7 +40,7 @@ class PlantedFaultsTest {
             a new body under an old key            # 16  # Delivery         # stored.body().map(request::withBody).orElse(request) # request
             a doubt that a failover erases         # 138 # Delivery         # else if (given.attempt() > attempt)                  # else
             a question that counts as an attempt   # 25  # Deliveries       # limits.requestBegan(sent);                           # limits.requestBegan(sent); delivery.attempted();
-            a PUT in doubt that is sent again      # 0   # RetryPolicy      # !recorded && delivery.request().isIdempotent()       # delivery.request().isIdempotent()
+            a PUT in doubt that is sent again      # 5   # RetryPolicy      # !recorded && delivery.request().isIdempotent()       # delivery.request().isIdempotent()
             records of one key side by side        # 0   # DeliveryQueue    # if (waiting == null) {                               # if (waiting == null || waiting == NONE) {
             """)
     void theRunsFind(String fault, int likelyRun, String type, String right, String wrong) throws Exception {

@@ -1,8 +1,7 @@
 package io.effectivelyonce.core.config;
 
 import io.effectivelyonce.core.RedactedException;
-import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,27 +13,28 @@ public final class ConfigRefresher {
     private static final Logger LOG = LoggerFactory.getLogger(ConfigRefresher.class);
 
     private volatile boolean refused;
+    private volatile boolean everRefused;
+    private volatile boolean refreshed;
     private boolean readable = true;
 
     /** This method must be called when a server has refused credentials or a certificate. This method is thread-safe. */
     public void refused() {
+        everRefused = true;
         refused = true;
     }
 
     /**
-     * Reads the configuration if there was a refusal since the last call. Returns empty if there was none, or if the
-     * configuration can't be read. Only the task thread may call this method, because no other thread may request the
-     * configuration from Connect.
+     * Runs the refresh, which reads the configuration and puts it to use, if there was a refusal since the last call.
+     * Only the task thread may call this method, because no other thread may request the configuration from Connect.
      */
-    public <T> Optional<T> readIfRefused(Supplier<T> configuration) {
+    public void refreshIfRefused(Runnable refresh) {
         if (!refused) {
-            return Optional.empty();
+            return;
         }
         refused = false;
         try {
-            Optional<T> read = Optional.of(configuration.get());
+            refresh.run();
             readable = true;
-            return read;
         } catch (RuntimeException e) {
             if (readable) {
                 LOG.warn(
@@ -44,7 +44,16 @@ public final class ConfigRefresher {
                         RedactedException.of(e));
             }
             readable = false;
-            return Optional.empty();
         }
+        refreshed = true;
+    }
+
+    /**
+     * Returns a check for the attempt that begins now. After the attempt has failed, the check says whether the server
+     * has refused credentials that were read at the task's start. Such a refusal must not fail the task, because the
+     * secret may have been rotated before its first use. This method is thread-safe.
+     */
+    public BooleanSupplier staleCredentialsCheck() {
+        return refreshed ? () -> false : () -> everRefused;
     }
 }

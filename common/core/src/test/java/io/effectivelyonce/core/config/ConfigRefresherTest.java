@@ -2,28 +2,51 @@ package io.effectivelyonce.core.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
 class ConfigRefresherTest {
     private final ConfigRefresher refresher = new ConfigRefresher();
+    private final AtomicInteger reads = new AtomicInteger();
 
     @Test
-    void theConfigurationIsReadOnceForEachRefusal() {
-        assertThat(refresher.readIfRefused(() -> "new")).isEmpty();
+    void readsConfigurationOnceAfterRefusals() {
+        refresher.refreshIfRefused(reads::incrementAndGet);
+        assertThat(reads).hasValue(0);
+
         refresher.refused();
         refresher.refused();
-        assertThat(refresher.readIfRefused(() -> "new")).contains("new");
-        assertThat(refresher.readIfRefused(() -> "newer")).isEmpty();
+        refresher.refreshIfRefused(reads::incrementAndGet);
+        refresher.refreshIfRefused(reads::incrementAndGet);
+
+        assertThat(reads).hasValue(1);
     }
 
     @Test
-    void aFailingConfigProviderIsTriedAgainAfterTheNextRefusal() {
+    void retriesFailedProviderAfterNextRefusal() {
         refresher.refused();
-        assertThat(refresher.readIfRefused(() -> {
-                    throw new IllegalStateException("the vault is sealed");
-                }))
-                .isEmpty();
+        refresher.refreshIfRefused(() -> {
+            throw new IllegalStateException("the vault is sealed");
+        });
+
         refresher.refused();
-        assertThat(refresher.readIfRefused(() -> "new")).contains("new");
+        refresher.refreshIfRefused(reads::incrementAndGet);
+
+        assertThat(reads).hasValue(1);
+    }
+
+    @Test
+    void excusesOnlyAttemptsThatBeganBeforeRefresh() {
+        BooleanSupplier earlier = refresher.staleCredentialsCheck();
+        assertThat(earlier.getAsBoolean()).isFalse();
+
+        refresher.refused();
+        refresher.refreshIfRefused(reads::incrementAndGet);
+        BooleanSupplier later = refresher.staleCredentialsCheck();
+        refresher.refused();
+
+        assertThat(earlier.getAsBoolean()).isTrue();
+        assertThat(later.getAsBoolean()).isFalse();
     }
 }
