@@ -80,15 +80,20 @@ public final class ClaimsCleanerThread implements AutoCloseable {
             // A lock timeout is not logged, because it is normal for the claims table to be locked for a moment.
             if (!problem.equals(lastProblem) && SqlStateClassifier.causeOf(kind, e) != FailureCause.LOCK_TIMEOUT) {
                 LOG.warn(
-                        "{}. It is retried every {} seconds; until then old claims are"
-                                + " not deleted. The role needs DELETE on the claims"
-                                + " table, or with dedupe.table.layout=daily to own it.",
+                        "{}. It is retried every {} seconds; until then old claims are" + " not deleted.{}",
                         problem,
-                        RETRY.toSeconds());
+                        RETRY.toSeconds(),
+                        advice(SqlStateClassifier.causeOf(kind, e)));
             }
             lastProblem = problem;
             return RETRY;
         }
+    }
+
+    private static String advice(FailureCause cause) {
+        return cause == FailureCause.NO_PRIVILEGE
+                ? " The role needs DELETE on the claims table, or with dedupe.table.layout=daily to own it."
+                : "";
     }
 
     private synchronized boolean isOpenAfter(Duration pause) throws InterruptedException {
