@@ -8,6 +8,7 @@ import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.SqlStateClassifier;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** Opens each session on a new connection. */
@@ -35,6 +36,11 @@ public final class JdbcSessionSource implements SessionSource {
         } finally {
             setConnecting(null);
         }
+    }
+
+    @Override
+    public BooleanSupplier staleCredentialsCheck() {
+        return connectionConfig.staleCredentialsCheck();
     }
 
     private WriteSession connect(boolean connectedBefore) throws DatabaseException {

@@ -1,6 +1,8 @@
 package io.effectivelyonce.jdbc.dialect;
 
+import io.effectivelyonce.core.config.ConfigRefresher;
 import io.effectivelyonce.database.DatabaseException;
+import java.util.function.BooleanSupplier;
 
 /**
  * Opens the sessions of one writer, one after the other. Other threads may end a session, and don't have to wait for the
@@ -13,6 +15,11 @@ public interface SessionSource {
      * @param connectedBefore whether this task has opened a session before; if so, missing tables aren't replaced by empty ones
      */
     WriteSession open(boolean connectedBefore) throws DatabaseException;
+
+    /** See {@link ConfigRefresher#staleCredentialsCheck}. */
+    default BooleanSupplier staleCredentialsCheck() {
+        return () -> false;
+    }
 
     /** Cancels the statement that the server is running, and ends the session. */
     void cancelStatement();

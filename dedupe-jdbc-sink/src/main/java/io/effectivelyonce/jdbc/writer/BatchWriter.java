@@ -169,7 +169,8 @@ final class BatchWriter {
             session = sessions.session();
         } catch (DatabaseException e) {
             pauses = 0;
-            History history = new History(0, sessions.hasConnected(), 0, List.copyOf(repeats), false, NextRecords.NONE);
+            boolean mayWork = sessions.hasConnected() || sessions.usedStaleCredentials();
+            History history = new History(0, mayWork, 0, List.copyOf(repeats), false, NextRecords.NONE);
             recover(part, FailurePolicy.classify(e, false, false), history);
             return;
         }
@@ -196,10 +197,10 @@ final class BatchWriter {
             putBack(part.subList(size, part.size()));
             NextRecords known =
                     size == 1 && records.get(0) == suspect ? NextRecords.WRITTEN_BEFORE : NextRecords.NOT_TRIED;
-            recover(
-                    records,
-                    (Failure) result,
-                    new History(size, hasWritten, pauses, List.copyOf(repeats), true, known));
+            // Tables are created and altered on a second connection, whose login has already worked for this session.
+            boolean worked = hasWritten
+                    || (result instanceof Refusal refusal && refusal.error().refusesLogin());
+            recover(records, (Failure) result, new History(size, worked, pauses, List.copyOf(repeats), true, known));
         }
     }
 

@@ -5,6 +5,7 @@ import io.effectivelyonce.jdbc.dialect.SessionSource;
 import io.effectivelyonce.jdbc.dialect.WriteSession;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,6 +21,7 @@ final class SessionProvider {
     private final Consumer<WriteSession> onOpen;
     private final AtomicBoolean connectedBefore;
     private WriteSession session;
+    private BooleanSupplier staleCredentials = () -> false;
     private Optional<String> warned = Optional.empty();
 
     /**
@@ -35,6 +37,7 @@ final class SessionProvider {
     /** Returns the open session, or opens a new one. */
     WriteSession session() throws DatabaseException {
         if (session == null || session.closed()) {
+            staleCredentials = source.staleCredentialsCheck();
             session = source.open(connectedBefore.get());
             connectedBefore.set(true);
             onOpen.accept(session);
@@ -54,6 +57,11 @@ final class SessionProvider {
     /** Returns whether a session was opened before, which shows that the connection options are correct. */
     boolean hasConnected() {
         return connectedBefore.get();
+    }
+
+    /** Returns whether the last attempt to connect has used a password that may have been rotated since. */
+    boolean usedStaleCredentials() {
+        return staleCredentials.getAsBoolean();
     }
 
     /** Closes the session, so that the next call of {@link #session} opens a new one. */

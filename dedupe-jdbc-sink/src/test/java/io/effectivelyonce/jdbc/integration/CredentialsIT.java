@@ -50,6 +50,16 @@ class CredentialsIT {
     }
 
     @Test
+    void usesPasswordRotatedBeforeFirstConnection() {
+        try (SinkTaskHarness task = writer("outdated").start()) {
+            task.context().configure(writer("first").config());
+
+            task.write(payment(0, id(0), 1));
+        }
+        assertThat(postgres.count("payments")).isOne();
+    }
+
+    @Test
     void aRotatedPasswordIsReadAgainFromTheConfiguration() {
         try (SinkTaskHarness task = writer("first").start()) {
             task.write(payment(0, id(0), 1));

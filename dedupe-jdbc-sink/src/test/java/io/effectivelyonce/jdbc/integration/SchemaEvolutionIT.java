@@ -12,6 +12,7 @@ import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import io.effectivelyonce.sink.testing.Waiting;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -21,6 +22,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -114,6 +116,28 @@ class SchemaEvolutionIT {
             assertThat(task.deadLetters()).isEmpty();
         }
         assertThat(postgres.rows("SELECT * FROM orders")).containsExactly("2 a 1");
+    }
+
+    @Test
+    void createsFirstTableAfterPasswordWasRotated() {
+        postgres.run("CREATE ROLE creator LOGIN PASSWORD 'first'; GRANT CREATE ON SCHEMA public TO creator");
+        JdbcSinkProperties setup = upserts()
+                .set("auto.create", "true")
+                .set("connection.user", "creator")
+                .set("connection.password", "first");
+        SinkRecord first = row(0, 1, narrow("a"));
+        try (SinkTaskHarness task = setup.start()) {
+            task.assign(new TopicPartition(first.topic(), first.kafkaPartition()));
+            Waiting.await()
+                    .pollInSameThread()
+                    .until(() -> !task.poll().preCommit().isEmpty());
+            postgres.run("ALTER ROLE creator PASSWORD 'second'");
+            task.context().configure(setup.set("connection.password", "second").config());
+
+            task.write(first);
+        }
+        assertThat(postgres.count("orders")).isOne();
+        postgres.run("DROP OWNED BY creator CASCADE; DROP ROLE creator");
     }
 
     @Test
