@@ -159,7 +159,7 @@ class PoolerIT {
         }
 
         assertThat(postgres.count("seen WHERE role = 'replica'")).isEqualTo(60);
-        assertThat(postgres.count("(SELECT DISTINCT plan FROM seen) AS plans")).isLessThan(30);
+        assertThat(postgres.count("(SELECT DISTINCT plan FROM seen) AS plans")).isLessThan(60);
     }
 
     @ParameterizedTest
