@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.config;
 
 import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.sink.event.EventIdOptions;
+import io.effectivelyonce.sink.filter.EventFilter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -39,6 +40,23 @@ final class ConfigWarnings {
                     .forEach(quoted -> warnings.add(key + " has " + quoted.group(1)
                             + " in quotes, where it is plain text; remove them to use the record's value"));
         }
+        warnings.addAll(aboutIgnoredOptions(config, values));
+        return warnings;
+    }
+
+    private static List<String> aboutIgnoredOptions(JdbcSinkConfig config, OptionValues values) {
+        List<String> warnings = new ArrayList<>();
+        if (config.table().isPresent()) {
+            values.configured().keySet().stream()
+                    .filter(key -> key.startsWith(StatementOptions.STATEMENTS + "."))
+                    .forEach(key -> warnings.add(key + " has no effect in table mode; to run statements, name them in "
+                            + StatementOptions.STATEMENTS + ", and remove the options of table mode"));
+        }
+        if (config.onUnmatched().isPresent() && values.isSet(EventFilter.IN)) {
+            warnings.add(StatementOptions.ON_UNMATCHED + " has no effect on the records that " + EventFilter.IN
+                    + " leaves out, which are filtered");
+        }
+        EventIdOptions.placeholderWarning(values, DedupeOptions.CONSUMER).ifPresent(warnings::add);
         return warnings;
     }
 }

@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.apache.kafka.common.config.ConfigException;
 
 /**
@@ -163,9 +162,7 @@ public record JdbcSinkConfig(
                 position,
                 name,
                 sql,
-                new TypeCondition(
-                        Selector.parse(options.text(StatementOptions.whenFromOf(name))),
-                        Set.copyOf(options.getList(StatementOptions.whenInOf(name)))),
+                TypeCondition.of(options, StatementOptions.whenFromOf(name), StatementOptions.whenInOf(name)),
                 options.optional(StatementOptions.forEachOf(name)).map(Selector::parse),
                 sql.named(options.getList(StatementOptions.mayBeMissingOf(name))),
                 StatementConfig.ExpectedRows.of(options.text(StatementOptions.rowsOf(name))),

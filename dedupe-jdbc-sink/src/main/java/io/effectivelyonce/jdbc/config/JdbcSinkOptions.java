@@ -56,6 +56,7 @@ public final class JdbcSinkOptions extends SinkOptions {
     @Override
     protected void checkOnlyInValidation(OptionValues values, OptionRules rules) {
         MergedTopicsValidator.check(values, rules);
+        StatementValidator.checkReachable(values, rules);
     }
 
     @Override

@@ -36,6 +36,9 @@ public final class StatementOptions {
     /** This text lists the suffixes of the options of a statement, for error messages. */
     static final String SUFFIXES = ".sql, .when.from, .when.in, .for.each, .may.be.missing, .rows and .order.by";
 
+    static final String INHERITED_SELECTOR = " If this is not set, the type is the header eventType or, in a record"
+            + " without that header, what the connector's when.from selects.";
+
     private StatementOptions() {}
 
     /** Adds the options whose names do not depend on the configuration. */
@@ -55,7 +58,8 @@ public final class StatementOptions {
                 Importance.MEDIUM,
                 "What happens to a record that no statement matches or, in table mode, to a tombstone while"
                         + " delete.enabled is false. ignore: the record is counted as filtered, and is not claimed."
-                        + " reject: errors.tolerance and the dead letter queue apply. fail: the task stops at the record.");
+                        + " reject: errors.tolerance and the dead letter queue apply. fail: the task stops at the record."
+                        + " A record that the connector's when.in leaves out is always counted as filtered.");
     }
 
     /** Adds the options of the statement with this name. */
@@ -77,7 +81,8 @@ public final class StatementOptions {
                 "header.eventType",
                 IN_RECORD,
                 Importance.MEDIUM,
-                "The selector of the event type that is compared with when.in, such as header.eventType or value.type.");
+                "The selector of the event type that is compared with when.in, such as header.eventType or value.type."
+                        + INHERITED_SELECTOR);
         group.list(
                 whenInOf(name),
                 Importance.HIGH,

@@ -4,6 +4,7 @@ import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.encoding.NamedValueEncoder;
 import io.effectivelyonce.jdbc.sharing.TransactionPerEvent;
 import io.effectivelyonce.sink.RecordException.Reaction;
+import io.effectivelyonce.sink.filter.TypeCondition;
 import io.effectivelyonce.sink.selector.Selector;
 import io.effectivelyonce.sink.selector.SelectorRoot;
 import java.util.List;
@@ -73,10 +74,9 @@ public record TableConfig(
      * The settings for deleting rows.
      *
      * @param flag the column that marks a row as deleted; empty if the row itself is deleted
-     * @param whenFrom where a record other than a tombstone shows that it is a deletion
-     * @param whenIn the values that mean a deletion; empty if only tombstones delete
+     * @param when the records other than tombstones that are deletions; it lists no type if only tombstones delete
      */
-    public record Deletes(Optional<String> flag, Selector whenFrom, Set<String> whenIn) {}
+    public record Deletes(Optional<String> flag, TypeCondition when) {}
 
     /**
      * The settings that let a record change its row only if the record has a higher version than the row.

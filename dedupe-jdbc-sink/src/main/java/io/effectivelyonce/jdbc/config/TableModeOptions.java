@@ -6,6 +6,7 @@ import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.database.DriverSettingsValidator;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.sharing.TransactionPerEvent;
+import io.effectivelyonce.sink.filter.TypeCondition;
 import io.effectivelyonce.sink.json.UnavailableValue;
 import io.effectivelyonce.sink.selector.Selector;
 import java.util.List;
@@ -149,7 +150,8 @@ public final class TableModeOptions {
                 StatementOptions.IN_RECORD,
                 Importance.LOW,
                 "The selector of the value that is compared with"
-                        + " delete.when.in, such as header.eventType or value.__deleted.");
+                        + " delete.when.in, such as header.eventType or value.__deleted."
+                        + StatementOptions.INHERITED_SELECTOR);
         group.list(
                 DELETE_WHEN_IN,
                 Importance.LOW,
@@ -231,8 +233,7 @@ public final class TableModeOptions {
         return options.getBoolean(DELETE_ENABLED)
                 ? Optional.of(new TableConfig.Deletes(
                         options.is(DELETE_MODE, "soft") ? Optional.of(options.text(DELETE_COLUMN)) : Optional.empty(),
-                        Selector.parse(options.text(DELETE_WHEN_FROM)),
-                        Set.copyOf(options.getList(DELETE_WHEN_IN))))
+                        TypeCondition.of(options, DELETE_WHEN_FROM, DELETE_WHEN_IN)))
                 : Optional.empty();
     }
 

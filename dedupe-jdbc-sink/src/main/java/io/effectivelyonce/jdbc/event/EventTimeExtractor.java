@@ -5,6 +5,7 @@ import io.effectivelyonce.core.data.TimeValues;
 import io.effectivelyonce.jdbc.encoding.IsoTimestamp;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.config.SelectorValidator;
+import io.effectivelyonce.sink.selector.QuotedText;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import io.effectivelyonce.sink.selector.Selector;
 import java.time.Clock;
@@ -113,7 +114,7 @@ public final class EventTimeExtractor {
         } catch (DateTimeException | ArithmeticException e) {
             throw new RecordException(
                     selector + " is neither a time with an offset, such as 2026-11-30T10:00:00Z, nor a"
-                            + " number of milliseconds since 1970" + REMEDY);
+                            + " number of milliseconds since 1970" + QuotedText.hint(selected.value()) + REMEDY);
         }
     }
 

@@ -6,7 +6,6 @@ import io.effectivelyonce.jdbc.config.TableModeOptions;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.RecordException.Reaction;
 import io.effectivelyonce.sink.event.VersionExtractor;
-import io.effectivelyonce.sink.filter.TypeCondition;
 import io.effectivelyonce.sink.filter.TypeMatcher;
 import io.effectivelyonce.sink.json.UnavailableValue;
 import io.effectivelyonce.sink.selector.SelectedValue;
@@ -43,9 +42,8 @@ public final class RowChangeConverter {
         this.versions = config.guard().map(guard -> new VersionExtractor(guard.from(), Reaction.REJECT));
         this.unavailable = new UnavailableValue(config.unavailable());
         this.deletions = config.deletes()
-                .filter(deletes -> !deletes.whenIn().isEmpty())
-                .map(deletes -> new TypeMatcher(
-                        TableModeOptions.DELETE_WHEN_IN, new TypeCondition(deletes.whenFrom(), deletes.whenIn())));
+                .filter(deletes -> !deletes.when().in().isEmpty())
+                .map(deletes -> new TypeMatcher(TableModeOptions.DELETE_WHEN_IN, deletes.when()));
     }
 
     /**

@@ -5,9 +5,10 @@ import io.effectivelyonce.jdbc.config.TableConfig.KeyMode;
 import io.effectivelyonce.jdbc.config.TableModeOptions;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.RecordException.Reaction;
-import io.effectivelyonce.sink.selector.IdText;
+import io.effectivelyonce.sink.selector.LostBytes;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import io.effectivelyonce.sink.selector.Selector;
+import io.effectivelyonce.sink.selector.SelectorRoot;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -21,6 +22,9 @@ public final class RowKeyExtractor {
     /** The default names of the columns for topic, partition and offset, as in other JDBC sinks. */
     public static final List<String> COORDINATES =
             List.of("__connect_topic", "__connect_partition", "__connect_offset");
+
+    private static final Selector KEY = Selector.parse("key");
+    private static final Selector VALUE = Selector.parse("value");
 
     private final TableConfig config;
     private final List<Selector> headers;
@@ -42,7 +46,7 @@ public final class RowKeyExtractor {
             case NONE -> List.of();
             case KAFKA -> coordinates(record);
             case RECORD_KEY -> ofRecordKey(record);
-            case RECORD_VALUE -> selectColumns(RecordFields.of(record.valueSchema(), record.value(), "value"));
+            case RECORD_VALUE -> selectColumns(VALUE, RecordFields.of(record.valueSchema(), record.value(), "value"));
             case RECORD_HEADER -> ofHeaders(record);
         };
     }
@@ -62,7 +66,7 @@ public final class RowKeyExtractor {
                     + " without a primary key, set Debezium's message.key.columns");
         }
         if (RecordFields.has(record.key())) {
-            return selectColumns(RecordFields.of(record.keySchema(), record.key(), "key"));
+            return selectColumns(KEY, RecordFields.of(record.keySchema(), record.key(), "key"));
         }
         if (config.keyFields().size() != 1) {
             throw new RecordException(
@@ -70,37 +74,41 @@ public final class RowKeyExtractor {
                     "the record key is a single value without fields, but " + TableModeOptions.PK_FIELDS + " names "
                             + config.keyFields().size() + " columns; name the one column for it");
         }
-        return List.of(column(config.keyFields().get(0), SelectedValue.of(record.keySchema(), record.key())));
+        return List.of(checked(config.keyFields().get(0), KEY, KEY.select(record)));
     }
 
     private List<ColumnValue> ofHeaders(SinkRecord record) {
         List<ColumnValue> key = new ArrayList<>(headers.size());
         for (int i = 0; i < headers.size(); i++) {
-            key.add(column(config.keyFields().get(i), headers.get(i).select(record)));
+            key.add(checked(
+                    config.keyFields().get(i), headers.get(i), headers.get(i).select(record)));
         }
         return key;
     }
 
-    private List<ColumnValue> selectColumns(List<ColumnValue> fields) {
+    private List<ColumnValue> selectColumns(Selector parent, List<ColumnValue> fields) {
         if (config.keyFields().isEmpty()) {
             // The columns are sorted, because maps and other versions of the schema may have the fields in another
             // order.
             return fields.stream()
-                    .map(field -> column(field.name(), field.value()))
+                    .map(field -> checked(field.name(), parent.field(field.name()), field.value()))
                     .sorted(Comparator.comparing(ColumnValue::name))
                     .toList();
         }
         Map<String, SelectedValue> byName = new HashMap<>();
         fields.forEach(field -> byName.put(field.name(), field.value()));
         return config.keyFields().stream()
-                .map(name -> column(name, byName.getOrDefault(name, SelectedValue.missing())))
+                .map(name -> checked(name, parent.field(name), byName.getOrDefault(name, SelectedValue.missing())))
                 .toList();
     }
 
+    private ColumnValue checked(String name, Selector from, SelectedValue value) {
+        LostBytes.refuseInDatabase(from, value);
+        boolean convertedHeader = from.root() == SelectorRoot.HEADER && !(value.value() instanceof String);
+        return new ColumnValue(config.tables().column(name), value, convertedHeader);
+    }
+
     private ColumnValue column(String name, SelectedValue value) {
-        if (value.value() instanceof String text) {
-            IdText.requireNoLostBytes("the key of the row", text);
-        }
         return new ColumnValue(config.tables().column(name), value);
     }
 }

@@ -60,6 +60,9 @@ public record EncodedChange(
         List<String> keyNames = new ArrayList<>(change.key().size());
         List<String> key = new ArrayList<>(change.key().size());
         for (ColumnValue column : change.key()) {
+            if (column.convertedHeader()) {
+                refuseAsText(column, definition);
+            }
             keyNames.add(column.name());
             key.add(text(column, definition, encoder));
         }
@@ -79,6 +82,16 @@ public record EncodedChange(
     /** Encodes only the key of a change, which is enough to find or delete its row. */
     public static EncodedChange keyOf(RowChange change, TableDefinition definition, NamedValueEncoder encoder) {
         return of(0, change, List.of(), definition, encoder);
+    }
+
+    /** The default header converter reads 007 and 7 as one number, but they are two keys of a text column. */
+    private static void refuseAsText(ColumnValue column, TableDefinition definition) {
+        String type = definition.column(column.name()).type().name();
+        if (type.endsWith("text") || type.endsWith("char")) {
+            throw new RecordException("the key column " + ColumnValue.quoted(column.name())
+                    + " holds text, but the header converter has converted its header, so two keys could have become one."
+                    + " Set header.converter=org.apache.kafka.connect.storage.StringConverter on the connector");
+        }
     }
 
     private static String text(ColumnValue column, TableDefinition definition, NamedValueEncoder encoder) {

@@ -6,7 +6,9 @@ import io.effectivelyonce.jdbc.sql.NamedParameter;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.event.EventId;
 import io.effectivelyonce.sink.json.UnavailableValue;
+import io.effectivelyonce.sink.selector.LostBytes;
 import io.effectivelyonce.sink.selector.SelectedValue;
+import io.effectivelyonce.sink.selector.SelectorRoot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,9 +35,18 @@ final class StatementArguments {
             if (statement.unavailable().isWithin(argument.value())) {
                 throw unavailable(statement, parameter);
             }
+            // The sink can't tell what a statement does with a key or a header, so each may identify a row.
+            if (parameter instanceof NamedParameter.FromRecord place
+                    && isKeyOrHeader(place.selector().root())) {
+                LostBytes.refuseInDatabase(place.selector(), argument);
+            }
             arguments.add(argument);
         }
         return arguments;
+    }
+
+    private static boolean isKeyOrHeader(SelectorRoot root) {
+        return root == SelectorRoot.KEY || root == SelectorRoot.HEADER;
     }
 
     private static RecordException missing(

@@ -450,4 +450,66 @@ abstract class AbstractTableModeIT extends TableModePart {
         ifPostgres(log -> assertThat(log).content().doesNotContain("deadlock detected"));
         assertThat(db.count("processed_events")).isEqualTo(600);
     }
+
+    @Test
+    void rejectsBinaryKeysReadAsText() {
+        db.run("CREATE TABLE orders (id varchar(40) PRIMARY KEY, v text)");
+        List<String> keys =
+                List.of(SinkRecords.longAsText(1), SinkRecords.longAsText(128), "\0".repeat(15) + "\1", "M\uFFFDller");
+        for (JdbcSinkProperties sink : List.of(upserts(), server.statement("INSERT INTO orders VALUES (:key, :v)"))) {
+            try (SinkTaskHarness task = sink.start()) {
+                task.write(keys.stream()
+                        .map(key -> row(keys.indexOf(key), key, fields("v", "a")))
+                        .toList());
+                assertThat(task.deadLetters())
+                        .hasSameSizeAs(keys)
+                        .allMatch(letter -> letter.reason().contains("LongConverter"));
+            }
+        }
+        assertThat(orders()).isEmpty();
+    }
+
+    @Test
+    void ignoresBinaryKeyThatIdentifiesNothing() {
+        db.run("CREATE TABLE orders (id int PRIMARY KEY, v text)");
+        try (SinkTaskHarness task = upserts()
+                .without("delete.enabled")
+                .set("pk.mode", "record_value")
+                .start()) {
+            task.write(
+                    row(0, SinkRecords.longAsText(128), fields("id", 1, "v", "a")),
+                    row(1, SinkRecords.longAsText(129), fields("id", 2, "v", "b")));
+        }
+        assertThat(orders()).containsExactly("1 a", "2 b");
+    }
+
+    @Test
+    void rejectsConvertedHeaderAsTextKey() {
+        db.run("CREATE TABLE orders (code varchar(9) PRIMARY KEY, v text)");
+        SinkRecords records = SinkRecords.topic("orders");
+        try (SinkTaskHarness task = upserts()
+                .set("pk.mode", "record_header")
+                .set("pk.fields", "code")
+                .start()) {
+            task.write(
+                    records.id(id(0)).header("code", "7").value(fields("v", "a")),
+                    records.id(id(1)).header("code", (byte) 7).value(fields("v", "b")));
+            assertThat(task.deadLetters())
+                    .singleElement()
+                    .matches(letter -> letter.reason().contains("header.converter"));
+        }
+        assertThat(db.rows("SELECT * FROM orders")).containsExactly("7 a");
+    }
+
+    @Test
+    void deletesByConnectorsTypeSelector() {
+        db.run("CREATE TABLE orders (id int PRIMARY KEY, v text)");
+        try (SinkTaskHarness task = upserts()
+                .set("when.from", "value.v")
+                .set("delete.when.in", "gone")
+                .start()) {
+            task.write(row(0, 1, fields("v", "a")), row(1, 2, fields("v", "b")), row(2, 1, fields("v", "gone")));
+        }
+        assertThat(orders()).containsExactly("2 b");
+    }
 }

@@ -13,6 +13,7 @@ import io.effectivelyonce.jdbc.table.RowWrite.Kind;
 import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.filter.TypeCondition;
 import io.effectivelyonce.sink.selector.Selector;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +50,8 @@ class WritePlannerTest {
                         List.of("id"),
                         null,
                         Set.of(),
-                        Optional.of(new TableConfig.Deletes(Optional.empty(), Selector.parse("value"), Set.of())),
+                        Optional.of(new TableConfig.Deletes(
+                                Optional.empty(), new TypeCondition(Selector.parse("value"), Set.of()))),
                         Optional.empty(),
                         false,
                         false,

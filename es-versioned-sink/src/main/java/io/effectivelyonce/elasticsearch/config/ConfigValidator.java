@@ -21,6 +21,7 @@ import io.effectivelyonce.elasticsearch.client.AwsOptions;
 import io.effectivelyonce.elasticsearch.client.SecurityOptions;
 import io.effectivelyonce.elasticsearch.index.IndexOptions;
 import io.effectivelyonce.sink.config.RedriveOptions;
+import io.effectivelyonce.sink.event.EventIdOptions;
 import java.util.List;
 
 /** Checks the rules between the sink's options. These checks need no server. */
@@ -74,6 +75,29 @@ final class ConfigValidator {
                     "makes topic, partition and offset the id, but key.ignore.id.strategy names"
                             + " the record's key; remove both, because the key is the id by default");
         }
+    }
+
+    /** Refuses the other sinks' option for the id where ignoring it would drop all events of a key but the first. */
+    static void checkEventId(OptionValues values, OptionRules rules) {
+        boolean usesKey = !values.isSet(ID_FROM) && !values.getBoolean(KEY_IGNORE);
+        if (usesKey && WriteOnceOptions.target(values).writesOnce() && !values.is(EventIdOptions.FROM, "", "key")) {
+            rules.refuse(
+                    ID_FROM,
+                    "is not set, and this sink doesn't read " + EventIdOptions.FROM
+                            + ", so only the first event of each key would be written; set it to the selector of the event id");
+        }
+    }
+
+    static List<String> warnings(OptionValues values) {
+        boolean deletes = values.is(DocumentOptions.ON_NULL, "delete") || values.isSet(DELETE_WHEN_IN);
+        boolean idsOfOffsets =
+                values.getBoolean(KEY_IGNORE) || values.getList(ID_FROM).contains("offset");
+        return deletes && idsOfOffsets
+                ? List.of(
+                        "deletes have no effect, because ids from offsets give each record its own document; to delete"
+                                + " documents, take their ids from the key with " + ID_FROM + ", and remove "
+                                + KEY_IGNORE)
+                : List.of();
     }
 
     /** As in Confluent's connector, a task must be able to fill all requests that may be in flight. */

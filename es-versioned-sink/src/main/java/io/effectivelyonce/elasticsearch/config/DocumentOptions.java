@@ -80,9 +80,10 @@ public final class DocumentOptions {
                                 + " values of several selectors, as in key.tenant,key.id, are joined by '|' (a '|' or '\\'"
                                 + " inside a part is escaped with '\\', so that different parts never give the same id). If"
                                 + " the key is an object, as Debezium's is, its fields are joined in the same way, sorted by"
-                                + " name. Each part must be text, a number that isn't floating point, a boolean or a time (as"
+                                + " name. Each part must be text, bytes, a number that isn't floating point, a boolean or a time (as"
                                 + " the number that the source sends), and the id must have 1 to 512 bytes in UTF-8; otherwise"
-                                + " the record is invalid. Decimals are written without trailing zeros.")
+                                + " the record is invalid. Decimals are written without trailing zeros, 16 bytes as a UUID,"
+                                + " and other bytes as hexadecimal digits.")
                 .flag(
                         KEY_IGNORE,
                         Importance.LOW,

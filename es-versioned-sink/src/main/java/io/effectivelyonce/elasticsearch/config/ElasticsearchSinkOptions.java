@@ -7,6 +7,7 @@ import io.effectivelyonce.elasticsearch.client.AwsOptions;
 import io.effectivelyonce.elasticsearch.client.SecurityOptions;
 import io.effectivelyonce.elasticsearch.index.IndexOptions;
 import io.effectivelyonce.sink.task.SinkOptions;
+import java.util.List;
 import org.apache.kafka.common.config.ConfigDef;
 
 /** All options, in the order of forms and of the reference page. An option that Confluent also has keeps its name and meaning. */
@@ -35,6 +36,16 @@ public final class ElasticsearchSinkOptions extends SinkOptions {
     @Override
     protected void checkOwn(OptionValues values, OptionRules rules) {
         ConfigValidator.check(values, rules);
+    }
+
+    @Override
+    protected void checkOnlyInValidation(OptionValues values, OptionRules rules) {
+        ConfigValidator.checkEventId(values, rules);
+    }
+
+    @Override
+    protected List<String> ownWarnings(OptionValues values) {
+        return ConfigValidator.warnings(values);
     }
 
     @Override

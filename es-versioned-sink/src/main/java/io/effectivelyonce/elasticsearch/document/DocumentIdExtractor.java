@@ -76,8 +76,8 @@ final class DocumentIdExtractor {
         if (!hasFields || PrimaryKeyText.isDecimal(found.value())) {
             return part(selector, found, record);
         }
-        List<String> parts = fields(found).values().stream()
-                .map(field -> part(selector, field, record))
+        List<String> parts = fields(found).entrySet().stream()
+                .map(field -> part(selector.field(field.getKey()), field.getValue(), record))
                 .toList();
         return parts.isEmpty() ? part(selector, SelectedValue.missing(), record) : CompositeId.of(parts);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.effectivelyonce.elasticsearch.VersionedElasticsearchSinkConnector;
+import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.ReservedPort;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -509,5 +510,20 @@ class ConfigValidatorTest {
         Map<String, String> config = new HashMap<>(GOOD);
         config.remove(key);
         return config;
+    }
+
+    @Test
+    void refusesIgnoredEventId() {
+        Map<String, String> config = without("version.from");
+        config.putAll(Map.of("write.method", "create", "event.id.from", "header.id"));
+        assertThat(problems(config)).containsOnlyKeys("document.id.from");
+        assertThat(problems(changed(config, "document.id.from", "header.id"))).isEmpty();
+    }
+
+    @Test
+    void warnsOfDeletesWithIdsFromOffsets() {
+        Map<String, String> config = changed(with("key.ignore", "true"), "behavior.on.null.values", "delete");
+        assertThat(LogCapture.during(() -> assertThat(problems(config)).isEmpty()))
+                .contains("deletes have no effect");
     }
 }

@@ -307,4 +307,13 @@ class DocumentConverterTest {
         operation.copyTo(lines, 0);
         return new String(lines, StandardCharsets.UTF_8);
     }
+
+    @Test
+    void refusesBinaryKeyOnlyAsId() {
+        String key = SinkRecords.longAsText(128);
+        assertThatThrownBy(() -> read(Map.of(), key, Map.of())).hasMessageContaining("LongConverter");
+        assertThat(lines(read(Map.of("document.id.from", "value.sku"), key, Map.of("sku", "pan"))))
+                .contains("\"_id\":\"pan\"");
+        assertThat(read(Map.of(), Map.of("id", "M\uFFFDller"), Map.of())).isInstanceOf(Converted.class);
+    }
 }

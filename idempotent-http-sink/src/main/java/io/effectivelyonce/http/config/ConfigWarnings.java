@@ -4,6 +4,7 @@ import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.http.auth.CredentialOptions;
 import io.effectivelyonce.http.config.RequestConfig.BodyFormat;
 import io.effectivelyonce.http.config.RequestConfig.NullValues;
+import io.effectivelyonce.sink.event.EventIdOptions;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -73,6 +74,8 @@ final class ConfigWarnings {
                     "the keys are made of offsets, so the receiver would ignore the new events of a recreated topic; set "
                             + DeliveryOptions.TABLE + ", with which the sink notices that");
         }
+        EventIdOptions.placeholderWarning(values, DeliveryOptions.CONSUMER).ifPresent(warnings::add);
+        EventIdOptions.placeholderWarning(values, IdempotencyOptions.PREFIX).ifPresent(warnings::add);
         if (!table && values.isSet(DeliveryOptions.RESPONSE_FIELDS)) {
             warnings.add(DeliveryOptions.RESPONSE_FIELDS + " has no effect without " + DeliveryOptions.TABLE);
         }

@@ -1,6 +1,7 @@
 package io.effectivelyonce.http.template;
 
 import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.selector.LostBytes;
 import io.effectivelyonce.sink.selector.Placeholder;
 import io.effectivelyonce.sink.selector.RecordTemplate;
 import io.effectivelyonce.sink.selector.SelectorRoot;
@@ -140,11 +141,18 @@ public final class UrlTemplate {
      * @throws RecordException if a value is missing, or can't be a part of a path
      */
     public URI render(SinkRecord record, ValueWriter values) {
+        refuseLostBytes(path, record);
+        refuseLostBytes(query, record);
         String rendered = values.render(path, record, UrlTemplate::segment);
         if (hasDotSegments(rendered)) {
             throw new RecordException("a part of the path would be '.' or '..', which leads to a different path");
         }
         return URI.create(target + rendered + values.render(query, record, PercentEncoding::ofUrl));
+    }
+
+    /** A URL identifies a resource, so different keys must not give the same URL. */
+    private static void refuseLostBytes(RecordTemplate template, SinkRecord record) {
+        template.placeholders().forEach(each -> LostBytes.refuse(each.selector(), each.select(record)));
     }
 
     /** Refuses an empty value, because the path would then mean the parent resource, often a whole collection. */

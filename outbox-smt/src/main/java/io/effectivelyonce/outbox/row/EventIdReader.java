@@ -2,11 +2,9 @@ package io.effectivelyonce.outbox.row;
 
 import io.effectivelyonce.core.data.ConnectValues;
 import java.math.BigDecimal;
-import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.UUID;
 
 /**
  * Reads the event id of a row. A row without one is invalid, because a consumer could not distinguish a redelivery from a new event.
@@ -24,7 +22,6 @@ public final class EventIdReader {
     }
 
     private static final String UUID_SHAPE = "xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx";
-    private static final int UUID_BYTES = 16;
 
     private final Format format;
 
@@ -84,21 +81,9 @@ public final class EventIdReader {
         if (id instanceof BigDecimal decimal) {
             return Optional.of(decimal.toPlainString());
         }
-        if (id instanceof byte[] bytes) {
-            return Optional.of(textOf(ByteBuffer.wrap(bytes)));
-        }
-        if (id instanceof ByteBuffer bytes) {
-            return Optional.of(textOf(bytes.duplicate()));
+        if (ConnectValues.isBytes(id)) {
+            return Optional.of(ConnectValues.idText(ConnectValues.bytes(id)));
         }
         return ConnectValues.decimal(id).map(BigDecimal::toPlainString);
-    }
-
-    private static String textOf(ByteBuffer bytes) {
-        if (bytes.remaining() == UUID_BYTES) {
-            return new UUID(bytes.getLong(), bytes.getLong()).toString();
-        }
-        byte[] all = new byte[bytes.remaining()];
-        bytes.get(all);
-        return HexFormat.of().formatHex(all);
     }
 }

@@ -3,7 +3,9 @@ package io.effectivelyonce.core.data;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
+import java.util.HexFormat;
 import java.util.Optional;
+import java.util.UUID;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Struct;
 
@@ -60,5 +62,14 @@ public final class ConnectValues {
     public static Object part(Struct struct, String name) {
         Field field = struct.schema().field(name);
         return field == null ? null : struct.get(field);
+    }
+
+    /** Returns the text of a binary id: the usual notation of a UUID for 16 bytes, and otherwise hexadecimal digits. */
+    public static String idText(byte[] id) {
+        if (id.length != 2 * Long.BYTES) {
+            return HexFormat.of().formatHex(id);
+        }
+        ByteBuffer halves = ByteBuffer.wrap(id);
+        return new UUID(halves.getLong(), halves.getLong()).toString();
     }
 }

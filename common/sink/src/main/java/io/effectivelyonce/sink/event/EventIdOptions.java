@@ -5,6 +5,7 @@ import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.sink.RecordException.Reaction;
 import io.effectivelyonce.sink.selector.Selector;
 import java.util.List;
+import java.util.Optional;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 
@@ -58,5 +59,14 @@ public final class EventIdOptions {
 
     public static Reaction onMissingId(OptionValues values) {
         return values.getChoice(ON_MISSING, Reaction.class);
+    }
+
+    /** Warns of a placeholder in an option that sets ids apart, such as a consumer name, because it isn't replaced. */
+    public static Optional<String> placeholderWarning(OptionValues values, String key) {
+        return values.text(key).contains("${")
+                ? Optional.of(key + " takes no placeholders and is the same for all records, so events with equal ids"
+                        + " count as duplicates. If ids are unique only within a topic or a tenant, add its selector to "
+                        + FROM)
+                : Optional.empty();
     }
 }

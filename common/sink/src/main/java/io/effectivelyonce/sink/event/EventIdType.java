@@ -1,6 +1,7 @@
 package io.effectivelyonce.sink.event;
 
 import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.selector.QuotedText;
 import java.nio.charset.StandardCharsets;
 
 /** How event ids are stored and compared. */
@@ -11,8 +12,9 @@ public enum EventIdType {
         public EventId parse(String text) {
             return UuidParser.parse(text)
                     .map(EventId.OfUuid::new)
-                    .orElseThrow(() -> new RecordException("the event id is not a UUID (its length is " + text.length()
-                            + "): have the producer write one, or set event.id.type=text"));
+                    .orElseThrow(() -> new RecordException(
+                            "the event id is not a UUID, and its length is " + text.length() + QuotedText.hint(text)
+                                    + ": have the producer write one, or set event.id.type=text"));
         }
 
         @Override

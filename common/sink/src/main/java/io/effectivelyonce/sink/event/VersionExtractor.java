@@ -4,6 +4,7 @@ import io.effectivelyonce.core.data.LogicalType;
 import io.effectivelyonce.core.data.TimeValues;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.RecordException.Reaction;
+import io.effectivelyonce.sink.selector.QuotedText;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import io.effectivelyonce.sink.selector.Selector;
 import io.effectivelyonce.sink.selector.SelectorRoot;
@@ -13,6 +14,7 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.temporal.ChronoField;
 import java.util.Date;
+import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.sink.SinkRecord;
 
@@ -63,13 +65,9 @@ public final class VersionExtractor {
         return version.longValueExact();
     }
 
-    /**
-     * Returns whether the version is a timestamp. A timestamp as text in a header doesn't count: Connect's default header
-     * converter turns some such texts into milliseconds and leaves others unchanged, so the units would be mixed.
-     */
-    private boolean isTime(SelectedValue found) {
+    private static boolean isTime(SelectedValue found) {
         return found.value() instanceof String text
-                ? text.contains(":") && from.root() != SelectorRoot.HEADER
+                ? text.contains(":")
                 : found.value() instanceof Struct
                         && LogicalType.of(found.schema()).isTimestamp();
     }
@@ -77,11 +75,27 @@ public final class VersionExtractor {
     private BigInteger micros(SelectedValue time) {
         try {
             Instant at = TimeValues.instant(time.schema(), time.value());
+            refuseMixedUnits(time);
             return BigInteger.valueOf(at.getEpochSecond())
                     .multiply(BigInteger.valueOf(1_000_000))
                     .add(BigInteger.valueOf(at.get(ChronoField.MICRO_OF_SECOND)));
         } catch (DateTimeException e) {
-            throw invalid("is not a whole number, nor a time with an offset such as 2026-11-30T10:00:00Z");
+            throw invalid("is not a whole number, nor a time with an offset such as 2026-11-30T10:00:00Z"
+                    + QuotedText.hint(time.value()));
+        }
+    }
+
+    /**
+     * Connect's default header converter turns a time with three decimals into a timestamp, which counts in
+     * milliseconds, and leaves other times as text. Its text has a required schema, and StringConverter's an optional.
+     */
+    private void refuseMixedUnits(SelectedValue time) {
+        if (from.root() == SelectorRoot.HEADER && Schema.STRING_SCHEMA.equals(time.schema())) {
+            throw new RecordException(
+                    reaction,
+                    "the version at " + from
+                            + " is a time, and this header converter reads some times as milliseconds and others as text. Set"
+                            + " header.converter=org.apache.kafka.connect.storage.StringConverter on the connector");
         }
     }
 
@@ -98,7 +112,7 @@ public final class VersionExtractor {
         }
         if (value instanceof String text) {
             if (!isWhole(text)) {
-                throw invalid("is text but not a whole number");
+                throw invalid("is text but not a whole number" + QuotedText.hint(text));
             }
             return new BigInteger(text);
         }

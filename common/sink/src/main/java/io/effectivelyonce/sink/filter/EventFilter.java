@@ -6,21 +6,17 @@ import io.effectivelyonce.sink.RecordConverter;
 import io.effectivelyonce.sink.config.SelectorValidator;
 import io.effectivelyonce.sink.selector.Selector;
 import io.effectivelyonce.sink.selector.SelectorRoot;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /** Passes only the records that {@code when.in} chooses to a sink's converter. */
 public final class EventFilter<E> implements RecordConverter<E> {
-    private static final String FROM = "when.from";
+    static final String FROM = "when.from";
     public static final String IN = "when.in";
-    private static final String DEFAULT_FROM = "header.eventType";
-    private static final Pattern NOT_A_LIST = Pattern.compile("[|;*\"\\[]");
+    static final String DEFAULT_FROM = "header.eventType";
 
     private final TypeCondition condition;
     private final TypeMatcher matcher;
@@ -47,24 +43,6 @@ public final class EventFilter<E> implements RecordConverter<E> {
                                 SelectorRoot.KEY, SelectorRoot.VALUE, SelectorRoot.HEADER, SelectorRoot.TOPIC),
                         Importance.LOW,
                         "The selector of the event type that is compared with when.in, such as header.eventType or value.type.");
-    }
-
-    /**
-     * Returns the likely mistakes in {@code when.from} and {@code when.in}, and in the lists of types for statements and
-     * deletions.
-     */
-    public static List<String> warnings(OptionValues values) {
-        List<String> warnings = new ArrayList<>();
-        if (values.isConfigured(FROM) && !values.isSet(IN)) {
-            warnings.add(FROM + " has no effect without " + IN + ": every record is handled");
-        }
-        values.configured().forEach((key, value) -> {
-            if (key.endsWith(IN) && NOT_A_LIST.matcher(value).find()) {
-                warnings.add(key + " is compared letter by letter, without patterns or quotes;"
-                        + " separate several values with commas");
-            }
-        });
-        return warnings;
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.effectivelyonce.sink.filter;
 
 import io.effectivelyonce.sink.Coordinates;
+import io.effectivelyonce.sink.selector.QuotedText;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -29,7 +30,7 @@ public final class FilteredTypeWarning {
 
     /** Returns whether a record's type may be logged. */
     static boolean isTypeName(String type) {
-        return TYPE_NAME.matcher(type).matches();
+        return TYPE_NAME.matcher(QuotedText.unquoted(type)).matches();
     }
 
     /** This method must be called with each record that was filtered because a condition doesn't hold. */
@@ -37,11 +38,7 @@ public final class FilteredTypeWarning {
         if (logged.size() == MAX_TYPES) {
             return;
         }
-        String found = condition
-                        .typeOf(record)
-                        .map(type -> isTypeName(type) ? "the type '" + type + "'" : "a text that is no name of a type")
-                        .orElse("no value")
-                + " at " + condition.from();
+        String found = condition.describe(record);
         if (logged.add(found)) {
             LOG.warn(
                     "{}: the record is counted as filtered, because it has {}, so {} doesn't choose it. {} not logged.",

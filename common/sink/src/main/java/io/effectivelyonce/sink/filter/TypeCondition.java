@@ -1,6 +1,8 @@
 package io.effectivelyonce.sink.filter;
 
+import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.sink.selector.IdText;
+import io.effectivelyonce.sink.selector.QuotedText;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import io.effectivelyonce.sink.selector.Selector;
 import java.util.Optional;
@@ -11,12 +13,49 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * Chooses records by their type: the options {@code when.from} and {@code when.in}.
  *
  * @param from where a record carries its type
+ * @param fallback where a record carries its type if it has none at {@code from}
  * @param in the types for which the condition holds; empty for all records
  */
-public record TypeCondition(Selector from, Set<String> in) {
+public record TypeCondition(Selector from, Optional<Selector> fallback, Set<String> in) {
+    public TypeCondition(Selector from, Set<String> in) {
+        this(from, Optional.empty(), in);
+    }
+
+    /**
+     * Reads the condition of a statement or of deletes. Without a selector of its own, it uses the connector's
+     * {@code when.from} for records that lack the default header. That header comes first, because a connector may
+     * choose its records by something else, such as a region, and its statements by the header.
+     */
+    public static TypeCondition of(OptionValues values, String fromKey, String inKey) {
+        boolean inherits = !values.isSet(fromKey) && values.isSet(EventFilter.FROM);
+        return new TypeCondition(
+                Selector.parse(values.text(fromKey)),
+                inherits ? Optional.of(Selector.parse(values.text(EventFilter.FROM))) : Optional.empty(),
+                Set.copyOf(values.getList(inKey)));
+    }
+
+    Selector selectorFor(SinkRecord record) {
+        return fallback.isEmpty() || from.select(record).hasValue() ? from : fallback.get();
+    }
+
     /** Returns the record's type; empty if it has none. */
     public Optional<String> typeOf(SinkRecord record) {
-        SelectedValue type = from.select(record);
-        return type.hasValue() ? Optional.of(IdText.ofKind(from, type)) : Optional.empty();
+        Selector selector = selectorFor(record);
+        SelectedValue type = selector.select(record);
+        return type.hasValue() ? Optional.of(IdText.ofKind(selector, type)) : Optional.empty();
+    }
+
+    /** Says which type the record has and where, for the message about a record that the condition doesn't choose. */
+    public String describe(SinkRecord record) {
+        Selector selector = selectorFor(record);
+        Optional<String> type = typeOf(record);
+        String found = type.map(name -> FilteredTypeWarning.isTypeName(name)
+                        ? "the type '" + name + "'"
+                        : "a text that is no name of a type")
+                .orElse("no value");
+        String precedence = fallback.filter(other -> !other.canonical().equals(selector.canonical()))
+                .map(other -> " (that header is read before " + other + ", unless the statement has its own when.from)")
+                .orElse("");
+        return found + " at " + selector + type.map(QuotedText::hint).orElse("") + precedence;
     }
 }

@@ -2,6 +2,7 @@ package io.effectivelyonce.sink.filter;
 
 import io.effectivelyonce.core.config.Misspellings;
 import io.effectivelyonce.sink.Coordinates;
+import io.effectivelyonce.sink.selector.QuotedText;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -63,7 +64,7 @@ public final class TypeMatcher {
                     "{}: the record has no value at {}, so {} matches neither it nor others like it. If it should, correct the"
                             + " option's when.from.",
                     Coordinates.of(record),
-                    condition.from(),
+                    condition.selectorFor(record),
                     option);
         }
     }
@@ -72,16 +73,18 @@ public final class TypeMatcher {
         if (!FilteredTypeWarning.isTypeName(type) || !compared.add(type)) {
             return;
         }
-        for (String listed :
-                unseen.stream().filter(each -> areSimilar(each, type)).toList()) {
+        for (String listed : unseen.stream()
+                .filter(each -> areSimilar(each, QuotedText.unquoted(type)))
+                .toList()) {
             unseen.remove(listed);
             LOG.warn(
-                    "{}: {} lists the type '{}', which this task has not seen, but not the similar type '{}' of this record."
+                    "{}: {} lists the type '{}', which this task has not seen, but not the similar type '{}' of this record{}."
                             + " If that is a typing error, correct the option. The runbook says how to give past events their effect.",
                     Coordinates.of(record),
                     option,
                     listed,
-                    type);
+                    type,
+                    QuotedText.hint(type));
         }
     }
 

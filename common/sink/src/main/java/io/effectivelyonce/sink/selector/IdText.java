@@ -1,9 +1,9 @@
 package io.effectivelyonce.sink.selector;
 
+import io.effectivelyonce.core.data.ConnectValues;
 import io.effectivelyonce.sink.RecordException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.util.regex.Pattern;
 import org.apache.kafka.connect.data.Schema;
 
 /**
@@ -12,43 +12,30 @@ import org.apache.kafka.connect.data.Schema;
  * be written in more than one way.
  */
 public final class IdText {
-    /**
-     * Matches the result of {@code toString()} for a ByteBuffer, which is the same for all ids, and for a byte array, which
-     * differs each time.
-     */
-    private static final Pattern LOST_BYTES =
-            Pattern.compile("java\\.nio\\.\\w*ByteBufferR?\\[pos=.*]|\\[B@\\p{XDigit}{1,8}");
-
     private IdText() {}
 
     /**
-     * Refuses the text that StringConverter writes in place of bytes.
-     *
-     * @param place where the text came from
-     */
-    public static void requireNoLostBytes(Object place, String text) {
-        if ((text.startsWith("java.nio.") || text.startsWith("[B@"))
-                && LOST_BYTES.matcher(text).matches()) {
-            throw new RecordException(place
-                    + " is the name of a Java object, not an id: the producer's StringConverter was given bytes, and they"
-                    + " are lost. Set binary.id.handling.mode=text on the outbox transform, or binary.handling.mode=hex on Debezium's connector, and"
-                    + " publish the events again");
-        }
-    }
-
-    /**
-     * Returns the id as text, without any change of case or blanks.
+     * Returns the id as text, without any change of case or blanks. Sixteen bytes become a UUID, and other bytes
+     * hexadecimal digits.
      *
      * @param selector where the id came from
      * @param found a value that is not null
-     * @throws RecordException if the value is neither text nor a whole number, or is a number from a header
+     * @throws RecordException if the value is not text, bytes or a whole number, is a number from a header, or has
+     *     {@linkplain LostBytes lost bytes}
      */
     public static String of(Selector selector, SelectedValue found) {
         Object value = found.value();
         if (value instanceof String text) {
-            requireNoLostBytes(selector, text);
+            LostBytes.refuse(selector, found);
             return text;
         }
+        return ConnectValues.isBytes(value)
+                ? ConnectValues.idText(ConnectValues.bytes(value))
+                : ofNumber(selector, found);
+    }
+
+    private static String ofNumber(Selector selector, SelectedValue found) {
+        Object value = found.value();
         if (selector.root() == SelectorRoot.HEADER) {
             throw new RecordException(selector + " is " + typeOf(found)
                     + ", not text: the header converter has converted it, so two ids could have become one. Set"
@@ -78,7 +65,7 @@ public final class IdText {
         boolean decimal = value instanceof Double || value instanceof Float || value instanceof BigDecimal;
         return value instanceof Boolean || (decimal && selector.root() != SelectorRoot.HEADER)
                 ? value.toString()
-                : of(selector, found);
+                : ofNumber(selector, found);
     }
 
     private static String typeOf(SelectedValue found) {

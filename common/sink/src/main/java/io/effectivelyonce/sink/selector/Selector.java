@@ -47,6 +47,18 @@ public final class Selector {
         return root;
     }
 
+    /** Returns whether the selector names a field, and not a whole key, value or header. */
+    public boolean isField() {
+        return path.size() > (root == SelectorRoot.HEADER ? 1 : 0);
+    }
+
+    /** Returns the selector of a field within the part that this selector names. */
+    public Selector field(String name) {
+        List<String> longer = new ArrayList<>(path);
+        longer.add(name);
+        return new Selector(root, longer, text + "." + name);
+    }
+
     /**
      * Returns the selected value. A selector that starts at {@code item} finds nothing here, because there is no current
      * element.

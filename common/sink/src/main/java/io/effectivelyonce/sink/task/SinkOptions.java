@@ -8,6 +8,7 @@ import io.effectivelyonce.core.connector.ConnectorOptions;
 import io.effectivelyonce.sink.ErrorTolerance;
 import io.effectivelyonce.sink.config.RedriveOptions;
 import io.effectivelyonce.sink.filter.EventFilter;
+import io.effectivelyonce.sink.filter.TypeLists;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +68,7 @@ public abstract class SinkOptions extends ConnectorOptions {
         List<String> warnings = new ArrayList<>(ownWarnings(values));
         ErrorTolerance.warning(values.configured()).ifPresent(warnings::add);
         RetryConfig.of(values).warning().ifPresent(warnings::add);
-        warnings.addAll(EventFilter.warnings(values));
+        warnings.addAll(TypeLists.warnings(values));
         if (values.is(GROUP_PROTOCOL, "consumer")) {
             warnings.add(
                     GROUP_PROTOCOL + " is consumer. With it, Connect 4.3.1 fails a task that loses a partition"

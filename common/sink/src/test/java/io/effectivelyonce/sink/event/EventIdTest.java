@@ -166,4 +166,10 @@ class EventIdTest {
                 new SinkRecord(topic, partition, null, null, null, Map.of("id", "x"), 0, 5L, TimestampType.CREATE_TIME);
         return name == null ? record : record.newRecord(name, partition, null, null, null, record.value(), 5L);
     }
+
+    @Test
+    void namesQuotesAroundUuid() {
+        assertThatThrownBy(() -> EventIdType.UUID.parse("\"0197a3f0-7c1e-7d2a-9b44-3f5a6b7c8da1\""))
+                .hasMessageContainingAll("quotes", "toString()");
+    }
 }

@@ -9,12 +9,16 @@ import io.effectivelyonce.sink.selector.Selector;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.sink.SinkRecord;
+import org.apache.kafka.connect.storage.HeaderConverter;
+import org.apache.kafka.connect.storage.SimpleHeaderConverter;
+import org.apache.kafka.connect.storage.StringConverter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -118,5 +122,35 @@ class VersionExtractorTest {
                 .hasMessageContaining("a time with an offset");
         assertThatThrownBy(() -> versions.of(records.value("+294247-01-10T04:00:25.2Z")))
                 .hasMessageContaining("is higher than");
+    }
+
+    @Test
+    void readsTimeFromHeader() {
+        assertThat(ofHeader(new StringConverter(), "2024-10-04T12:34:56.789Z")).isEqualTo(1_728_045_296_789_000L);
+    }
+
+    @Test
+    void refusesMixedUnitsOfDefaultHeaderConverter() {
+        assertThat(ofHeader(new SimpleHeaderConverter(), "2024-10-04T12:34:56.789Z"))
+                .isBetween(1_727_000_000_000L, 1_729_000_000_000L);
+        for (String time :
+                List.of("2024-10-04T12:34:56Z", "2024-10-04T12:34:56.789012Z", "2024-10-04T14:34:56+02:00")) {
+            assertThatThrownBy(() -> ofHeader(new SimpleHeaderConverter(), time))
+                    .hasMessageContaining("StringConverter");
+        }
+    }
+
+    @Test
+    void namesQuotes() {
+        assertThatThrownBy(() -> read("\"7\"", Reaction.REJECT)).hasMessageContaining("quotes");
+        assertThatThrownBy(() -> read("\"2024-10-04T12:34:56Z\"", Reaction.REJECT))
+                .hasMessageContaining("quotes");
+    }
+
+    private static long ofHeader(HeaderConverter converter, String text) {
+        SinkRecord record = SinkRecords.topic("orders").value("");
+        record.headers()
+                .add("time", converter.toConnectHeader("orders", "time", text.getBytes(StandardCharsets.UTF_8)));
+        return new VersionExtractor(Selector.parse("header.time"), Reaction.REJECT).of(record);
     }
 }

@@ -56,4 +56,10 @@ class EventFilterTest {
     private boolean passes(Object value) {
         return filter.convert(new SinkRecord("orders", 0, null, "key", null, value, 0)) instanceof Converted;
     }
+
+    @Test
+    void namesQuotesAroundType() {
+        assertThat(logOf(Stream.of("\"Paid\"")))
+                .contains("'\"Paid\"' at value.type (the text has quotes", "of this record (the text has quotes");
+    }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.testing.SinkRecords;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -78,5 +79,36 @@ class IdTextTest {
             }
         }
         assertThat(IdText.of(HEADER, SelectedValue.of(null, "java.nio.file"))).isEqualTo("java.nio.file");
+    }
+
+    @Test
+    void refusesDecodedBinary() {
+        for (String text : List.of(SinkRecords.longAsText(1), SinkRecords.longAsText(128), "M\uFFFDller")) {
+            SelectedValue decoded = SelectedValue.of(Schema.OPTIONAL_STRING_SCHEMA, text);
+            assertThatThrownBy(() -> IdText.of(Selector.parse("key"), decoded))
+                    .hasMessageContainingAll("key.converter", "LongConverter");
+            assertThatThrownBy(() -> IdText.of(Selector.parse("key.hoisted"), decoded))
+                    .hasMessageContaining("key.converter");
+            assertThatThrownBy(() -> IdText.of(Selector.parse("value"), decoded))
+                    .hasMessageContaining("value.converter");
+            assertThatThrownBy(() -> IdText.of(HEADER, decoded)).hasMessageContaining("header.converter");
+        }
+    }
+
+    @Test
+    void keepsReplacementCharacterOfParsedField() {
+        assertThat(IdText.of(FIELD, SelectedValue.of(null, "\uFFFD"))).isEqualTo("\uFFFD");
+        assertThat(IdText.of(Selector.parse("key.id"), SelectedValue.ofText("\uFFFD")))
+                .isEqualTo("\uFFFD");
+    }
+
+    @Test
+    void writesBytesAsUuidOrHex() {
+        assertThat(IdText.of(HEADER, SelectedValue.of(null, new byte[16])))
+                .isEqualTo("00000000-0000-0000-0000-000000000000");
+        assertThat(IdText.of(FIELD, SelectedValue.of(null, ByteBuffer.wrap(new byte[] {0, -128}))))
+                .isEqualTo("0080");
+        assertThatThrownBy(() -> IdText.ofKind(HEADER, SelectedValue.of(null, new byte[1])))
+                .hasMessageContaining("StringConverter");
     }
 }

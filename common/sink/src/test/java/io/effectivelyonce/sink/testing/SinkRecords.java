@@ -1,5 +1,6 @@
 package io.effectivelyonce.sink.testing;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -124,6 +125,11 @@ public final class SinkRecords {
 
     private static SinkRecords orders(long offset) {
         return topic(PARTITION.topic()).offset(offset);
+    }
+
+    /** What StringConverter reads from a key that LongSerializer has written. */
+    public static String longAsText(long key) {
+        return new String(ByteBuffer.allocate(Long.BYTES).putLong(key).array(), StandardCharsets.UTF_8);
     }
 
     /** The id of the n-th event. */

@@ -1,0 +1,76 @@
+package io.effectivelyonce.sink.filter;
+
+import static io.effectivelyonce.sink.filter.EventFilter.FROM;
+import static io.effectivelyonce.sink.filter.EventFilter.IN;
+
+import io.effectivelyonce.core.config.OptionValues;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Finds mistakes in the options that list types of event: the connector's {@code when.in}, and the inner lists of
+ * statements and deletes, which see only the records that {@code when.in} has let through.
+ */
+public final class TypeLists {
+    private static final Pattern NOT_A_LIST = Pattern.compile("[|;*\"\\[]");
+
+    private TypeLists() {}
+
+    public static List<String> warnings(OptionValues values) {
+        List<String> warnings = new ArrayList<>();
+        if (values.isConfigured(FROM)
+                && !values.isSet(IN)
+                && innerLists(values).allMatch(list -> values.isSet(fromOf(list)))) {
+            warnings.add(FROM + " has no effect without " + IN + ": every record is handled");
+        }
+        values.configured().forEach((key, value) -> {
+            if (key.endsWith(IN) && NOT_A_LIST.matcher(value).find()) {
+                warnings.add(key + " is compared letter by letter, so it has no patterns, and quotes match only quotes;"
+                        + " separate several values with commas");
+            }
+        });
+        innerLists(values)
+                .filter(list -> !filteredTypes(values, list).isEmpty())
+                .forEach(list ->
+                        warnings.add(list + " has no effect for " + String.join(", ", filteredTypes(values, list))
+                                + ", because " + IN + " filters such records first; add these types to " + IN));
+        return warnings;
+    }
+
+    /** Returns whether {@code when.in} filters every record that an inner list chooses. */
+    public static boolean isUnreachable(OptionValues values, String list) {
+        return values.isSet(list) && filteredTypes(values, list).equals(values.getList(list));
+    }
+
+    private static List<String> filteredTypes(OptionValues values, String list) {
+        return values.isSet(IN) && readsSameType(values, list)
+                ? values.getList(list).stream()
+                        .filter(type -> !values.getList(IN).contains(type))
+                        .toList()
+                : List.of();
+    }
+
+    /**
+     * Only the records show whether a list without a selector falls back on {@code when.from}. That is assumed if
+     * {@code when.in} shares a type with an inner list.
+     */
+    private static boolean readsSameType(OptionValues values, String list) {
+        return values.text(fromOf(list)).equals(values.optional(FROM).orElse(EventFilter.DEFAULT_FROM))
+                || (!values.isSet(fromOf(list))
+                        && innerLists(values)
+                                .anyMatch(any -> !Collections.disjoint(values.getList(any), values.getList(IN))));
+    }
+
+    private static Stream<String> innerLists(OptionValues values) {
+        return values.definedKeys().stream()
+                .filter(key -> key.endsWith("." + IN) && values.isSet(key))
+                .sorted();
+    }
+
+    private static String fromOf(String list) {
+        return list.substring(0, list.length() - IN.length()) + FROM;
+    }
+}

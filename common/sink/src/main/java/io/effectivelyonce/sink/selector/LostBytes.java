@@ -1,0 +1,77 @@
+package io.effectivelyonce.sink.selector;
+
+import io.effectivelyonce.sink.RecordException;
+import java.util.regex.Pattern;
+
+/**
+ * Refuses text as an identity if a converter has lost bytes of it, because different keys may then have the same text.
+ *
+ * <p>StringConverter and the default header converter replace all bytes that aren't UTF-8 with the character U+FFFD.
+ * That character is refused only in text that they may have decoded. In a field of JSON or Avro it is what the producer
+ * wrote, so a table that has it in its primary key can be copied.
+ */
+public final class LostBytes {
+    private static final char REPLACEMENT = '\uFFFD';
+
+    /**
+     * Matches the result of {@code toString()} for a ByteBuffer, which is the same for all ids, and for a byte array,
+     * which differs each time.
+     */
+    private static final Pattern OBJECT_NAME =
+            Pattern.compile("java\\.nio\\.\\w*ByteBufferR?\\[pos=.*]|\\[B@\\p{XDigit}{1,8}");
+
+    private LostBytes() {}
+
+    /** Throws a {@link RecordException} if the value is text that has lost bytes, or a binary number read as text. */
+    public static void refuse(Selector from, SelectedValue found) {
+        if (!(found.value() instanceof String text)) {
+            return;
+        }
+        if ((text.startsWith("java.nio.") || text.startsWith("[B@"))
+                && OBJECT_NAME.matcher(text).matches()) {
+            throw new RecordException(from
+                    + " is the name of a Java object, not an id: the producer's StringConverter was given bytes, and they"
+                    + " are lost. Set binary.id.handling.mode=text on the outbox transform, or binary.handling.mode=hex on Debezium's connector, and"
+                    + " publish the events again");
+        }
+        // The numbers below 128 lose no bytes. They are refused too, or the target would keep them under wrong ids.
+        boolean binaryNumber = text.length() <= Long.BYTES && text.startsWith("\0");
+        if (mayBeDecoded(from, found) && (binaryNumber || text.indexOf(REPLACEMENT) >= 0)) {
+            throw notText(from);
+        }
+    }
+
+    /**
+     * Also refuses longer text that begins with a zero byte. MySQL's default collation ignores control characters, so
+     * it takes such binary keys for equal although no byte was lost.
+     */
+    public static void refuseInDatabase(Selector from, SelectedValue found) {
+        refuse(from, found);
+        if (found.value() instanceof String text && text.startsWith("\0") && mayBeDecoded(from, found)) {
+            throw notText(from);
+        }
+    }
+
+    /** A transform such as HoistField puts a decoded key into a field, which keeps the converter's optional schema. */
+    private static boolean mayBeDecoded(Selector from, SelectedValue found) {
+        return switch (from.root()) {
+            case HEADER -> true;
+            case KEY ->
+                !from.isField() || (found.schema() != null && found.schema().isOptional());
+            case VALUE -> !from.isField();
+            default -> false;
+        };
+    }
+
+    private static RecordException notText(Selector from) {
+        String option = from.root().word() + ".converter";
+        String remedy = from.root() == SelectorRoot.HEADER
+                ? "Let the producer write the header as text. If the connector reads only binary headers, set " + option
+                        + "=org.apache.kafka.connect.converters.ByteArrayConverter instead"
+                : "Set " + option + " to the converter for the producer's serializer:"
+                        + " org.apache.kafka.connect.converters.LongConverter for a Long, IntegerConverter for an"
+                        + " Integer, or ByteArrayConverter for other bytes";
+        return new RecordException(from + " was read as text, but its bytes are binary or not UTF-8, so different ids"
+                + " could become one. " + remedy);
+    }
+}
