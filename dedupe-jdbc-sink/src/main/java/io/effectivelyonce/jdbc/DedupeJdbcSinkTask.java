@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc;
 
 import io.effectivelyonce.core.Scheduler;
+import io.effectivelyonce.core.memory.MemoryPool;
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.database.RefreshableConnectionConfig;
 import io.effectivelyonce.jdbc.claims.ClaimsCleanerThread;
@@ -21,17 +22,21 @@ import java.util.function.Supplier;
 /** A task of {@link DedupeJdbcSinkConnector}. Starting it needs no database: it connects when there is something to write. */
 public final class DedupeJdbcSinkTask extends AbstractSinkTask<JdbcEvent> {
 
+    private static final MemoryPool MEMORY = MemoryPool.forPlugin();
+
     private final Scheduler scheduler;
+    private final MemoryPool memory;
     private RefreshableConnectionConfig connection;
 
     public DedupeJdbcSinkTask() {
-        this(Scheduler.system());
+        this(Scheduler.system(), MEMORY);
     }
 
     /** @param scheduler gives the writers their clock, which tests replace so that they need not wait */
-    DedupeJdbcSinkTask(Scheduler scheduler) {
+    DedupeJdbcSinkTask(Scheduler scheduler, MemoryPool memory) {
         super(JdbcSinkOptions.INSTANCE);
         this.scheduler = scheduler;
+        this.memory = memory;
     }
 
     @Override
@@ -51,7 +56,7 @@ public final class DedupeJdbcSinkTask extends AbstractSinkTask<JdbcEvent> {
                 tolerance,
                 name,
                 metrics);
-        return new Parts<>(converter, writer, writer.limits());
+        return new Parts<>(converter, writer, writer.limits().sharing(memory));
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc;
 
 import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.core.TaskThread;
+import io.effectivelyonce.core.memory.MemoryPool;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -39,7 +40,12 @@ public final class SteppedClock implements Scheduler {
 
     /** Creates a task that has this clock. */
     public SinkTask newTask() {
-        return new DedupeJdbcSinkTask(this);
+        return newTask(MemoryPool.forPlugin());
+    }
+
+    /** Creates a task that has this clock and shares this pool. */
+    public SinkTask newTask(MemoryPool memory) {
+        return new DedupeJdbcSinkTask(this, memory);
     }
 
     /** Takes a step if the writer has paused since the last one, and returns the number of steps so far. */

@@ -1,5 +1,6 @@
 package io.effectivelyonce.elasticsearch;
 
+import io.effectivelyonce.core.memory.MemoryPool;
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.elasticsearch.bulk.BulkMetrics;
 import io.effectivelyonce.elasticsearch.bulk.ElasticsearchSinkWriter;
@@ -18,6 +19,8 @@ import java.util.function.Supplier;
 
 /** Converts records to operations, and sends them in bulk requests. */
 public final class VersionedElasticsearchSinkTask extends AbstractSinkTask<BulkOperation> {
+    private static final MemoryPool MEMORY = MemoryPool.forPlugin();
+
     private ConnectionConfig connection;
 
     public VersionedElasticsearchSinkTask() {
@@ -36,7 +39,7 @@ public final class VersionedElasticsearchSinkTask extends AbstractSinkTask<BulkO
         RecordConverter<BulkOperation> converter = new DocumentConverter(config, indices);
         ElasticsearchSinkWriter writer =
                 new ElasticsearchSinkWriter(transport, indices, config, tolerance, new BulkMetrics(metrics));
-        return new Parts<>(converter, writer, config.limits());
+        return new Parts<>(converter, writer, config.limits().sharing(MEMORY));
     }
 
     @Override

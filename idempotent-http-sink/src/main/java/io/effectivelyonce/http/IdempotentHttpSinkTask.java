@@ -1,5 +1,6 @@
 package io.effectivelyonce.http;
 
+import io.effectivelyonce.core.memory.MemoryPool;
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.database.RefreshableConnectionConfig;
 import io.effectivelyonce.http.config.HttpSinkConfig;
@@ -25,20 +26,28 @@ public final class IdempotentHttpSinkTask extends AbstractSinkTask<DeliveryReque
     /** Token servers normally respond much faster. */
     private static final Duration TOKEN_TIMEOUT = Duration.ofSeconds(10);
 
+    private static final MemoryPool MEMORY = MemoryPool.forPlugin();
+
     private final Environment environment;
+    private final MemoryPool memory;
     private Optional<RefreshableConnectionConfig> database = Optional.empty();
     private HttpClientConfig client;
     private AsyncSender tokens;
     private ConfiguredCredentials credentials;
 
     public IdempotentHttpSinkTask() {
-        this(Environment.SYSTEM);
+        this(Environment.SYSTEM, MEMORY);
     }
 
-    /** For a simulation. */
+    /** Creates a task for a simulation. It shares no memory, so that other runs in the JVM don't affect it. */
     public IdempotentHttpSinkTask(Environment environment) {
+        this(environment, MemoryPool.forPlugin());
+    }
+
+    private IdempotentHttpSinkTask(Environment environment, MemoryPool memory) {
         super(HttpSinkOptions.INSTANCE);
         this.environment = environment;
+        this.memory = memory;
     }
 
     @Override
@@ -60,7 +69,7 @@ public final class IdempotentHttpSinkTask extends AbstractSinkTask<DeliveryReque
                 environment.scheduler(),
                 tolerance,
                 new DeliveryMetrics(metrics));
-        return new Parts<>(converter, writer, config.limits());
+        return new Parts<>(converter, writer, config.limits().sharing(memory));
     }
 
     @Override

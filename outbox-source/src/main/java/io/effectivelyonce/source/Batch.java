@@ -1,6 +1,7 @@
 package io.effectivelyonce.source;
 
 import io.effectivelyonce.core.TimedWait;
+import io.effectivelyonce.core.memory.SizeCounter;
 import io.effectivelyonce.source.table.Column;
 import io.effectivelyonce.source.table.ReadRows;
 import io.effectivelyonce.source.table.Row;
@@ -15,6 +16,9 @@ import org.apache.kafka.connect.source.SourceRecord;
 
 /** The rows of one poll, and which of them Kafka has confirmed. Thread-safe, because the producer's thread may confirm. */
 final class Batch {
+    /** The memory of the objects that the task has for each row, such as its digest, its record and its offset. */
+    private static final long ROW_BYTES = 640;
+
     private final String id = UUID.randomUUID().toString();
     private final List<? extends Column> key;
     private final List<Row> rows;
@@ -56,6 +60,16 @@ final class Batch {
 
     long bytes() {
         return rows.stream().mapToLong(Row::bytes).sum();
+    }
+
+    /** Returns the memory that the rows and their records take. */
+    long memory(SizeCounter counter) {
+        counter.reset();
+        for (Row row : rows) {
+            row.key().forEach(part -> counter.add(null, part));
+            counter.add(null, row.values().orElseThrow());
+        }
+        return counter.heap() + ROW_BYTES * size();
     }
 
     void unacknowledged() {

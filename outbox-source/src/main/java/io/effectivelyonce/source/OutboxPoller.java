@@ -1,6 +1,8 @@
 package io.effectivelyonce.source;
 
 import io.effectivelyonce.core.Outage;
+import io.effectivelyonce.core.memory.MemoryPool;
+import io.effectivelyonce.core.memory.SizeCounter;
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseException;
@@ -34,6 +36,8 @@ final class OutboxPoller {
     private final SqlStateHints hints;
     private final Outage outage;
     private final SourceMetrics metrics;
+    private final MemoryPool.Share share;
+    private final SizeCounter counter = new SizeCounter();
     private OutboxSession session;
     private boolean recovered;
     private boolean firstTask;
@@ -43,7 +47,11 @@ final class OutboxPoller {
     private long dueAt = System.nanoTime();
 
     OutboxPoller(
-            SourceConfig config, ConnectionFactory connections, Optional<BatchOffset> committed, TaskMetrics shown) {
+            SourceConfig config,
+            ConnectionFactory connections,
+            Optional<BatchOffset> committed,
+            TaskMetrics shown,
+            MemoryPool memory) {
         this.config = config;
         this.connections = connections;
         this.committed = committed;
@@ -51,6 +59,7 @@ final class OutboxPoller {
                 new SqlStateHints(DatabaseOptions.NAMES, Dialects.of(config).hints());
         this.outage = new Outage("Polling table " + config.table(), config.retry());
         this.metrics = new SourceMetrics(shown, outage);
+        this.share = memory.join();
     }
 
     SourceMetrics metrics() {
@@ -85,11 +94,7 @@ final class OutboxPoller {
             outage.end();
             polledAt = Instant.now();
             failing = Optional.empty();
-            if (poll.batch().size() > 0) {
-                fitting = (long) config.batchBytes()
-                        * poll.batch().size()
-                        / Math.max(1, poll.batch().bytes());
-            }
+            measure(poll.batch());
             metrics.polled(confirmed.size(), poll, Duration.ofNanos(System.nanoTime() - began));
             dueAt = poll.full() ? began : began + config.interval().toNanos();
             poll.first().ifPresent(this::checkSize);
@@ -100,6 +105,17 @@ final class OutboxPoller {
         } catch (RuntimeException e) {
             disconnect();
             throw e;
+        }
+    }
+
+    /** Finds out how many rows like those of this batch fit into the next one, and into the task's share of memory. */
+    private void measure(Batch batch) {
+        long memory = batch.memory(counter);
+        long allowed = share.update(memory);
+        metrics.holds(memory);
+        if (batch.size() > 0) {
+            long byOption = (long) config.batchBytes() * batch.size() / Math.max(1, batch.bytes());
+            fitting = Math.max(1, Math.min(byOption, allowed / (memory / batch.size())));
         }
     }
 
@@ -170,6 +186,7 @@ final class OutboxPoller {
 
     /** Marks what is confirmed if the database is connected, and disconnects. */
     void stop(Batch last) {
+        share.close();
         try {
             if (session != null && last.size() > 0) {
                 session().finish(last);

@@ -3,6 +3,7 @@ package io.effectivelyonce.source;
 import io.effectivelyonce.core.PluginVersion;
 import io.effectivelyonce.core.RepeatedWarning;
 import io.effectivelyonce.core.TaskThread;
+import io.effectivelyonce.core.memory.MemoryPool;
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.database.RefreshableConnectionConfig;
 import io.effectivelyonce.source.config.SourceConfig;
@@ -31,7 +32,10 @@ public final class PollingOutboxSourceTask extends SourceTask {
     private static final Duration STOP_WAIT = Duration.ofSeconds(1);
     private static final Duration LATE = Duration.ofSeconds(30);
 
+    private static final MemoryPool MEMORY = MemoryPool.forPlugin();
+
     private final ProducerSilence silence;
+    private final MemoryPool memory;
     private volatile Batch batch = new Batch(List.of(), List.of(), List.of());
     private volatile Thread pollingThread;
     private volatile boolean transactionEnded;
@@ -43,11 +47,12 @@ public final class PollingOutboxSourceTask extends SourceTask {
     private OutboxPoller poller;
 
     public PollingOutboxSourceTask() {
-        this(InstantSource.system());
+        this(InstantSource.system(), MEMORY);
     }
 
     /** @param clock measures how long the producer has been silent */
-    PollingOutboxSourceTask(InstantSource clock) {
+    PollingOutboxSourceTask(InstantSource clock, MemoryPool memory) {
+        this.memory = memory;
         this.silence = new ProducerSilence(clock);
     }
 
@@ -65,7 +70,7 @@ public final class PollingOutboxSourceTask extends SourceTask {
         connections = new RefreshableConnectionConfig(config.connection());
         metrics = TaskMetrics.of(context);
         cleaner = new OutboxCleaner(config, connections);
-        poller = new OutboxPoller(config, connections, committed, metrics);
+        poller = new OutboxPoller(config, connections, committed, metrics, memory);
         metrics.waiting().add(this::lateSince);
         watcher = new TaskThread(
                 "outbox-source-watcher", () -> watch(config), end -> LOG.debug("The watcher has ended", end));

@@ -25,11 +25,16 @@ final class SourceMetrics {
             "poll-duration-ms",
             "How long the last poll took in the database, including the time to mark the previous batch.");
 
-    static final List<Metric> METRICS = List.of(AGE, PUBLISHED, DURATION, WaitingMetrics.WAITING, WaitingMetrics.SINCE);
+    private static final Metric PENDING_BYTES =
+            Metric.of("pending-bytes", "Memory that the current batch takes, in bytes, as the task counts it.");
+
+    static final List<Metric> METRICS =
+            List.of(AGE, PUBLISHED, DURATION, PENDING_BYTES, WaitingMetrics.WAITING, WaitingMetrics.SINCE);
 
     private final AtomicLong published = new AtomicLong();
     private volatile Optional<Instant> oldest = Optional.empty();
     private volatile double pollMillis;
+    private volatile long pendingBytes;
     private Instant endReached = Instant.now();
     private Instant lookedAt = Instant.EPOCH;
 
@@ -40,7 +45,12 @@ final class SourceMetrics {
                         .orElse(0L));
         metrics.show(PUBLISHED, published::get);
         metrics.show(DURATION, () -> pollMillis);
+        metrics.show(PENDING_BYTES, () -> pendingBytes);
         metrics.waiting().add(outage::since);
+    }
+
+    void holds(long bytes) {
+        pendingBytes = bytes;
     }
 
     synchronized void polled(int marked, OutboxSession.Poll poll, Duration took) {

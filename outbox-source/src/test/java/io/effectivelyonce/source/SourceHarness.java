@@ -2,6 +2,7 @@ package io.effectivelyonce.source;
 
 import static io.effectivelyonce.sink.testing.Waiting.await;
 
+import io.effectivelyonce.core.memory.MemoryPool;
 import io.effectivelyonce.localstack.DatabaseExtension;
 import io.effectivelyonce.outbox.OutboxEventRouter;
 import io.effectivelyonce.sink.testing.FakePluginMetrics;
@@ -38,7 +39,11 @@ final class SourceHarness implements SourceTaskContext, OffsetStorageReader, Aut
     }
 
     SourceHarness(Map<String, String> config, Map<String, ?> offset, InstantSource clock) {
-        this.task = new PollingOutboxSourceTask(clock);
+        this(config, offset, clock, MemoryPool.forPlugin());
+    }
+
+    SourceHarness(Map<String, String> config, Map<String, ?> offset, InstantSource clock, MemoryPool memory) {
+        this.task = new PollingOutboxSourceTask(clock, memory);
         this.config = config;
         this.offset = Map.copyOf(offset);
         task.initialize(this);

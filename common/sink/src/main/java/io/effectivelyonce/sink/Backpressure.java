@@ -36,9 +36,12 @@ final class Backpressure {
     /**
      * Pauses all partitions while the task is full. If held-up records, which the writer cannot write at the moment, fill
      * half of the limits, pauses only the partitions of those records.
+     *
+     * @param limits the limits within the task's share of memory
+     * @param ceiling the limits without regard to other tasks
      */
-    <E> void apply(OffsetTracker<E> tracker, Limits limits, SinkWriter<E> writer) {
-        Limits half = limits.dividedBy(2);
+    <E> void apply(OffsetTracker<E> tracker, Limits limits, Limits ceiling, SinkWriter<E> writer) {
+        Limits half = (writer.needsLaterRecords() ? ceiling : limits).dividedBy(2);
         Set<TopicPartition> heldUp = tracker.isFull(half) ? tracker.filledBy(writer.heldUp(), half) : Set.of();
         tracker.markHeldUp(heldUp);
         if (isFull(tracker, limits, writer)) {

@@ -124,6 +124,11 @@ final class DeadLetterReporter<E> {
         }
     }
 
+    /** Forgets the reports in progress, when the task stops. */
+    void clear() {
+        inProgress.clear();
+    }
+
     private Report<E> repeatAfterPause(Report<E> report) {
         if (report.attempt() == ATTEMPTS) {
             throw failed(report.entry(), null);

@@ -80,7 +80,11 @@ final class OffsetTracker<E> {
             return Optional.empty();
         }
         state.assignment.end();
-        state.pendingRecords.forEach(this::uncount);
+        // The records are unlinked, because one that the writer still has would keep all the others in memory.
+        while (!state.pendingRecords.isEmpty()) {
+            uncount(state.pendingRecords.first());
+            state.pendingRecords.remove(state.pendingRecords.first());
+        }
         return Optional.of(state.assignment);
     }
 
@@ -130,7 +134,7 @@ final class OffsetTracker<E> {
     }
 
     /** Adds a delivered record that waits for its outcome. */
-    PendingRecord<E> add(PartitionAssignment assignment, SinkRecord record, E event, int size) {
+    PendingRecord<E> add(PartitionAssignment assignment, SinkRecord record, E event, long size) {
         skip(assignment, record);
         PendingRecord<E> pending = new PendingRecord<>(assignment, record, event, size);
         PartitionState<E> state = states.get(assignment.partition());
@@ -160,6 +164,17 @@ final class OffsetTracker<E> {
         }
         uncount(entry);
         return true;
+    }
+
+    /** Counts further memory for a pending record. */
+    void addBytes(PendingRecord<E> pending, long more) {
+        pending.bytes += more;
+        bytes += more;
+    }
+
+    /** Returns the memory of all pending records. */
+    long bytes() {
+        return bytes;
     }
 
     private void uncount(PendingRecord<E> pending) {

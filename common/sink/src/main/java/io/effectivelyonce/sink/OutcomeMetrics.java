@@ -34,6 +34,13 @@ public final class OutcomeMetrics {
             "watermark-lag",
             "Largest distance, over the task's partitions, from the watermark to the last delivered offset, in offsets.");
 
+    private static final Metric PENDING_BYTES = Metric.of(
+            "pending-bytes", "Memory that the records without an outcome take, in bytes, as the task counts it.");
+    private static final Metric PENDING_BYTES_LIMIT = Metric.of(
+            "pending-bytes-limit",
+            "The value of pending-bytes at which the task pauses its partitions. It falls when more tasks of the"
+                    + " plugin run on the worker.");
+
     /** The metrics of every sink. */
     public static final List<Metric> METRICS = List.of(
             RECORDS,
@@ -41,6 +48,8 @@ public final class OutcomeMetrics {
             OLDEST_PENDING,
             RECORD_AGE,
             WATERMARK_LAG,
+            PENDING_BYTES,
+            PENDING_BYTES_LIMIT,
             WaitingMetrics.WAITING,
             WaitingMetrics.SINCE);
 
@@ -50,6 +59,8 @@ public final class OutcomeMetrics {
     private volatile OptionalLong oldestSince = OptionalLong.empty();
     private volatile OptionalLong oldestTimestamp = OptionalLong.empty();
     private volatile long lag;
+    private volatile long bytes;
+    private volatile long bytesLimit;
 
     public OutcomeMetrics() {
         for (Outcome outcome : Outcome.values()) {
@@ -65,6 +76,8 @@ public final class OutcomeMetrics {
         shown.show(OLDEST_PENDING, this::oldestPendingMillis);
         shown.show(RECORD_AGE, this::recordAgeMillis);
         shown.show(WATERMARK_LAG, () -> lag);
+        shown.show(PENDING_BYTES, () -> bytes);
+        shown.show(PENDING_BYTES_LIMIT, () -> bytesLimit);
     }
 
     private long recordAgeMillis() {
@@ -97,6 +110,11 @@ public final class OutcomeMetrics {
         oldestSince = since;
         lag = offsets;
         metrics.ifPresent(TaskMetrics::showWaiting);
+    }
+
+    void memory(long pending, long limit) {
+        bytes = pending;
+        bytesLimit = limit;
     }
 
     void close() {

@@ -13,7 +13,7 @@ public final class PendingRecord<E> {
     private final long offset;
     private final SinkRecord record;
     private final E event;
-    private final int bytes;
+
     private final long since = System.nanoTime();
 
     /**
@@ -25,7 +25,10 @@ public final class PendingRecord<E> {
     PendingRecord<E> before;
     PendingRecord<E> after;
 
-    PendingRecord(PartitionAssignment assignment, SinkRecord record, E event, int bytes) {
+    /** The counted memory, which the task thread raises when it rejects the record. */
+    long bytes;
+
+    PendingRecord(PartitionAssignment assignment, SinkRecord record, E event, long bytes) {
         this.assignment = assignment;
         this.offset = record.originalKafkaOffset();
         this.record = record;
@@ -43,7 +46,10 @@ public final class PendingRecord<E> {
         return offset;
     }
 
-    /** Returns the record as the task got it, for the dead letter queue and for messages. */
+    /**
+     * Returns the record, for the dead letter queue and for messages. Its value may be missing unless the converter
+     * {@linkplain RecordConverter.Converted#needsValue() has asked for it}.
+     */
     public SinkRecord record() {
         return record;
     }
@@ -54,7 +60,7 @@ public final class PendingRecord<E> {
     }
 
     /** Returns approximately how much memory the record takes, for {@link Limits}. */
-    public int bytes() {
+    public long bytes() {
         return bytes;
     }
 

@@ -1,7 +1,5 @@
 package io.effectivelyonce.sink;
 
-import java.util.function.Consumer;
-
 /**
  * A linked list of pending records in the order of delivery. Each record links to the adjacent ones itself. So removing one, which happens
  * for every record, is quick and allocates nothing.
@@ -45,11 +43,5 @@ final class PendingRecordList<E> {
     /** Returns the oldest record, or null if the list is empty. */
     PendingRecord<E> first() {
         return first;
-    }
-
-    void forEach(Consumer<PendingRecord<E>> action) {
-        for (PendingRecord<E> pending = first; pending != null; pending = pending.after) {
-            action.accept(pending);
-        }
     }
 }

@@ -23,9 +23,14 @@ public interface RecordConverter<E> {
     /**
      * An event for the writer.
      *
-     * @param bytes the approximate memory that the event takes
+     * @param bytes the memory that the event and the writer need in addition to the record, which the task counts
+     * @param needsValue whether the event or the writer refers to the record's value; if not, the task frees the value
      */
-    public record Converted<E>(E event, int bytes) implements Conversion<E> {}
+    public record Converted<E>(E event, long bytes, boolean needsValue) implements Conversion<E> {
+        public Converted(E event, long bytes) {
+            this(event, bytes, true);
+        }
+    }
 
     /** The configuration excludes the record: it is counted and skipped. */
     public record Filtered<E>() implements Conversion<E> {}

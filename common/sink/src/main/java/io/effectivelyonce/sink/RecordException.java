@@ -87,6 +87,11 @@ public final class RecordException extends ConnectException {
         return new RecordException(reaction, getMessage() + detail, reason, "");
     }
 
+    /** Returns the number of characters in the message and the detail. */
+    int length() {
+        return getMessage().length() + detail.length();
+    }
+
     /** Returns the code by which the error is counted. */
     public String reason() {
         return reason;

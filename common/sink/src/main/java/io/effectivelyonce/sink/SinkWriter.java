@@ -44,6 +44,14 @@ public interface SinkWriter<E> {
         return List.of();
     }
 
+    /**
+     * Returns whether held-up records will soon be rejected unless a later record of their own partition arrives. The
+     * task then reads as far as it would if it were alone on the worker, so that other tasks never cause a rejection.
+     */
+    default boolean needsLaterRecords() {
+        return false;
+    }
+
     /** Returns the offset store of the server, if it has one; every call returns the same store. */
     default Optional<OffsetStore<E>> offsetStore() {
         return Optional.empty();

@@ -1,6 +1,7 @@
 package io.effectivelyonce.sink;
 
 import io.effectivelyonce.core.RedactedException;
+import io.effectivelyonce.core.memory.MemoryPool;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -46,6 +47,8 @@ public final class StartedSinkTask<E> {
     private final RecordConverter<E> converter;
     private final SinkWriter<E> writer;
     private final Limits limits;
+    private final MemoryPool.Share share;
+    private final RecordMemory memory = new RecordMemory();
     private final OutcomeMetrics outcomes;
     private final DeadLetterReporter<E> deadLetters;
     private final Backpressure backpressure;
@@ -69,6 +72,12 @@ public final class StartedSinkTask<E> {
         this.deadLetters = new DeadLetterReporter<>(tolerance, writer.scheduler());
         this.backpressure = new Backpressure(context);
         this.committable = new CommittableOffsets<>(context, writer, tracker);
+        this.share = limits.pool().join();
+    }
+
+    /** Tells the task the average size that its latest records had in Kafka, before the converters and transforms. */
+    public void setAverageFetched(long bytes) {
+        memory.setAverageFetched(bytes);
     }
 
     /** This method must be called when the task gets partitions. */
@@ -151,7 +160,11 @@ public final class StartedSinkTask<E> {
 
     /** Ends the writer. */
     public void stop() {
+        share.close();
         writer.close(limits.close());
+        // A worker keeps a failed task until somebody restarts it, so the task must not keep records.
+        writer.takeResults();
+        deadLetters.clear();
         outcomes.close();
     }
 
@@ -180,16 +193,17 @@ public final class StartedSinkTask<E> {
         try {
             RecordConverter.Conversion<E> conversion = converter.convert(record);
             if (conversion instanceof RecordConverter.Converted<E> read) {
-                entries.add(tracker.add(assignment, record, read.event(), read.bytes()));
+                RecordMemory.Kept kept = memory.keep(record, read);
+                entries.add(tracker.add(assignment, kept.record(), read.event(), kept.bytes()));
             } else {
                 tracker.skip(assignment, record);
                 outcomes.add(Outcome.FILTERED);
                 trace(record, Outcome.FILTERED);
             }
         } catch (RecordException error) {
-            reject(tracker.add(assignment, record, null, 0), error);
+            reject(tracker.add(assignment, record, null, memory.of(record)), error);
         } catch (StackOverflowError | OutOfMemoryError e) {
-            reject(tracker.add(assignment, record, null, 0), MemoryErrorClassifier.exception(e));
+            reject(tracker.add(assignment, record, null, memory.of(record)), MemoryErrorClassifier.exception(e));
         } catch (RuntimeException e) {
             tracker.add(assignment, record, null, 0);
             stopAt(new ConnectException(
@@ -272,6 +286,7 @@ public final class StartedSinkTask<E> {
     }
 
     private void reject(PendingRecord<E> entry, RecordException error) {
+        tracker.addBytes(entry, RecordMemory.ofReport(error));
         try {
             deadLetters.report(entry, error);
         } catch (ConnectException e) {
@@ -325,8 +340,16 @@ public final class StartedSinkTask<E> {
      * Waits briefly while the task is full, and then pauses or resumes its partitions, including new ones, which Connect assigns unpaused.
      */
     private void waitForRoom() {
-        processResultsWhile(() -> Backpressure.isFull(tracker, limits, writer) && failure.isEmpty(), limits.put());
-        backpressure.apply(tracker, limits, writer);
+        processResultsWhile(
+                () -> Backpressure.isFull(tracker, updateShare(), writer) && failure.isEmpty(), limits.put());
+        backpressure.apply(tracker, updateShare(), limits, writer);
+    }
+
+    /** Tells the pool and the metrics what the task holds, and returns the limits within the task's current share. */
+    private Limits updateShare() {
+        Limits current = limits.withBytesAtMost(share.update(tracker.bytes()));
+        outcomes.memory(tracker.bytes(), current.bytes());
+        return current;
     }
 
     /** Waits until the next {@link #put} has results to process. Returns false if there are none in time. */

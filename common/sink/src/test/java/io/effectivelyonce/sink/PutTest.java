@@ -151,8 +151,8 @@ class PutTest {
 
     @Test
     void theLimitAlsoAppliesToBytes() {
-        TaskScenario scenario = TaskScenario.tolerant(new Limits(1000, 2L * OK.length(), Duration.ZERO, Duration.ZERO));
-        scenario.cluster.append(P0, OK, OK);
+        TaskScenario scenario = TaskScenario.tolerant(new Limits(1000, 60_000, Duration.ZERO, Duration.ZERO));
+        scenario.cluster.append(P0, "x".repeat(10_000), "x".repeat(10_000));
         scenario.worker.assign(P0);
         scenario.worker.poll(1);
         assertThat(scenario.worker.paused()).isEmpty();
@@ -323,9 +323,8 @@ class PutTest {
         assertThatThrownBy(() -> scenario.worker.poll())
                 .isInstanceOf(ConnectException.class)
                 .hasMessageContaining("topic orders, partition 0, offset 1")
-                .hasMessageContaining("IllegalStateException at [")
-                .hasMessageNotContaining("a bug in the converter")
-                .hasNoCause();
+                .hasMessageContaining("IllegalStateException")
+                .hasMessageNotContaining("a bug in the converter");
 
         assertThat(scenario.writer.accepted()).extracting(PendingRecord::offset).containsExactly(0L);
         scenario.applies(P0, 0);

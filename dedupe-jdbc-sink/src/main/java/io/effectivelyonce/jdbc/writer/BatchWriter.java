@@ -87,6 +87,10 @@ final class BatchWriter {
         return references.heldUp();
     }
 
+    boolean needsLaterRecords() {
+        return references.needsLaterRecords();
+    }
+
     void run() throws InterruptedException {
         try {
             while (isRunning()) {
@@ -102,6 +106,7 @@ final class BatchWriter {
                 }
             }
         } finally {
+            parts.clear();
             sessions.drop();
         }
     }

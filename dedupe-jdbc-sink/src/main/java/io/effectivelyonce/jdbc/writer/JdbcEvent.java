@@ -21,6 +21,27 @@ import java.util.Optional;
 public record JdbcEvent(
         Optional<EventId> id, Optional<Instant> time, List<StatementRun> runs, Optional<RowChange> row) {
 
+    private static final int EVENT_BYTES = 240;
+    private static final int RUN_BYTES = 160;
+    private static final long ARGUMENT_BYTES = 48;
+    private static final long COLUMN_BYTES = 96;
+
+    /** Returns the memory of the event's own objects. The values in those objects belong to the record. */
+    long memory() {
+        long bytes = EVENT_BYTES;
+        for (StatementRun run : runs) {
+            bytes += RUN_BYTES
+                    + ARGUMENT_BYTES
+                            * (run.arguments().size() + run.sortKey().parts().size());
+        }
+        return row.isEmpty()
+                ? bytes
+                : bytes
+                        + RUN_BYTES
+                        + COLUMN_BYTES
+                                * (row.get().key().size() + row.get().others().size());
+    }
+
     /** Returns the UTC day on which the event happened. */
     public Optional<LocalDate> day() {
         return time.map(at -> LocalDate.ofInstant(at, ZoneOffset.UTC));

@@ -72,7 +72,8 @@ public final class JdbcRecordConverter implements RecordConverter<JdbcEvent> {
                 runs.add(new StatementRun(statement, arguments, statement.sortKey(record, item)));
             }
         }
-        return new Converted<>(new JdbcEvent(id, time(record, id), runs, row), RecordSizeEstimator.of(record, runs));
+        JdbcEvent event = new JdbcEvent(id, time(record, id), runs, row);
+        return new Converted<>(event, event.memory());
     }
 
     private List<StatementConfig> matching(SinkRecord record) {

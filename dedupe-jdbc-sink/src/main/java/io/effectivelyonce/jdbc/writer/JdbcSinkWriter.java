@@ -35,7 +35,7 @@ import java.util.function.Supplier;
  * their order.
  */
 public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
-    /** A task may hold 64 MB of records. This limit is lower, to leave room for the poll that exceeds it. */
+    /** A task pauses its partitions when its records take this much memory, even if its share is larger. */
     private static final long BYTES_HELD = 56L << 20;
 
     private final JdbcSinkConfig config;
@@ -136,6 +136,11 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
         return writers.stream()
                 .flatMap(writer -> writer.batches().heldUp().stream())
                 .toList();
+    }
+
+    @Override
+    public boolean needsLaterRecords() {
+        return writers.stream().anyMatch(writer -> writer.batches().needsLaterRecords());
     }
 
     @Override

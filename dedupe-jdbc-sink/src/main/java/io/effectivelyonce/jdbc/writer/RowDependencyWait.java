@@ -67,6 +67,7 @@ final class RowDependencyWait {
 
     private volatile List<PendingRecord<JdbcEvent>> heldUp = List.of();
     private volatile long since;
+    private volatile boolean needsLaterRecords;
     private Instant nextRetry = Instant.EPOCH;
     private Instant lastOutage = Instant.EPOCH;
     private Instant anyProgress = Instant.EPOCH;
@@ -111,11 +112,29 @@ final class RowDependencyWait {
 
     /** Makes the current waiting records visible to other threads. The writer calls this method after each batch and each retry. */
     void publish() {
+        records.endBatch();
         heldUp = Stream.concat(records.all().stream(), readAhead.held()).toList();
         since = Stream.concat(records.oldest().stream(), readAhead.waitingSince())
                 .mapToLong(Instant::toEpochMilli)
                 .min()
                 .orElse(0);
+        needsLaterRecords = heldUp.stream().anyMatch(WaitingRecords::waitsAlone) && (needsLaterRecords || isWaitLong());
+    }
+
+    /** Returns whether the oldest waiting record has used up a tenth of either of its two timeouts. */
+    private boolean isWaitLong() {
+        Instant begin = later(Instant.ofEpochMilli(since), lastOutage);
+        Instant now = clock.instant();
+        return now.isAfter(later(anyProgress, begin).plus(longWait))
+                || now.isAfter(begin.plus(longWait.multipliedBy(LONGEST_WAIT)));
+    }
+
+    /**
+     * Returns whether records have waited long for a change that may follow in their own partition. Any thread may call
+     * this method.
+     */
+    boolean needsLaterRecords() {
+        return needsLaterRecords;
     }
 
     void written(List<PendingRecord<JdbcEvent>> part) {

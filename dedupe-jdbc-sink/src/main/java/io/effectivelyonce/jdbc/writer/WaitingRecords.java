@@ -52,6 +52,11 @@ final class WaitingRecords {
         }
     }
 
+    /** Forgets the batch, whose written records no longer count against the limits of the task. */
+    void endBatch() {
+        batch = List.of();
+    }
+
     private void passOnValues() {
         batch.stream()
                 .filter(WaitingRecords::waitsAlone)

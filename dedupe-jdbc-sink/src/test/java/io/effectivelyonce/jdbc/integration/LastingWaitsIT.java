@@ -3,10 +3,12 @@ package io.effectivelyonce.jdbc.integration;
 import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.core.memory.MemoryPool;
 import io.effectivelyonce.jdbc.SteppedClock;
 import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.testing.FakeCluster;
+import io.effectivelyonce.sink.testing.FakeSinkTaskContext;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.time.Duration;
@@ -154,6 +156,37 @@ class LastingWaitsIT {
             assertThat(task.deadLetters()).hasSizeGreaterThanOrEqualTo(40);
         }
         assertThat(postgres.count("orders")).isEqualTo(2);
+    }
+
+    /** Alone on a worker the task would hold all 30 children, so a small share must not get them rejected. */
+    @Test
+    void readsOnToParentBeyondShare() {
+        postgres.run("ALTER TABLE orders ADD parent int REFERENCES orders");
+        IntStream.range(100, 130).forEach(id -> cluster.append(orders.put(id, "code", "c" + id, "parent", 3)));
+        cluster.append(orders.put(3, "code", "parent", "parent", 1));
+
+        assertFinishesWithoutMemory(
+                copy(WAIT).without("session.replication.role").without("batch.size"));
+        assertThat(postgres.count("orders WHERE parent = 3")).isEqualTo(30);
+    }
+
+    @Test
+    void finishesCopyInExhaustedPool() {
+        postgres.run("INSERT INTO orders SELECT n, n FROM generate_series(100, 139) AS n");
+        IntStream.range(100, 140).forEach(id -> cluster.append(order(id + 100, Integer.toString(id))));
+        IntStream.range(100, 140).forEach(id -> cluster.append(orders.delete(id)));
+
+        assertFinishesWithoutMemory(copy(WAIT));
+        assertThat(postgres.count("orders WHERE id >= 200")).isEqualTo(40);
+    }
+
+    private void assertFinishesWithoutMemory(JdbcSinkProperties sink) {
+        cluster.commit(orders.partition(), 0);
+        try (SinkTaskHarness task = SinkTaskHarness.start(
+                () -> clock.newTask(new MemoryPool(1)), new FakeSinkTaskContext(sink.config(), cluster))) {
+            readToTheEnd(task.assign(orders.partition()));
+            assertThat(task.deadLetters()).isEmpty();
+        }
     }
 
     private void readToTheEnd(SinkTaskHarness task) {

@@ -197,13 +197,4 @@ class JdbcRecordConverterTest {
                         .bytes())
                 .isGreaterThan(1_000 * (100 + 100));
     }
-
-    @Test
-    void largerRecordsHaveALargerEstimatedSize() {
-        RecordConverter.Converted<JdbcEvent> small = (RecordConverter.Converted<JdbcEvent>)
-                read(SinkRecords.event(0, SinkRecords.id(1), "Paid", Map.of("no", "x")));
-        RecordConverter.Converted<JdbcEvent> large = (RecordConverter.Converted<JdbcEvent>)
-                read(SinkRecords.event(0, SinkRecords.id(1), "Paid", Map.of("no", "x".repeat(1_000))));
-        assertThat(large.bytes()).isGreaterThan(small.bytes() + 1_900);
-    }
 }

@@ -227,10 +227,7 @@ public final class ElasticsearchSinkConfig {
         return values.getTimeLimit(BatchOptions.UNAVAILABLE_INDEX_TIMEOUT);
     }
 
-    /**
-     * Enough for all requests in flight and half of the next one, times two because the values of the records are kept as well. If the limit
-     * allowed for the whole next request, a task with the defaults could exceed 64 MB, because the last poll before the pause comes on top.
-     */
+    /** Returns limits that grow with the size and the number of the requests in flight. */
     public Limits limits() {
         long bytes = (2L * bulksInFlight() + 1) * values.getInt(BatchOptions.BULK_BYTES);
         long fullRequests = (long) values.getInt(BatchOptions.BATCH_SIZE) * bulksInFlight();

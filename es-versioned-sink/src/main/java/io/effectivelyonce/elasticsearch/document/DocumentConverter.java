@@ -1,5 +1,6 @@
 package io.effectivelyonce.elasticsearch.document;
 
+import io.effectivelyonce.core.memory.SizeCounter;
 import io.effectivelyonce.elasticsearch.config.DocumentOptions;
 import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkConfig;
 import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkConfig.NullValues;
@@ -26,8 +27,8 @@ import org.slf4j.LoggerFactory;
  * server refuse the whole bulk request.
  */
 public final class DocumentConverter implements RecordConverter<BulkOperation> {
-    /** The memory for a record in addition to its document: the record itself, its headers, and its entries in the offset tracker and the queue. */
-    private static final int OVERHEAD = 768;
+    /** The memory of an operation without its document, including its key and its entries in the queue. */
+    private static final int OVERHEAD = 400;
 
     /** With the version that the server gives a created document, each later record for its id is a duplicate. */
     private static final long VERSION_OF_CREATED = 1;
@@ -95,8 +96,11 @@ public final class DocumentConverter implements RecordConverter<BulkOperation> {
 
             warnIfEnvelope(record);
         }
-        // the record's value is kept in memory as well, for the dead letter queue
-        return new Converted<>(operation, 2 * operation.bytes() + OVERHEAD);
+        // The document counts twice, because a request in flight has a copy of it.
+        return new Converted<>(
+                operation,
+                2 * SizeCounter.ofArray(operation.bytes()) + OVERHEAD,
+                operation.struct().isPresent());
     }
 
     private void warnIfEnvelope(SinkRecord record) {

@@ -26,7 +26,7 @@ import org.apache.kafka.common.config.ConfigException;
 
 /** The parsed and validated configuration of a connector. */
 public final class HttpSinkConfig {
-    /** Enough for the largest requests in flight and those that wait for them, within the 64 MB that a task may use. */
+    /** A task needs memory only for the requests in flight and for those that wait for them. */
     private static final long BUFFERED_BYTES = 16L * 1024 * 1024;
 
     private final Map<String, String> props;

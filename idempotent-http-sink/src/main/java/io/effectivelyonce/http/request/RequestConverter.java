@@ -1,5 +1,6 @@
 package io.effectivelyonce.http.request;
 
+import io.effectivelyonce.core.memory.SizeCounter;
 import io.effectivelyonce.http.config.DeliveryOptions;
 import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.http.config.RequestConfig;
@@ -11,6 +12,7 @@ import io.effectivelyonce.sink.RecordConverter;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.RecordException.Reaction;
 import java.nio.ByteBuffer;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -26,8 +28,8 @@ public final class RequestConverter implements RecordConverter<DeliveryRequest> 
     private static final String DELETE = "DELETE";
     private static final byte[] NO_BODY = new byte[0];
 
-    /** The approximate memory of a request in addition to its body: address, headers and ids. */
-    private static final int OVERHEAD = 1_024;
+    /** The memory of the objects that a request and its delivery need, without their text. */
+    private static final int OVERHEAD = 640;
 
     private final RequestConfig config;
     private final ValueWriter values;
@@ -75,7 +77,24 @@ public final class RequestConverter implements RecordConverter<DeliveryRequest> 
                 key,
                 recordKey(record),
                 render(DeliveryOptions.RECONCILE_URL, () -> outcomeQuery(record)));
-        return new Converted<>(request, content.length + OVERHEAD);
+        return new Converted<>(request, memoryOf(request), false);
+    }
+
+    /** An address counts twice, because a URI keeps both its text and its parts. */
+    private static long memoryOf(DeliveryRequest request) {
+        long bytes = OVERHEAD
+                + SizeCounter.ofArray(request.body().length)
+                + 2L * request.uri().toString().length()
+                + SizeCounter.ofString(request.eventId());
+        for (Map.Entry<String, String> header : request.headers()) {
+            bytes += SizeCounter.ofString(header.getValue());
+        }
+        return bytes
+                + request.outcomeQuery()
+                        .map(query -> OVERHEAD / 2
+                                + 2L * query.uri().toString().length()
+                                + SizeCounter.ofString(query.text()))
+                        .orElse(0L);
     }
 
     private void logFirstTombstone(SinkRecord record) {

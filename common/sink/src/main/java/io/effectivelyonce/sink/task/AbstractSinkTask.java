@@ -36,6 +36,7 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
     private final Set<TopicPartition> opened = new HashSet<>();
     private StartedSinkTask<E> started;
     private ReadMonitor monitor;
+    private FetchedRecordSize fetchedSize;
 
     protected AbstractSinkTask(SinkOptions options) {
         this.options = options;
@@ -67,6 +68,7 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
         ErrorTolerance tolerance = ErrorTolerance.of(props, context);
         outcomes.showIn(metrics);
         LostRecordDetector lost = new LostRecordDetector(context, new ConsumerLead(props), metrics);
+        fetchedSize = new FetchedRecordSize(props);
         Parts<E> parts = startParts(props, tolerance, metrics);
         RecordConverter<E> converter = EventFilter.around(props, parts.converter());
         if (readsDeadLetters) {
@@ -102,6 +104,9 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
     public final void put(Collection<SinkRecord> records) {
         openForgotten();
         refreshIfRefused(() -> options.normalize(context.configs()));
+        if (!records.isEmpty()) {
+            started.setAverageFetched(fetchedSize.average());
+        }
         try {
             started.put(records);
         } finally {

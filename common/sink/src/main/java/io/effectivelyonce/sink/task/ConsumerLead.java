@@ -26,7 +26,11 @@ final class ConsumerLead implements Function<TopicPartition, OptionalLong> {
 
     /** An instance must be created on the task's thread, because the name of that thread contains the task's number. */
     ConsumerLead(Map<String, String> props) {
-        this.clientId = props.getOrDefault(
+        this.clientId = clientId(props);
+    }
+
+    static String clientId(Map<String, String> props) {
+        return props.getOrDefault(
                 "consumer.override.client.id",
                 Thread.currentThread().getName().replaceFirst(THREAD, "connector-consumer-"));
     }
@@ -60,7 +64,7 @@ final class ConsumerLead implements Function<TopicPartition, OptionalLong> {
                 .findFirst();
     }
 
-    private static boolean has(ObjectName name, String key, String value) {
+    static boolean has(ObjectName name, String key, String value) {
         return value.equals(name.getKeyProperty(key)) || ObjectName.quote(value).equals(name.getKeyProperty(key));
     }
 }

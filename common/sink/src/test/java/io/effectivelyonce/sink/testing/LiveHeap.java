@@ -3,6 +3,7 @@ package io.effectivelyonce.sink.testing;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryType;
+import java.util.stream.LongStream;
 
 /** Measures the memory that the reachable objects of this JVM take. */
 public final class LiveHeap {
@@ -20,6 +21,11 @@ public final class LiveHeap {
                 .filter(pool -> pool.getType() == MemoryType.HEAP && pool.getCollectionUsage() != null)
                 .mapToLong(pool -> pool.getCollectionUsage().getUsed())
                 .sum();
+    }
+
+    /** Returns the same without the dead objects that the serial collector removes only in every fourth collection. */
+    public static long exactBytes() {
+        return LongStream.generate(LiveHeap::bytes).limit(4).min().orElseThrow();
     }
 
     private static long fullCollections() {

@@ -14,7 +14,10 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.internals.Plugin;
+import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.connect.data.SchemaAndValue;
+import org.apache.kafka.connect.header.ConnectHeaders;
 import org.apache.kafka.connect.runtime.errors.ErrorHandlingMetrics;
 import org.apache.kafka.connect.runtime.errors.ErrorReporter;
 import org.apache.kafka.connect.runtime.errors.ProcessingContext;
@@ -26,6 +29,7 @@ import org.apache.kafka.connect.sink.ErrantRecordReporter;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.sink.SinkTask;
 import org.apache.kafka.connect.storage.ClusterConfigState;
+import org.apache.kafka.connect.storage.Converter;
 import org.apache.kafka.connect.storage.StringConverter;
 import org.apache.kafka.connect.util.ConnectorTaskId;
 
@@ -70,6 +74,34 @@ public final class SinkTaskRuntime {
             super(partition.topic(), partition.partition(), offset, null, null);
             this.transformed = transformed;
         }
+
+        /** Creates a record with contents, for {@link SinkTaskRuntime#convert}. */
+        public FetchedRecord(TopicPartition partition, long offset, byte[] key, byte[] value) {
+            super(partition.topic(), partition.partition(), offset, key, value);
+            this.transformed = null;
+        }
+    }
+
+    /** Returns the record that a worker makes of this one, with StringConverter for the key and the headers. */
+    public static SinkRecord convert(FetchedRecord fetched, Converter values) {
+        String topic = fetched.topic();
+        SchemaAndValue key = CONVERTER.toConnectData(topic, fetched.key());
+        SchemaAndValue value = values.toConnectData(topic, fetched.value());
+        ConnectHeaders headers = new ConnectHeaders();
+        fetched.headers().forEach(header -> headers.add(header.key(), CONVERTER.toConnectData(topic, header.value())));
+        return new InternalSinkRecord(
+                new ProcessingContext<>(fetched),
+                new SinkRecord(
+                        topic,
+                        fetched.partition(),
+                        key.schema(),
+                        key.value(),
+                        value.schema(),
+                        value.value(),
+                        fetched.offset(),
+                        System.currentTimeMillis(),
+                        TimestampType.CREATE_TIME,
+                        headers));
     }
 
     private final WorkerSinkTask worker;

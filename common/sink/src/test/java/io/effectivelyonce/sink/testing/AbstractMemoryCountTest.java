@@ -1,0 +1,50 @@
+package io.effectivelyonce.sink.testing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.apache.kafka.connect.storage.Converter;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Compares the memory that a sink's task counts with the measured heap. */
+public abstract class AbstractMemoryCountTest {
+
+    /** Starts a task whose records get no outcome. */
+    protected abstract SinkTaskHarness startBlockedTask() throws Exception;
+
+    /** Returns Kafka's JsonConverter, on which this module doesn't depend. */
+    protected abstract Converter kafkasConverter();
+
+    /** Waits until the task has got as far with its records as it can. */
+    protected void awaitBlocked(SinkTaskHarness task) {
+        task.awaitWaiting();
+    }
+
+    /** Lets the task stop without waiting for its server. */
+    protected void unblock() throws Exception {}
+
+    @ParameterizedTest
+    @EnumSource
+    protected void countsRetainedHeap(RecordShape shape) throws Exception {
+        SinkTaskHarness task = startBlockedTask();
+        long counted;
+        long whileBlocked;
+        try (task) {
+            task.assign(SinkRecords.PARTITION).task().put(shape.records(kafkasConverter()));
+            awaitBlocked(task);
+            counted = task.metric("pending-bytes").longValue();
+            whileBlocked = LiveHeap.exactBytes();
+            unblock();
+        }
+        // A worker keeps a task that has failed, so the memory must become free although the task is still reachable.
+        Waiting.await().untilAsserted(() -> {
+            double ratio = (double) (whileBlocked - LiveHeap.exactBytes()) / counted;
+            System.out.printf(
+                    "%s, %s: the heap is %.2f times the %,d counted bytes%n",
+                    getClass().getSimpleName(), shape, ratio, counted);
+            assertThat(ratio)
+                    .as("heap that %s frees, for each counted byte", task.task())
+                    .isBetween(0.4, 1.5);
+        });
+    }
+}
