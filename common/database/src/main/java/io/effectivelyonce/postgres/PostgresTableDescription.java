@@ -60,9 +60,14 @@ public final class PostgresTableDescription {
             Identity identity,
             boolean generated,
             boolean deterministic) {
+        /** Returns the SQL of the column's own default, or else of its domain's; empty if there is neither. */
+        public String effectiveDefault() {
+            return defaultValue.isEmpty() ? domainDefault : defaultValue;
+        }
+
         /** Returns whether an INSERT fails unless it gives this column a value. */
         public boolean isRequired() {
-            return (notNull || domainNotNull) && defaultValue.isEmpty() && domainDefault.isEmpty();
+            return (notNull || domainNotNull) && effectiveDefault().isEmpty();
         }
     }
 
@@ -97,7 +102,7 @@ public final class PostgresTableDescription {
                                    WHERE refclassid = 'pg_class'::regclass AND classid = refclassid AND deptype = 'i'
                                        AND refobjid = own.attrelid AND refobjsubid = own.attnum LIMIT 1), 'nextval()') END
                     AS default_value,
-                coalesce(t.typdefault, '') AS domain_default,
+                coalesce(pg_get_expr(t.typdefaultbin, 0), t.typdefault, '') AS domain_default,
                 CASE own.attidentity WHEN 'a' THEN 'ALWAYS' WHEN 'd' THEN 'BY_DEFAULT' ELSE 'NONE' END AS identity,
                 own.attgenerated <> '' AS generated,
                 coalesce(collisdeterministic, true) AS deterministic

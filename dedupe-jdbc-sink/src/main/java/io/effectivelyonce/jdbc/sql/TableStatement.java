@@ -2,7 +2,10 @@ package io.effectivelyonce.jdbc.sql;
 
 import io.effectivelyonce.sql.Expression;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,6 +65,36 @@ public record TableStatement(
 
     public boolean upserts() {
         return insert.isPresent() && !assignments.isEmpty();
+    }
+
+    /**
+     * Returns the values of an INSERT by column, in the statement's order.
+     *
+     * @param tableColumns the table's columns in their order, which an INSERT without a list of columns fills
+     */
+    public Map<String, Expression> inserted(Collection<String> tableColumns) {
+        Map<String, Expression> values = new LinkedHashMap<>();
+        insert.ifPresent(row -> {
+            List<String> columns = row.columns().isEmpty() ? List.copyOf(tableColumns) : row.columns();
+            for (int i = 0; i < Math.min(columns.size(), row.values().size()); i++) {
+                values.put(columns.get(i), row.values().get(i));
+            }
+        });
+        return values;
+    }
+
+    /**
+     * Returns whether the statement may read the column, alone or as part of a whole row. {@code SET a = EXCLUDED.a}
+     * doesn't count, because it only stores the value.
+     */
+    public boolean reads(String column) {
+        List<Expression> read = expressions();
+        assignments.forEach((assigned, value) -> {
+            if (value.isExcluded(assigned)) {
+                read.remove(value);
+            }
+        });
+        return read.stream().anyMatch(each -> !Collections.disjoint(each.names(), List.of(column, alias, "excluded")));
     }
 
     /** Returns the inserted values, the assigned values and the WHERE condition, which are all the expressions that the server evaluates. */

@@ -41,7 +41,9 @@ public final class RowPreview {
         TableDefinition table = definition(change);
         Effect effect = planned(action, table, change);
         access.connection().setAutoCommit(false);
-        String way = config.transactionPerEvent().explain(access.batchRestriction(change.table()));
+        WrittenColumns columns = new WrittenColumns(config);
+        columns.add(change);
+        String way = access.explain(access.batchRestriction(change.table(), columns));
         access.connection().setAutoCommit(true);
         return withNote(
                 effect,

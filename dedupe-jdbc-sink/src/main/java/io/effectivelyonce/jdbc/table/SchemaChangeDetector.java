@@ -3,35 +3,27 @@ package io.effectivelyonce.jdbc.table;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.row.RowChange;
-import io.effectivelyonce.jdbc.sharing.BatchRestriction;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Detects altered tables by a digest of each definition, so that no batch commits whose statements were built from an outdated definition.
  */
 final class SchemaChangeDetector {
-    private static final Logger LOG = LoggerFactory.getLogger(SchemaChangeDetector.class);
 
     private final TableModeContext access;
     private final TableDefinitions definitions;
     private final Map<TableName, String> digests = new HashMap<>();
-    private final Map<TableName, Optional<BatchRestriction>> sharedStates = new HashMap<>();
+    private final TableRestrictions restrictions;
 
-    SchemaChangeDetector(TableModeContext access, TableDefinitions definitions) {
+    SchemaChangeDetector(TableModeContext access, TableDefinitions definitions, TableRestrictions restrictions) {
         this.access = access;
         this.definitions = definitions;
-    }
-
-    Optional<BatchRestriction> batchRestriction(TableName table) {
-        return sharedStates.getOrDefault(table, Optional.empty());
+        this.restrictions = restrictions;
     }
 
     boolean areKnown(List<RowChange> changes) {
@@ -45,13 +37,7 @@ final class SchemaChangeDetector {
         for (Map.Entry<TableName, String> table : current.entrySet()) {
             if (!table.getValue().equals(digests.get(table.getKey()))) {
                 definitions.hasChangedSinceRead(table.getKey());
-                Optional<BatchRestriction> shared = access.batchRestriction(table.getKey());
-                if (!shared.equals(sharedStates.put(table.getKey(), shared))) {
-                    LOG.info(
-                            "Table {}: {}",
-                            table.getKey(),
-                            access.config().transactionPerEvent().explain(shared));
-                }
+                restrictions.forget(table.getKey());
                 digests.put(table.getKey(), table.getValue());
             }
         }

@@ -33,7 +33,8 @@ public interface TableCatalog {
      * Returns the features of the table, such as triggers, that could make a batch end differently than one transaction per event. Must be
      * called between transactions; the caller rolls back.
      */
-    List<BatchRestriction> batchRestriction(TableName table, TableConfig config) throws SQLException;
+    List<BatchRestriction> batchRestriction(TableName table, TableConfig config, WrittenColumns columns)
+            throws SQLException;
 
     /** Returns the ALTER TABLE that makes the column compare texts exactly, including their case, or empty if it does so already. */
     Optional<String> exactComparisonSql(TableDefinition table, String column) throws SQLException;

@@ -14,8 +14,7 @@ import java.util.Set;
  * @param columns the columns by name
  * @param required the columns for which a new row needs a value
  * @param keys the columns of each unique key that can identify a row
- * @param orderIrrelevant whether the order in which different rows are written has no effect: the table has no trigger, rule or row
- *     security, no foreign key to itself, no default, check or domain that could read other rows, and no second unique key
+ * @param countsRows whether no trigger, rule or row security can change the number of rows that a write reports
  * @param hasForeignKeys whether the table has foreign keys or is referenced by one
  * @param numbered the columns whose default depends on the order in which rows are inserted, such as those with a sequence
  * @param view whether the table is a view, whose unique keys aren't in the catalog
@@ -29,7 +28,7 @@ public record TableDefinition(
         Map<String, ColumnShape> columns,
         List<String> required,
         List<Set<String>> keys,
-        boolean orderIrrelevant,
+        boolean countsRows,
         boolean hasForeignKeys,
         List<String> numbered,
         boolean view,
@@ -84,7 +83,7 @@ public record TableDefinition(
                 columns,
                 required,
                 more,
-                orderIrrelevant,
+                countsRows,
                 hasForeignKeys,
                 numbered,
                 view,

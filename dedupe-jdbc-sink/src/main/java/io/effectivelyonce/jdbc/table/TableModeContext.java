@@ -55,8 +55,17 @@ public record TableModeContext(
     }
 
     /** Returns the reason why writes to the table can't share a transaction or a statement, if any. Must be called between transactions. */
-    Optional<BatchRestriction> batchRestriction(TableName table) throws SQLException {
+    Optional<BatchRestriction> batchRestriction(TableName table, WrittenColumns written) throws SQLException {
         return config.transactionPerEvent()
-                .forStatements(readAndRollBack(() -> catalog.batchRestriction(table, config)));
+                .forStatements(readAndRollBack(() -> catalog.batchRestriction(table, config, written)));
+    }
+
+    /** Returns a sentence for the log and the preview that says how a table is written, and why. */
+    String explain(Optional<BatchRestriction> restriction) {
+        return restriction
+                .filter(BatchRestriction::sharesTransaction)
+                .map(found -> "Events share a transaction, but the table is written row by row, because "
+                        + found.reason() + ".")
+                .orElseGet(() -> config.transactionPerEvent().explain(restriction));
     }
 }

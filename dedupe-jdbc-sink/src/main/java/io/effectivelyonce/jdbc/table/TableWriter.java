@@ -37,6 +37,7 @@ public final class TableWriter {
     private final RowStore store;
     private final Optional<DeletedRowsTable> deletedRows;
 
+    private final TableRestrictions restrictions;
     private final SchemaChangeDetector versions;
 
     private final Map<String, Integer> exclusiveFor = new HashMap<>();
@@ -49,7 +50,8 @@ public final class TableWriter {
         this.store = access.rows();
         this.deletedRows = access.deletedRows();
 
-        this.versions = new SchemaChangeDetector(access, definitions);
+        this.restrictions = new TableRestrictions(access, definitions);
+        this.versions = new SchemaChangeDetector(access, definitions, restrictions);
     }
 
     /** Checks or creates the guard table, if one is needed; see {@link OwnTable#prepare}. Must be called before the first transaction. */
@@ -62,7 +64,7 @@ public final class TableWriter {
 
     /** Returns whether the tables have all the columns that the changes need, according to the cached definitions. */
     public boolean isPrepared(List<RowChange> changes) {
-        return definitions.isPrepared(changes) && versions.areKnown(changes);
+        return definitions.isPrepared(changes) && versions.areKnown(changes) && restrictions.areKnown(changes);
     }
 
     /**
@@ -76,6 +78,7 @@ public final class TableWriter {
             store.forgetTables();
             definitions.prepare(changes);
             versions.read(changes);
+            restrictions.read(changes);
         } catch (SQLException e) {
             throw SqlStateClassifier.ofStatement(access.kind(), "checking that the tables fit", e);
         }
@@ -83,7 +86,7 @@ public final class TableWriter {
 
     /** Returns the reason that {@link #prepare} has found, if any, why the change can't be batched with other changes. */
     public Optional<BatchRestriction> batchRestriction(RowChange change) {
-        return versions.batchRestriction(change.table());
+        return restrictions.of(change.table());
     }
 
     public TableDefinitions definitions() {
@@ -152,6 +155,10 @@ public final class TableWriter {
             return outcomes;
         } catch (DatabaseException error) {
             conflicts++;
+            if (conflicts >= CONFLICTS_BEFORE_PAUSE) {
+                // A new trigger that skips rows looks like another session's change, so the tables are read again.
+                changes.forEach(change -> restrictions.forget(change.table()));
+            }
             throw conflicts <= CONFLICTS_BEFORE_PAUSE ? error : DatabaseException.lastingConflict(error.getMessage());
         }
     }

@@ -37,6 +37,20 @@ public final class RandomCases {
             new Key("double", "decimal"),
             new Key("datetime", "time"));
 
+    private static final List<String> TIMES = List.of(
+            "now()",
+            "CURRENT_TIMESTAMP",
+            "pg_catalog.transaction_timestamp()",
+            "now() at time zone 'utc'",
+            "timezone('utc'::text, now())");
+
+    private static final String FORM_COLUMNS =
+            "given: ALTER TABLE stock ADD at timestamptz, ADD changes int DEFAULT 0, ADD number bigint";
+
+    /** Times and the gaps between numbers differ from run to run. */
+    private static final String FORM_ROWS =
+            "read: SELECT to_jsonb(stock) - 'at' - 'number', at IS NULL, rank() OVER (ORDER BY number) FROM stock ORDER BY k";
+
     private static final Case NOBODY = new Case(List.of("unwatched"));
 
     private final Random random = new Random(Events.SEED);
@@ -67,6 +81,7 @@ public final class RandomCases {
         random.addBacklogs();
         if (postgres) {
             random.addCommonTriggers();
+            random.addForms();
         }
         return random.cases.stream();
     }
@@ -121,6 +136,24 @@ public final class RandomCases {
         }
     }
 
+    /** Each harmless form, and each near miss of one, in table mode and with statements. */
+    private void addForms() {
+        Supplier<String> times = inTurn(TIMES);
+        for (Case form : Case.in("/forms-postgres.txt").toList()) {
+            for (List<Way> mode : List.of(Way.TABLE_MODE, Way.STATEMENTS)) {
+                List<Way> ways = mode.stream()
+                        .filter(way -> way.name().matches(form.value("ways").orElse(".*")))
+                        .toList();
+                if (!ways.isEmpty()) {
+                    String time = times.get();
+                    List<String> lines = new ArrayList<>(List.of("form: " + form, FORM_COLUMNS, FORM_ROWS));
+                    form.lines().stream().skip(1).forEach(line -> lines.add(line.replace("$time", time)));
+                    add(keys.get(), ways.get(random.nextInt(ways.size())), new Case(lines));
+                }
+            }
+        }
+    }
+
     private void addBacklogs() {
         Supplier<Events.Keys> spreads = inTurn(List.of(Events.Keys.NEW, Events.Keys.RESPELT));
         add(keys.get(), Way.VERSIONS, watchersOrNobody.get(), backlog(spreads.get()));
@@ -167,7 +200,9 @@ public final class RandomCases {
         }
         lines.addAll(way.lines(key.type(), key.field(), postgres));
         Stream.of(parts).forEach(part -> part.lines().stream().skip(1).forEach(lines::add));
-        lines.add("read: SELECT * FROM stock ORDER BY k");
+        if (!lines.contains(FORM_ROWS)) {
+            lines.add("read: SELECT * FROM stock ORDER BY k");
+        }
         // With a trigger each event commits separately, so a batch need not be large enough for a COPY.
         if (lines.stream().anyMatch(line -> line.matches("(?i)given: .*create (constraint )?trigger .*"))) {
             lines.add("batch: " + Comparison.SMALL_BATCH);

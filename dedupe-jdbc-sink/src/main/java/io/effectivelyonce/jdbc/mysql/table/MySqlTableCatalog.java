@@ -11,6 +11,7 @@ import io.effectivelyonce.jdbc.sharing.BatchRestriction;
 import io.effectivelyonce.jdbc.table.TableCatalog;
 import io.effectivelyonce.jdbc.table.TableDefinition;
 import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
+import io.effectivelyonce.jdbc.table.WrittenColumns;
 import io.effectivelyonce.mysql.MySqlCatalog;
 import io.effectivelyonce.mysql.MySqlDatabase;
 import io.effectivelyonce.mysql.MySqlGrants;
@@ -142,7 +143,8 @@ final class MySqlTableCatalog implements TableCatalog {
     }
 
     @Override
-    public List<BatchRestriction> batchRestriction(TableName table, TableConfig config) throws SQLException {
+    public List<BatchRestriction> batchRestriction(TableName table, TableConfig config, WrittenColumns columns)
+            throws SQLException {
         List<TableCatalogEntry> found = TableCatalogEntry.read(connection, table, new MySqlGrants(connection)).stream()
                 .toList();
         hiddenTriggers.warn(connection, found);

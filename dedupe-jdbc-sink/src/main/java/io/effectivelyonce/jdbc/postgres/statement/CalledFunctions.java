@@ -39,7 +39,7 @@ final class CalledFunctions {
                     + "timestamptz,timezone,to_char,to_date,to_json,to_jsonb,to_number,to_timestamp,to_tsquery,to_tsvector,unaccent";
 
     /** These functions give the same value to all executions in a transaction, whether the executions are combined or not. */
-    private static final List<String> SAME_IN_TRANSACTION =
+    static final List<String> SAME_IN_TRANSACTION =
             List.of("now", "transaction_timestamp", "age", "txid_current", "pg_current_xact_id");
 
     /** This pattern and the next match SQL in the form in which the server prints it. */
@@ -62,13 +62,15 @@ final class CalledFunctions {
 
     /**
      * Selects the reasons why a statement's calls are not known to be harmless. A statement can use a user-defined operator or cast without
-     * naming its function, so all such operators and casts count.
+     * naming its function, so all such operators and casts count. {@link ReachedTables} has checked the domains of the
+     * table's own columns.
      */
     private static final String OBSTACLE = """
             SELECT 'it calls function ' || proname FROM pg_proc p
             WHERE proname = ANY (?::text[]::name[]) AND NOT %s AND NOT (p.oid < 16384 AND proname = ANY (?::text[]))
             UNION ALL
             SELECT 'it may use domain ' || typname FROM pg_type WHERE typname = ANY (?::text[]::name[]) AND typtype = 'd'
+                AND oid::text <> ALL (?::text[])
             UNION ALL
             SELECT 'an operator or cast may call function ' || proname FROM pg_proc p
             WHERE ? AND NOT %s AND oid IN (SELECT oprcode::oid FROM pg_operator WHERE oid >= 16384
@@ -91,8 +93,8 @@ final class CalledFunctions {
             addCalls(NEXTVAL.matcher(sql).replaceAll(""), functions);
         }
         table.checks().forEach(check -> addCalls(check.definition(), functions));
-        refuseUnlisted(connection, statement, functions, SAME_IN_TRANSACTION);
-        if (!Collections.disjoint(functions, RISING)) {
+        refuseUnlisted(connection, statement, table, functions, SAME_IN_TRANSACTION);
+        if (!Collections.disjoint(functions, RISING) || table.reached().triggerReadsClock()) {
             sources.add(CLOCK);
         }
         return sources;
@@ -118,13 +120,18 @@ final class CalledFunctions {
      *
      * @param known further built-in functions that the statement may call
      */
-    static void refuseUnknown(Connection connection, TableStatement statement, Set<String> columns, List<String> known)
+    static void refuseUnknown(Connection connection, TableStatement statement, TargetTable table, List<String> known)
             throws SQLException, NotCombinableException {
-        refuseUnlisted(connection, statement, mayCall(statement, columns), known);
+        refuseUnlisted(
+                connection, statement, table, mayCall(statement, table.columns().keySet()), known);
     }
 
     private static void refuseUnlisted(
-            Connection connection, TableStatement statement, Set<String> functions, List<String> known)
+            Connection connection,
+            TableStatement statement,
+            TargetTable table,
+            Set<String> functions,
+            List<String> known)
             throws SQLException, NotCombinableException {
         NotCombinableException.refuseIf(
                 statement.expressions().stream().anyMatch(Expression::hasRelativeTime),
@@ -135,6 +142,7 @@ final class CalledFunctions {
                 Catalog.array(connection, functions),
                 Catalog.array(connection, known),
                 Catalog.array(connection, collect(statement, Expression::names)),
+                Catalog.array(connection, table.reached().types()),
                 statement.expressions().stream()
                         .anyMatch(
                                 each -> !each.isEmpty() && each.bareParameter().isEmpty()));

@@ -23,7 +23,8 @@ public record CatalogVersion(Map<String, String> digests, List<String> functions
     /**
      * Computes the digests without locking the tables, which pg_partition_tree would do. A foreign key of another table appears as a
      * trigger, and if that key cascades, the other table is included. The array parameters are wrapped in subqueries, so that the server
-     * keeps one plan.
+     * keeps one plan. Domains, functions and the role's exemption from row security can change without a lock on the
+     * table, but a change that a write has seen is committed, and so the later comparison sees it too.
      */
     private static final String DIGESTS = """
             SELECT name, (SELECT concat(count(*), ' ', sum(hashtextextended(concat(id, ' ', written), 0))) FROM (
@@ -35,6 +36,12 @@ public record CatalogVersion(Map<String, String> digests, List<String> functions
                     UNION ALL SELECT xmin FROM pg_index WHERE indrelid = id
                     UNION ALL SELECT xmin FROM pg_trigger WHERE tgrelid = id
                     UNION ALL SELECT (SELECT xmin FROM pg_proc WHERE oid = tgfoid) FROM pg_trigger WHERE tgrelid = id AND NOT tgisinternal
+                    UNION ALL (WITH RECURSIVE types (type) AS (
+                            SELECT atttypid FROM pg_attribute WHERE attrelid = id AND atttypid >= 16384
+                                AND (id = named OR (SELECT NOT relispartition FROM pg_class WHERE oid = id))
+                            UNION SELECT (SELECT coalesce(nullif(typbasetype, 0), nullif(typelem, 0)) FROM pg_type WHERE oid = type) FROM types)
+                        SELECT unnest(ARRAY(SELECT xmin FROM pg_type WHERE oid = type
+                                            UNION ALL SELECT xmin FROM pg_constraint WHERE contypid = type)) FROM types)
                     UNION ALL SELECT xmin FROM pg_publication_rel WHERE prrelid = id)) AS written
                 FROM unnest(ARRAY(WITH RECURSIVE family (member) AS (
                         SELECT named::oid UNION SELECT further FROM family, unnest(ARRAY(
@@ -44,8 +51,11 @@ public record CatalogVersion(Map<String, String> digests, List<String> functions
                 UNION ALL SELECT oid, xmin FROM pg_publication
                 UNION ALL SELECT objid, xmin FROM pg_depend WHERE classid = to_regclass('pg_catalog.pg_publication_namespace')
                 UNION ALL (SELECT 0, '0'::xid %s LIMIT 1)
+                UNION ALL SELECT 1, '0'::xid WHERE row_security_active(named)
+                UNION ALL SELECT oid, xmin %s
                 UNION ALL SELECT oid, xmin FROM pg_proc WHERE proname = ANY ((SELECT ?::text[])::name[])) AS entries)
-            FROM unnest((SELECT ?::text[])) AS name, to_regclass(name) AS named""".formatted(SharedTransactionProof.CASCADES, RowOrder.SLOTS_OF_ALL_TABLES);
+            FROM unnest((SELECT ?::text[])) AS name, to_regclass(name) AS named""".formatted(
+            ReachedTables.CASCADES, RowOrder.SLOTS_OF_ALL_TABLES, TimestampTrigger.FROM_FUNCTIONS_WITH_SAME_NAME);
 
     /** SQL has no conditional COMMIT, so this query makes a cast fail for an altered table, and the server then skips the COMMIT. */
     private static final String CHECK_AND_COMMIT =

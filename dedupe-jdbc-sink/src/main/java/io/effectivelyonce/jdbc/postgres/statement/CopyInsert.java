@@ -17,17 +17,22 @@ import org.postgresql.copy.CopyManager;
 /**
  * Inserts many rows with one COPY. That costs the server about half as much as an INSERT from arrays, but needs one more round trip.
  *
- * <p>Each value is read by the input function of its column's type, like a bound parameter. COPY and parameters differ only for an interval
- * column that is declared with fields, where COPY reads a bare number in the unit of the smallest field, so such tables get no COPY.
+ * <p>Each value is read by the input function of its column's type, like a bound parameter. COPY is not used in
+ * the two cases in which it differs from an INSERT. In an interval column that is declared with fields, it reads a bare
+ * number in the unit of the smallest field. And it doesn't check the null in an omitted column against its domain.
  */
 public final class CopyInsert {
     /** Fewer rows than this aren't worth the additional round trip. */
     public static final int FEW = 50;
 
-    private static final String NO_RESTRICTED_INTERVAL = """
-            SELECT NOT EXISTS (SELECT FROM pg_attribute
-                               WHERE attrelid = to_regclass(?) AND atttypid = ANY ('{interval,_interval}'::regtype[])
-                                   AND atttypmod <> -1)""";
+    private static final String SAME_AS_INSERT = """
+            WITH RECURSIVE columns AS (SELECT * FROM pg_attribute WHERE attrelid = to_regclass(?) AND attnum > 0),
+            types (type, modifier) AS (
+                SELECT atttypid, atttypmod FROM columns
+                UNION SELECT typbasetype, typtypmod FROM types JOIN pg_type ON oid = type)
+            SELECT NOT EXISTS (SELECT FROM types WHERE type = ANY ('{interval,_interval}'::regtype[]) AND modifier <> -1)
+                AND NOT EXISTS (SELECT FROM columns JOIN pg_type ON oid = atttypid
+                                WHERE typtype = 'd' AND attname <> ALL (?::text[]) AND NOT atthasdef AND typdefaultbin IS NULL)""";
 
     private static final int CHUNK = 1 << 16;
 
@@ -42,7 +47,7 @@ public final class CopyInsert {
     }
 
     /**
-     * Creates a COPY that keeps the order of the rows, or returns empty if the table has an interval column with fields.
+     * Creates a COPY that keeps the order of the rows, or returns empty if it could differ from an INSERT.
      *
      * @param table the SQL name of a table for which the caller has proved that one COPY has the same result as single inserts
      */
@@ -54,7 +59,7 @@ public final class CopyInsert {
     static Optional<CopyInsert> of(
             Connection connection, String table, List<String> columns, Optional<InsertKeyOrder> order)
             throws SQLException {
-        if (!Catalog.isTrue(connection, NO_RESTRICTED_INTERVAL, table)) {
+        if (!Catalog.isTrue(connection, SAME_AS_INSERT, table, Catalog.array(connection, columns))) {
             return Optional.empty();
         }
         String names = SqlFragments.listed(columns.size(), i -> POSTGRES.quoted(columns.get(i)));

@@ -65,6 +65,10 @@ final class IncrementAggregator {
         refuseIf(
                 footprint.inserts() ? !statement.condition().isEmpty() : readsChanged(statement.condition()),
                 "its WHERE may depend on earlier executions");
+        refuseIf(
+                footprint.inserts()
+                        && !footprint.table().reached().timedByTrigger().isEmpty(),
+                "a sum would insert a new row without updating it, and a trigger would notice that");
         for (String column : statement.assignments().keySet()) {
             Optional<TableStatement.Increment> increment = statement.increment(column);
             if (increment.isPresent()) {
@@ -150,6 +154,7 @@ final class IncrementAggregator {
         } else {
             constants.add(operand.get());
         }
+        refuseIf(column.type().builtInName().isEmpty(), "the type of " + name + " may have to check each value");
         refuseIf(scale < 0, "sums in " + name + " would be rounded");
     }
 

@@ -101,7 +101,8 @@ public final class PostgresStatements implements Statements {
                     || (!version.functions().isEmpty()
                             && Catalog.isTrue(
                                     connection, NAMES_ROUTINE, Catalog.array(connection, version.functions())));
-            Optional<String> obstacle = SharedTransactionProof.obstacle(connection, config.statements());
+            Optional<String> obstacle = SharedTransactionProof.obstacle(
+                    connection, byPosition.stream().map(StatementExecutor::plan).toList());
             doing = "preparing the loop of statements";
             prepareLoop(obstacle.isPresent());
             this.shared = config.transactionPerEvent().forStatements(needs(obstacle, config));

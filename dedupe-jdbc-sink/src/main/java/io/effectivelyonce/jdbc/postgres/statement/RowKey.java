@@ -30,7 +30,9 @@ record RowKey(List<Part> parts) {
         refuseIf(footprint.table().decoded(), "logical decoding may read each change of " + statement.table());
         refuseIf(footprint.changesKey(), "it may change a unique key");
         refuseIf(
-                CalledFunctions.vary(statement) || readsDefaults(footprint),
+                CalledFunctions.vary(statement)
+                        || footprint.table().reached().triggerReadsClock()
+                        || readsDefaults(footprint),
                 "it uses values that differ with each execution");
         if (footprint.inserts()) {
             refuseIf(
@@ -84,7 +86,7 @@ record RowKey(List<Part> parts) {
 
     private static Part part(StatementFootprint footprint, String name, int parameter) {
         PostgresTableDescription.Column column = footprint.table().columns().get(name);
-        CanonicalKeyFormat form = CanonicalKeyFormat.of(column.type().builtInName());
+        CanonicalKeyFormat form = CanonicalKeyFormat.of(column.type().name());
         boolean known = column.deterministic()
                 && form
                         == CanonicalKeyFormat.of(

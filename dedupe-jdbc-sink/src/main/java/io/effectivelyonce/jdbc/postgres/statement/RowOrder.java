@@ -13,40 +13,9 @@ public final class RowOrder {
             + " (SELECT ARRAY(WITH RECURSIVE below (member) AS (SELECT c.oid UNION SELECT inhrelid FROM pg_inherits"
             + " JOIN below ON inhparent = member) SELECT member FROM below) AS family OFFSET 0) AS p";
 
-    /**
-     * Gives the reason why the order of rows may have an effect, as a sentence without its subject. It is null if the table and its
-     * partitions are ordinary tables without enabled triggers, rules and row security. They must have no foreign key to each other, which
-     * would be checked at the end of each statement. No default, check or domain may use a user-defined function or operator, which could
-     * read other rows; the functions of some common extensions are known not to.
-     */
-    public static final String OBSTACLE = """
-            CASE WHEN EXISTS (SELECT FROM pg_class m WHERE m.oid = ANY (family) AND m.relkind NOT IN ('r', 'p'))
-                    THEN 'is a view or a foreign table'
-                WHEN EXISTS (SELECT FROM pg_class m WHERE m.oid = ANY (family) AND (m.relrowsecurity OR m.relhasrules))
-                    THEN 'has a rule or row security'
-                WHEN EXISTS (SELECT FROM pg_trigger WHERE tgrelid = ANY (family) AND NOT tgisinternal AND tgenabled <> 'D')
-                    THEN 'has a trigger'
-                WHEN EXISTS (SELECT FROM pg_constraint WHERE conrelid = ANY (family) AND confrelid = ANY (family))
-                    THEN 'has a foreign key to itself'
-                WHEN EXISTS (SELECT FROM pg_attribute JOIN pg_type t ON t.oid = atttypid
-                             WHERE attrelid = c.oid AND attnum > 0 AND NOT attisdropped
-                                   AND typtype NOT IN ('b', 'e', 'r', 'm'))
-                    THEN 'has a column of a domain or composite type'
-                WHEN    EXISTS (SELECT FROM pg_depend d
-                                WHERE refclassid IN ('pg_proc'::regclass, 'pg_operator'::regclass)
-                                      AND NOT EXISTS (SELECT FROM pg_depend e JOIN pg_extension x ON x.oid = e.refobjid
-                                                      WHERE e.classid = d.refclassid AND e.objid = d.refobjid
-                                                            AND e.deptype = 'e' AND extname = ANY (
-                                                                '{uuid-ossp,pgcrypto,citext,hstore,ltree}'))
-                                      AND (classid = 'pg_constraint'::regclass
-                                           AND objid IN (SELECT oid FROM pg_constraint WHERE conrelid = ANY (family))
-                                           OR classid = 'pg_attrdef'::regclass
-                                           AND objid IN (SELECT oid FROM pg_attrdef WHERE adrelid = ANY (family))))
-                    THEN 'has a default or check that calls a user-defined function' END
-            """;
-
-    /** This condition is true if there is no {@link #OBSTACLE}. */
-    public static final String IRRELEVANT = OBSTACLE + " IS NULL";
+    /** This condition is true if the table has no exclusion constraint, and no unique key that is deferrable. */
+    public static final String IMMEDIATE_KEYS =
+            "NOT EXISTS (SELECT FROM pg_index WHERE indrelid = ANY (family) AND (indisexclusion OR NOT indimmediate))";
 
     /** This condition is true if the table has at most one unique key. With a second key, changes of different rows may conflict. */
     public static final String ONE_KEY = """

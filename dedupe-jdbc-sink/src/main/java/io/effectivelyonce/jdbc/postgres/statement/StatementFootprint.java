@@ -11,7 +11,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,16 +33,20 @@ record StatementFootprint(
     static final Set<String> SYSTEM_COLUMNS = Set.of("ctid", "xmin", "xmax", "cmin", "cmax");
 
     /** Determines the footprint from the catalog, and throws if the statement could read or change anything else. */
-    static StatementFootprint of(Connection connection, TableStatement statement, List<PostgresType> types)
+    static StatementFootprint of(
+            Connection connection, TableStatement statement, TargetTable table, List<PostgresType> types)
             throws SQLException, NotCombinableException {
-        TargetTable table = new TargetTableReader(connection, statement.table()).read();
-        Map<String, Expression> inserted =
-                statement.insert().map(insert -> byColumn(insert, table)).orElse(Map.of());
+        Optional<String> obstacle = table.reached().obstacleToCombining();
+        refuseIf(obstacle.isPresent(), obstacle.orElse(""));
+        refuseIf(
+                table.reached().timedByTrigger().stream().anyMatch(statement::reads),
+                "it reads a column in which a trigger stores the time");
+        Map<String, Expression> inserted = statement.inserted(table.columns().keySet());
         Set<String> names = CalledFunctions.collect(statement, Expression::names);
         List<String> defaults = table.columns().values().stream()
                 .filter(column ->
                         names.contains("default") || !(inserted.isEmpty() || inserted.containsKey(column.name())))
-                .map(PostgresTableDescription.Column::defaultValue)
+                .map(PostgresTableDescription.Column::effectiveDefault)
                 .toList();
         StatementFootprint footprint = new StatementFootprint(
                 statement, table, types, inserted, CalledFunctions.check(connection, statement, table, defaults));
@@ -58,21 +61,9 @@ record StatementFootprint(
                 table.foreignKeys().stream().anyMatch(key -> key.parent() == table.root()),
                 statement.table() + " has a foreign key to itself");
         refuseIf(
-                table.referenced()
-                        && (statement.deletes()
-                                || table.hasKeyIn(statement.assignments().keySet())),
+                table.referenced() && (statement.deletes() || table.reached().changesReferencedKey()),
                 "it may remove or change a key of " + statement.table() + ", to which a foreign key refers");
         return footprint;
-    }
-
-    private static Map<String, Expression> byColumn(TableStatement.Insert insert, TargetTable table) {
-        List<String> columns =
-                insert.columns().isEmpty() ? List.copyOf(table.columns().keySet()) : insert.columns();
-        Map<String, Expression> values = new LinkedHashMap<>();
-        for (int i = 0; i < Math.min(columns.size(), insert.values().size()); i++) {
-            values.put(columns.get(i), insert.values().get(i));
-        }
-        return values;
     }
 
     boolean inserts() {
@@ -93,10 +84,15 @@ record StatementFootprint(
 
     /** Returns whether the statement may change a unique key of an existing row. */
     boolean changesKey() {
+        return table.hasKeyIn(changed());
+    }
+
+    /** Returns the assigned columns, except those of the conflicting key that are assigned their own value. */
+    Set<String> changed() {
         Set<String> changed = new HashSet<>(statement.assignments().keySet());
         changed.removeIf(column -> conflictKey().contains(column)
                 && statement.assignments().get(column).isExcluded(column));
-        return table.hasKeyIn(changed);
+        return changed;
     }
 
     /** Returns the columns in which an INSERT can conflict with an existing row, or an empty list if those columns aren't known. */

@@ -11,6 +11,7 @@ import io.effectivelyonce.sql.Expression;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +26,7 @@ final class StatementPlan {
     private final Connection connection;
     private final StatementConfig config;
     private final List<String> limits = new ArrayList<>();
+    private final Optional<TargetTable> target;
     private final Optional<StatementFootprint> footprint;
     private Optional<RowKey> independentKey = Optional.empty();
     private Optional<RowKey> conflictKey = Optional.empty();
@@ -47,12 +49,17 @@ final class StatementPlan {
     StatementPlan(Connection connection, StatementConfig config, List<String> types) throws SQLException {
         this.connection = connection;
         this.config = config;
-        this.footprint = attempt(
-                "Its executions can't be combined",
-                () -> StatementFootprint.of(
-                        connection,
-                        TableStatement.of(config.sql()),
-                        types.stream().map(PostgresType::named).toList()));
+        String limit = "Its executions can't be combined";
+        this.target = attempt(limit, () -> new TargetTableReader(connection, TableStatement.of(config.sql())).read());
+        this.footprint = target.isEmpty()
+                ? Optional.empty()
+                : attempt(
+                        limit,
+                        () -> StatementFootprint.of(
+                                connection,
+                                TableStatement.of(config.sql()),
+                                target.get(),
+                                types.stream().map(PostgresType::named).toList()));
         if (footprint.isPresent()) {
             plan(footprint.get(), new StatementText(footprint.get().statement(), types));
         }
@@ -102,7 +109,11 @@ final class StatementPlan {
     private UnnestInsert planArrays(StatementFootprint known, StatementText text)
             throws SQLException, NotCombinableException {
         if (known.statement().upserts()) {
-            refuseIf(known.changesKey(), "it may change a unique key");
+            // An upsert that changes a key has no independent rows, so its arrays keep the order of the events.
+            refuseIf(
+                    known.changesKey() && !known.table().immediateKeys(),
+                    "it may change a unique key, and the table has a deferrable key or an exclusion constraint");
+            refuseIf(!Collections.disjoint(known.changed(), known.conflictKey()), "it may change a unique key");
             conflictKey = Optional.of(RowKey.ofInserted(known, known.conflictKey()));
         }
         return UnnestInsert.of(connection, text);
@@ -124,7 +135,8 @@ final class StatementPlan {
                         known.statement().table(),
                         List.copyOf(known.inserted().keySet()),
                         maySort() ? InsertKeyOrder.of(known) : Optional.empty())
-                .orElseThrow(() -> new NotCombinableException("a column is an interval with fields"));
+                .orElseThrow(() -> new NotCombinableException(
+                        "a column is an interval with fields, or has a domain and gets no value"));
     }
 
     boolean hasOnConflict() {
@@ -137,6 +149,15 @@ final class StatementPlan {
     /** Returns whether rows may be sorted by their key. An order that the user has configured is kept. */
     boolean maySort() {
         return !config.sorts() && footprint.filter(known -> !known.showsOrder()).isPresent();
+    }
+
+    StatementConfig config() {
+        return config;
+    }
+
+    /** Returns the statement's table, or empty if the statement is no plain INSERT, UPDATE or DELETE. */
+    Optional<TargetTable> target() {
+        return target;
     }
 
     Optional<StatementFootprint> footprint() {

@@ -6,15 +6,16 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Describes the table that a statement writes. It exists only for a table in which the order of different rows has no effect ({@link
- * RowOrder#OBSTACLE}).
+ * Describes the table that a statement writes.
  *
+ * @param reached what the statement can run in this table and in others
  * @param root the OID of the table, or for a partition the OID of its top-level table
  * @param columns the columns by name, in the table's order
  * @param keys the columns of each unique index, the primary key first
  * @param plainKeys whether rows conflict only if they have equal values in the columns of a key. That is false if a unique index has an
  *     expression, a predicate, a generated column or a special comparison, or covers a single partition, or if there is an exclusion
  *     constraint.
+ * @param immediateKeys see {@link RowOrder#IMMEDIATE_KEYS}
  * @param referenced whether a foreign key refers to the table
  * @param inherited whether tables other than partitions inherit from the table
  * @param partitioned whether the table has partitions
@@ -22,12 +23,14 @@ import java.util.Set;
  * @param decoded whether logical decoding may read the table's changes
  */
 record TargetTable(
+        ReachedTables reached,
         long root,
         Map<String, Column> columns,
         List<List<String>> keys,
         List<ForeignKey> foreignKeys,
         List<Check> checks,
         boolean plainKeys,
+        boolean immediateKeys,
         boolean referenced,
         boolean inherited,
         boolean partitioned,

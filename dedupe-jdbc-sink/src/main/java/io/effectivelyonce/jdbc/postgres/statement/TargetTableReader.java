@@ -4,6 +4,7 @@ import static io.effectivelyonce.jdbc.sql.NotCombinableException.refuseIf;
 
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.sql.NotCombinableException;
+import io.effectivelyonce.jdbc.sql.TableStatement;
 import io.effectivelyonce.postgres.Catalog;
 import io.effectivelyonce.postgres.PostgresTableDescription;
 import io.effectivelyonce.postgres.PostgresTableDescription.Column;
@@ -14,12 +15,14 @@ import java.sql.SQLException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Reads a {@link TargetTable} from the catalog. */
 final class TargetTableReader {
     private static final String OF_TABLE = " WHERE c.oid = to_regclass(?)";
 
-    private static final String TABLE = """
+    private static final String TABLE =
+            """
             SELECT coalesce(pg_partition_root(c.oid)::oid, c.oid),
                 NOT EXISTS (SELECT FROM pg_index JOIN pg_class i ON i.oid = indexrelid,
                                  unnest(indkey::int2[], indclass::oid[], indcollation::oid[]) AS part (number, class, rules)
@@ -34,7 +37,7 @@ final class TargetTableReader {
                 relkind = 'p' OR relispartition
                     OR EXISTS (SELECT FROM pg_attribute WHERE attrelid = c.oid AND attgenerated <> '')
                     OR EXISTS (SELECT FROM pg_index WHERE indrelid = c.oid AND (indexprs IS NOT NULL OR indpred IS NOT NULL)),
-            """ + RowOrder.DECODED + RowOrder.FROM_TABLE + OF_TABLE;
+            """ + RowOrder.DECODED + ", " + RowOrder.IMMEDIATE_KEYS + RowOrder.FROM_TABLE + OF_TABLE;
 
     private static final String CONSTRAINTS =
             RowOrder.FROM_TABLE + " JOIN pg_constraint k ON conrelid = ANY (family)" + OF_TABLE;
@@ -50,19 +53,16 @@ final class TargetTableReader {
                     + " AND contype = 'c'";
 
     private final Connection connection;
+    private final TableStatement statement;
     private final String table;
 
-    /** @param table the table's name in SQL */
-    TargetTableReader(Connection connection, String table) {
+    TargetTableReader(Connection connection, TableStatement statement) {
         this.connection = connection;
-        this.table = table;
+        this.statement = statement;
+        this.table = statement.table();
     }
 
     TargetTable read() throws SQLException, NotCombinableException {
-        for (String obstacle :
-                rows("SELECT " + RowOrder.OBSTACLE + RowOrder.FROM_TABLE + OF_TABLE, row -> row.getString(1))) {
-            refuseIf(obstacle != null, table + " " + obstacle);
-        }
         List<TargetTable> found = rows(TABLE, this::table);
         refuseIf(found.isEmpty(), table + " is not in the catalog");
         return found.get(0);
@@ -72,7 +72,9 @@ final class TargetTableReader {
         PostgresTableDescription description = new PostgresTableDescription(connection, table);
         Map<String, Column> columns = new LinkedHashMap<>();
         description.columns().forEach(column -> columns.put(column.name(), column));
+        Set<String> inserted = statement.inserted(columns.keySet()).keySet();
         return new TargetTable(
+                new ReachedTables(connection, TableWrite.of(statement, inserted)),
                 row.getLong(1),
                 columns,
                 description.uniqueIndexes().stream()
@@ -87,6 +89,7 @@ final class TargetTableReader {
                         check ->
                                 new TargetTable.Check(check.getString(1), Catalog.texts(check, 2), check.getString(3))),
                 row.getBoolean(2),
+                row.getBoolean(8),
                 row.getBoolean(3),
                 row.getBoolean(4),
                 row.getBoolean(5),

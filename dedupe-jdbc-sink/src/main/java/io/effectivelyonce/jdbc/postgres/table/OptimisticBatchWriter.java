@@ -61,7 +61,7 @@ final class OptimisticBatchWriter {
         EncodedChange first = rows.get(0);
         TableDefinition table = first.definition();
         RowWrite write = steps(List.of(first)).get(0).write();
-        return table.orderIrrelevant()
+        return !writer.keepsOrder(table)
                 && table.upserts()
                 && !write.isNumbered()
                 && write.columns().containsAll(table.required())

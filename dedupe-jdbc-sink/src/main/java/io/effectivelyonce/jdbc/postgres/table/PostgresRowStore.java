@@ -25,11 +25,15 @@ final class PostgresRowStore implements RowStore {
     private final RowWriter writer;
     private final OptimisticBatchWriter backlog;
 
-    PostgresRowStore(Connection connection, TableConfig config, Optional<DeletedRowsTable> deletedRows) {
+    PostgresRowStore(
+            Connection connection,
+            PostgresTableCatalog catalog,
+            TableConfig config,
+            Optional<DeletedRowsTable> deletedRows) {
         this.locker = new PostgresRowStateReader(connection, config);
 
         this.sql = new RowSqlBuilder(config.guard().map(TableConfig.Guard::column));
-        this.writer = new RowWriter(connection, sql);
+        this.writer = new RowWriter(connection, catalog::batching, sql);
         this.backlog = new OptimisticBatchWriter(config, writer, deletedRows);
     }
 

@@ -8,14 +8,17 @@ import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
 import io.effectivelyonce.jdbc.postgres.statement.CatalogVersion;
+import io.effectivelyonce.jdbc.postgres.statement.ReachedTables;
 import io.effectivelyonce.jdbc.postgres.statement.RowOrder;
 import io.effectivelyonce.jdbc.postgres.statement.ServerLoopCheck;
 import io.effectivelyonce.jdbc.postgres.statement.SharedTransactionProof;
+import io.effectivelyonce.jdbc.postgres.statement.TableWrite;
 import io.effectivelyonce.jdbc.sharing.BatchRestriction;
 import io.effectivelyonce.jdbc.sharing.TransactionPerEvent;
 import io.effectivelyonce.jdbc.table.TableCatalog;
 import io.effectivelyonce.jdbc.table.TableDefinition;
 import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
+import io.effectivelyonce.jdbc.table.WrittenColumns;
 import io.effectivelyonce.postgres.Catalog;
 import io.effectivelyonce.postgres.PostgresDatabase;
 import io.effectivelyonce.postgres.PostgresTableDescription;
@@ -25,6 +28,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Savepoint;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,8 +41,13 @@ import java.util.stream.Collectors;
 
 /** Reads the definitions of target tables from PostgreSQL's catalog. */
 final class PostgresTableCatalog implements TableCatalog {
-    private static final String TABLE = "SELECT quote_ident(nspname) || '.' || quote_ident(relname), "
-            + RowOrder.IRRELEVANT + " AND " + RowOrder.ONE_KEY + " AND NOT " + RowOrder.OTHER_COLLATION
+    private static final String COUNTS_ROWS = """
+            NOT row_security_active(c.oid)
+                AND NOT EXISTS (SELECT FROM pg_class m WHERE m.oid = ANY (family) AND (m.relkind NOT IN ('r', 'p') OR m.relhasrules))
+                AND NOT EXISTS (SELECT FROM pg_trigger WHERE tgrelid = ANY (family) AND NOT tgisinternal AND tgenabled <> 'D')
+                AND NOT\s""" + RowOrder.OTHER_COLLATION;
+
+    private static final String TABLE = "SELECT quote_ident(nspname) || '.' || quote_ident(relname), " + COUNTS_ROWS
             + ", EXISTS (SELECT FROM pg_constraint WHERE contype = 'f' AND family && ARRAY[conrelid, confrelid]), relkind = 'v', relkind = 'p', "
             + RowOrder.DECODED
             // Upserts aren't safe on a table with inheriting tables: ON CONFLICT doesn't see the rows that a trigger
@@ -53,6 +62,7 @@ final class PostgresTableCatalog implements TableCatalog {
     private final Database database = new PostgresDatabase();
     private final Connection connection;
     private final boolean storesOffsets;
+    private final Map<String, RowBatching> batching = new HashMap<>();
 
     PostgresTableCatalog(Connection connection, boolean storesOffsets) {
         this.storesOffsets = storesOffsets;
@@ -85,17 +95,45 @@ final class PostgresTableCatalog implements TableCatalog {
     }
 
     @Override
-    public List<BatchRestriction> batchRestriction(TableName table, TableConfig config) throws SQLException {
-        if (config.transactionPerEvent() != TransactionPerEvent.AUTO) {
+    public List<BatchRestriction> batchRestriction(TableName table, TableConfig config, WrittenColumns columns)
+            throws SQLException {
+        if (config.transactionPerEvent() == TransactionPerEvent.ALWAYS) {
             return List.of();
         }
         if (config.replica()) {
             PostgresTriggersAndCascades.trySwitchingOff(connection);
         }
-        Optional<String> obstacle = SharedTransactionProof.obstacle(connection, table, config);
-        return obstacle.isEmpty()
-                ? List.of()
-                : List.of(ServerLoopCheck.separateCommits(connection, obstacle.get(), storesOffsets));
+        TableWrite write = write(table, config, columns);
+        ReachedTables reached = new ReachedTables(connection, write);
+        RowBatching rows = RowBatching.read(connection, write, reached);
+        Sql.text(connection, TABLE, table.sql()).ifPresent(name -> batching.put(name, rows));
+        Optional<String> obstacle = SharedTransactionProof.obstacle(reached);
+        if (obstacle.isPresent() && config.transactionPerEvent() == TransactionPerEvent.AUTO) {
+            return List.of(ServerLoopCheck.separateCommits(connection, obstacle.get(), storesOffsets));
+        }
+        return rows.rowByRow().stream()
+                .map(reason -> new BatchRestriction(BatchRestriction.Need.OWN_STATEMENTS, reason))
+                .toList();
+    }
+
+    /** Whatever the mode is, a soft delete updates its row, and inserts a missing row if it has a version to store. */
+    private static TableWrite write(TableName table, TableConfig config, WrittenColumns columns) {
+        boolean softDeletes =
+                config.deletes().flatMap(TableConfig.Deletes::flag).isPresent();
+        boolean inserts = config.mode() != TableConfig.InsertMode.UPDATE
+                || (softDeletes && config.guard().isPresent());
+        return new TableWrite(
+                table.sql(),
+                inserts,
+                config.mode() != TableConfig.InsertMode.INSERT || softDeletes,
+                config.deletes().isPresent() && !softDeletes,
+                columns.changed(),
+                columns.supplied().filter(any -> inserts));
+    }
+
+    /** Returns how the table's rows may be written, according to the last call of {@link #batchRestriction}. */
+    RowBatching batching(TableDefinition table) {
+        return batching.getOrDefault(table.sql(), RowBatching.UNKNOWN);
     }
 
     @Override
@@ -118,7 +156,9 @@ final class PostgresTableCatalog implements TableCatalog {
                 row.getBoolean(3),
                 names(
                         columns,
-                        column -> ORDERED_DEFAULT.matcher(column.defaultValue()).find()),
+                        column -> ORDERED_DEFAULT
+                                .matcher(column.effectiveDefault())
+                                .find()),
                 row.getBoolean(4),
                 row.getBoolean(5),
                 row.getBoolean(6),

@@ -6,7 +6,6 @@ import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.table.ColumnTypeRules;
 import io.effectivelyonce.jdbc.table.DeletedRowsTable;
-import io.effectivelyonce.jdbc.table.TableCatalog;
 import io.effectivelyonce.jdbc.table.TableModeContext;
 import java.sql.Connection;
 import java.util.Optional;
@@ -18,7 +17,7 @@ public final class PostgresTableMode {
     /** Returns the parts for one connection. The factory opens the separate connections on which tables are created and altered. */
     public static TableModeContext on(Connection connection, ConnectionFactory others, JdbcSinkConfig sink) {
         TableConfig config = sink.table().orElseThrow();
-        TableCatalog catalog =
+        PostgresTableCatalog catalog =
                 new PostgresTableCatalog(connection, sink.offsets().isPresent());
         ColumnTypeRules columns = new PostgresColumnTypeRules();
         Optional<DeletedRowsTable> deletedRows = config.guard()
@@ -31,7 +30,7 @@ public final class PostgresTableMode {
                 catalog,
                 columns,
                 new PostgresSchemaEvolver(others, config, columns),
-                new PostgresRowStore(connection, config, deletedRows),
+                new PostgresRowStore(connection, catalog, config, deletedRows),
                 deletedRows);
     }
 }

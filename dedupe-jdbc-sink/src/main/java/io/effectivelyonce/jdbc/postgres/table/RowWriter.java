@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Writes many rows with one statement where that has the same result, and otherwise writes them one by one in the order of the events. */
 final class RowWriter {
@@ -27,6 +28,7 @@ final class RowWriter {
     private static final int FEW = 8;
 
     private final Connection connection;
+    private final Function<TableDefinition, RowBatching> batching;
     private final RowSqlBuilder sql;
 
     /** For each table, the COPY statement for the columns that were last inserted into it. */
@@ -37,8 +39,9 @@ final class RowWriter {
     /** The name of the table that is being written, for error messages. */
     private String target = "no table";
 
-    RowWriter(Connection connection, RowSqlBuilder sql) {
+    RowWriter(Connection connection, Function<TableDefinition, RowBatching> batching, RowSqlBuilder sql) {
         this.connection = connection;
+        this.batching = batching;
         this.sql = sql;
     }
 
@@ -50,7 +53,7 @@ final class RowWriter {
      */
     void write(List<WritePlanner.Step> steps, boolean locked) throws SQLException, DatabaseException {
         boolean keepOrder =
-                steps.stream().anyMatch(step -> !step.write().definition().orderIrrelevant());
+                steps.stream().anyMatch(step -> keepsOrder(step.write().definition()));
         Map<String, List<WritePlanner.Step>> anyOrder = new LinkedHashMap<>();
         List<WritePlanner.Step> inEventOrder = new ArrayList<>();
         for (WritePlanner.Step step : steps) {
@@ -78,15 +81,21 @@ final class RowWriter {
         }
     }
 
+    /** Returns whether even different rows of the table have to be written in the order of their events. */
+    boolean keepsOrder(TableDefinition table) {
+        return batching.apply(table).keepsOrder();
+    }
+
     private void writeTable(List<WritePlanner.Step> steps, boolean locked) throws SQLException, DatabaseException {
         TableDefinition table = steps.get(0).write().definition();
         target = "table " + table.sql();
-        if (!table.orderIrrelevant()) {
-            oneByOne(steps.stream().map(WritePlanner.Step::write).toList(), false);
+        if (batching.apply(table).rowByRow().isPresent()) {
+            oneByOne(steps.stream().map(WritePlanner.Step::write).toList(), locked && table.countsRows());
             return;
         }
         boolean counts = steps.stream().anyMatch(step -> step.write().isNumbered());
         if (table.decoded()
+                || keepsOrder(table)
                 || (counts && steps.stream().anyMatch(step -> step.write().kind() == Kind.DELETE))) {
             writeInOrder(steps, locked);
             return;
@@ -114,10 +123,21 @@ final class RowWriter {
 
     /** Combines only adjacent writes with the same kind and columns, so that the server sees the rows in the order of the events. */
     private void writeInOrder(List<WritePlanner.Step> steps, boolean locked) throws SQLException, DatabaseException {
+        List<RowWrite> single = new ArrayList<>();
         for (List<WritePlanner.Step> run :
                 DistinctKeyBatches.inOrder(steps, WritePlanner.Step::hasFormOf, RowWriter::key)) {
-            writeAsOne(run.stream().map(WritePlanner.Step::write).toList(), locked);
+            List<RowWrite> writes = run.stream().map(WritePlanner.Step::write).toList();
+            // A run of all writes stays one statement, because KeyComparison relies on the server to refuse a repeated
+            // row.
+            if (writes.size() < Math.min(FEW, steps.size())) {
+                single.addAll(writes);
+            } else {
+                oneByOne(single, locked);
+                single.clear();
+                writeAsOne(writes, locked);
+            }
         }
+        oneByOne(single, locked);
     }
 
     private static Object key(WritePlanner.Step step) {
@@ -158,9 +178,8 @@ final class RowWriter {
     private void writeAsOne(List<RowWrite> writes, boolean locked) throws SQLException, DatabaseException {
         RowWrite first = writes.get(0);
         TableDefinition table = first.definition();
-        if (table.decoded() && (first.kind() == Kind.UPDATE || first.kind() == Kind.DELETE)) {
-            // Change data capture sees the order of the writes, and in a multi-row UPDATE or DELETE the join plan
-            // would decide that order.
+        if ((table.decoded() || keepsOrder(table)) && (first.kind() == Kind.UPDATE || first.kind() == Kind.DELETE)) {
+            // In a multi-row UPDATE or DELETE, the join plan would decide the order of the writes.
             writeBatch(writes, locked);
             return;
         }

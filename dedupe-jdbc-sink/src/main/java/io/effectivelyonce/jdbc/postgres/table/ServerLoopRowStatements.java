@@ -85,7 +85,7 @@ public final class ServerLoopRowStatements {
 
     /** The number of affected rows is checked only for a table without triggers and rules, which could change that number. */
     private Execution write(RowWrite write, boolean locked) {
-        boolean counts = locked && write.setsAnyColumn() && write.definition().orderIrrelevant();
+        boolean counts = locked && write.setsAnyColumn() && write.definition().countsRows();
         return writes.computeIfAbsent(
                         new Write(write.form(), counts ? ExpectedRows.ONE : ExpectedRows.ANY),
                         first ->

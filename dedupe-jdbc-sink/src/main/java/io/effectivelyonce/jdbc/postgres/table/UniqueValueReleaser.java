@@ -57,7 +57,8 @@ final class UniqueValueReleaser {
         if (!outdated.isEmpty()) {
             List<WritePlanner.Step> steps = new ArrayList<>();
             deletions(table, outdated, 0).forEach(new WritePlanner(config, steps)::addWithoutState);
-            new RowWriter(connection, new RowSqlBuilder(Optional.of(guard.column()))).write(steps, false);
+            new RowWriter(connection, any -> RowBatching.UNKNOWN, new RowSqlBuilder(Optional.of(guard.column())))
+                    .write(steps, false);
             // The deletion is stored one version below the pending change, so that earlier changes stay stale and the
             // pending change is still applied.
             deletedRows.saveVersions(deletions(table, outdated, -1));

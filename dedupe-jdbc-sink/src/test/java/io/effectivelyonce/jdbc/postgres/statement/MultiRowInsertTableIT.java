@@ -42,11 +42,11 @@ class MultiRowInsertTableIT {
                         + " CREATE TABLE t (a int, b text, c uuid DEFAULT uuid_generate_v4(), d citext CHECK (d <> 'x'))",
                 "false|CREATE TABLE t (a int, b text); CREATE TRIGGER x AFTER INSERT ON t EXECUTE FUNCTION note()",
                 "false|CREATE TABLE t (a int, b text); CREATE RULE x AS ON INSERT TO t DO ALSO SELECT 1",
-                "false|CREATE TABLE t (a int, b text); ALTER TABLE t ENABLE ROW LEVEL SECURITY",
+                "true|CREATE TABLE t (a int, b text); ALTER TABLE t ENABLE ROW LEVEL SECURITY",
                 "false|CREATE TABLE t (a int PRIMARY KEY REFERENCES t, b text)",
                 "false|CREATE TABLE t (a int, b text, c bigint DEFAULT seen())",
                 "false|CREATE TABLE t (a int CHECK (a > seen()), b text)",
-                "false|CREATE TABLE t (a positive, b text)",
+                "true|CREATE TABLE t (a positive, b text)",
                 "false|CREATE TABLE t (a int, b text, c pair)",
                 "false|CREATE TABLE t (a int, b box)",
                 "true|CREATE TABLE t (a int, b text) PARTITION BY LIST (a); CREATE TABLE t1 PARTITION OF t DEFAULT PARTITION BY LIST (b);"
@@ -67,13 +67,14 @@ class MultiRowInsertTableIT {
             delimiter = '|',
             value = {
                 "true|CREATE TABLE t (a int PRIMARY KEY, b text)",
-                "false|CREATE TABLE t (a int PRIMARY KEY, b text UNIQUE)",
+                "true|CREATE TABLE t (a int PRIMARY KEY, b text UNIQUE)",
+                "false|CREATE TABLE t (a int PRIMARY KEY, b text UNIQUE DEFERRABLE)",
                 "false|CREATE TABLE t (a int PRIMARY KEY, b text, EXCLUDE (b WITH =))",
                 "true|CREATE TABLE t (a int PRIMARY KEY, b text) PARTITION BY LIST (a); CREATE TABLE t1 PARTITION OF t DEFAULT",
-                "false|CREATE TABLE t (a int PRIMARY KEY, b text) PARTITION BY LIST (a); CREATE TABLE t1 PARTITION OF t (UNIQUE (b)) DEFAULT",
+                "false|CREATE TABLE t (a int PRIMARY KEY, b text) PARTITION BY LIST (a); CREATE TABLE t1 PARTITION OF t (UNIQUE (b) DEFERRABLE) DEFAULT",
                 "true|CREATE TABLE t (a int PRIMARY KEY, b text); CREATE TABLE s (t int REFERENCES t ON UPDATE CASCADE)",
             })
-    void updatesOnlyIfNoUniqueKeyChanges(boolean asSet, String tables) {
+    void combinesUpsertsIfKeysAreCheckedForEachRow(boolean asSet, String tables) {
         postgres.run(tables);
         String sql = "INSERT INTO t (a, b) VALUES (:a, :b) ON CONFLICT (a) DO UPDATE SET b = excluded.b";
         assertThat(asSet(sql)).isEqualTo(asSet);

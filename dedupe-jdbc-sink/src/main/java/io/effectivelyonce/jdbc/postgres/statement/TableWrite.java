@@ -1,0 +1,36 @@
+package io.effectivelyonce.jdbc.postgres.statement;
+
+import io.effectivelyonce.jdbc.sql.TableStatement;
+import io.effectivelyonce.sql.Expression;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Describes what a statement or table mode may do to a table, which decides the triggers and defaults that can run. An
+ * upsert both inserts and updates.
+ *
+ * @param table the table's name in SQL
+ * @param changed the columns that an update may assign
+ * @param supplied the columns whose defaults are never used; absent if no default at all is used
+ */
+public record TableWrite(
+        String table,
+        boolean inserts,
+        boolean updates,
+        boolean deletes,
+        Set<String> changed,
+        Optional<Set<String>> supplied) {
+
+    /** @param inserted the columns to which an INSERT gives a value */
+    static TableWrite of(TableStatement statement, Set<String> inserted) {
+        boolean namesDefault =
+                CalledFunctions.collect(statement, Expression::names).contains("default");
+        return new TableWrite(
+                statement.table(),
+                statement.insert().isPresent(),
+                !statement.assignments().isEmpty(),
+                statement.deletes(),
+                statement.assignments().keySet(),
+                namesDefault ? Optional.of(Set.of()) : statement.insert().map(any -> inserted));
+    }
+}

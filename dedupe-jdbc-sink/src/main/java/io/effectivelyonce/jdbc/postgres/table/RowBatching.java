@@ -1,0 +1,65 @@
+package io.effectivelyonce.jdbc.postgres.table;
+
+import io.effectivelyonce.database.Sql;
+import io.effectivelyonce.jdbc.postgres.statement.ReachedTables;
+import io.effectivelyonce.jdbc.postgres.statement.RowOrder;
+import io.effectivelyonce.jdbc.postgres.statement.TableWrite;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Optional;
+
+/**
+ * Says how table mode may write the rows of one table within a shared transaction.
+ *
+ * <p>The server inserts the rows of a statement one after the other, and checks a unique key that isn't deferrable for
+ * each row. So with further unique keys, an upsert of many rows in the order of their events equals single upserts.
+ *
+ * @param keepsOrder whether even different rows have to be written in the order of their events
+ * @param rowByRow a clause that says why each row needs a statement of its own; empty if rows may share a statement
+ */
+record RowBatching(boolean keepsOrder, Optional<String> rowByRow) {
+
+    static final RowBatching UNKNOWN = rowByRow("nothing is known about it");
+
+    private static final String KEYS = "SELECT NOT " + RowOrder.ONE_KEY + " AS further_keys, "
+            + RowOrder.IMMEDIATE_KEYS + " AS immediate, " + RowOrder.OTHER_COLLATION + " AS other_collation,"
+            + " EXISTS (SELECT FROM pg_constraint WHERE conrelid = ANY (family) AND confrelid = ANY (family)) AS refers_to_itself"
+            + RowOrder.FROM_TABLE + " WHERE c.oid = to_regclass(?)";
+
+    static RowBatching read(Connection connection, TableWrite write, ReachedTables reached) throws SQLException {
+        if (reached.obstacleToCombining().isPresent()) {
+            return new RowBatching(true, reached.obstacleToCombining());
+        }
+        return Sql.query(connection, KEYS, keys -> of(keys, write, reached), write.table()).stream()
+                .findFirst()
+                .orElse(UNKNOWN);
+    }
+
+    private static RowBatching of(ResultSet keys, TableWrite write, ReachedTables reached) throws SQLException {
+        boolean furtherKeys = keys.getBoolean("further_keys") && (write.inserts() || reached.changesKey());
+        if (keys.getBoolean("refers_to_itself")) {
+            // The server checks a foreign key only at the end of a statement.
+            return rowByRow("it has a foreign key to itself");
+        }
+        if (furtherKeys && reached.changesReferencedKey()) {
+            return rowByRow("the records may change a unique key to which a foreign key refers");
+        }
+        if (furtherKeys && !keys.getBoolean("immediate")) {
+            return rowByRow("it has a deferrable unique key or an exclusion constraint");
+        }
+        if (keys.getBoolean("other_collation")) {
+            return rowByRow("a unique index has another collation than its column");
+        }
+        boolean keepsOrder = furtherKeys || reached.triggerReadsClock();
+        if (keepsOrder && !write.inserts()) {
+            return rowByRow((furtherKeys ? "the records may change a unique key" : "a trigger stores clock_timestamp()")
+                    + ", and an UPDATE of many rows keeps no order");
+        }
+        return new RowBatching(keepsOrder, Optional.empty());
+    }
+
+    private static RowBatching rowByRow(String reason) {
+        return new RowBatching(true, Optional.of(reason));
+    }
+}
