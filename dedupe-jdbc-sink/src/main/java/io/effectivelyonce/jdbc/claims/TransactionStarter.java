@@ -46,5 +46,8 @@ public interface TransactionStarter {
     /** Creates the missing partitions for these days, if the claims table is partitioned. Must be called between transactions. */
     default void createPartitions(Collection<LocalDate> days) throws DatabaseException {}
 
+    /** Notes that the server has ended a transaction of this connection to resolve a deadlock. */
+    default void deadlocked() {}
+
     void rollback() throws SQLException;
 }

@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.writer;
 
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseException.Kind;
+import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.jdbc.config.BatchOrder;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.TableConfig;
@@ -69,6 +70,9 @@ final class TransactionWriter {
             newEvents.committed(applied.results(), offsets);
             return applied;
         } catch (DatabaseException e) {
+            if (e.reason() == FailureCause.DEADLOCK) {
+                session.start().deadlocked();
+            }
             return FailurePolicy.classify(actualCause(session, records, e), !records.isEmpty(), replacesRows);
         } catch (RecordException e) {
             return records.size() == 1 ? unlessAltered(session, records.get(0).event(), e) : new RecordFailed(e);

@@ -8,6 +8,7 @@ import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.claims.TransactionStarter;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import io.effectivelyonce.jdbc.config.OffsetsConfig;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
 import io.effectivelyonce.sink.event.EventId;
 import java.sql.Connection;
@@ -37,6 +38,16 @@ public final class PostgresTransactionStarter implements TransactionStarter {
      */
     private static final String CONSTRAINTS_IMMEDIATE = "; SET CONSTRAINTS ALL IMMEDIATE";
 
+    /**
+     * Batches that have to keep the order of their events can't lock rows in a common order, so tasks on the same rows
+     * would deadlock again and again. After a deadlock, a connection therefore takes this lock before any other, and
+     * the affected tasks of a consumer write one after the other.
+     */
+    private static final String CONSUMER_LOCK =
+            "; SELECT pg_advisory_xact_lock(hashtextextended('effectively once batches ' || ?, 0))";
+
+    private static final int LOCKED_BATCHES_AFTER_DEADLOCK = 1_000;
+
     private final Connection connection;
     private final TransactionSettings settings;
     private final Optional<ClaimsConfig> claims;
@@ -45,6 +56,8 @@ public final class PostgresTransactionStarter implements TransactionStarter {
     private final Optional<PostgresOffsetsTable> offsetsTable;
     private final Map<String, PreparedStatement> prepared;
     private final boolean writes;
+    private final String consumer;
+    private int lockedBatchesLeft;
 
     public PostgresTransactionStarter(Connection connection, JdbcSinkConfig config, Map<String, String> moreSettings)
             throws SQLException {
@@ -56,6 +69,9 @@ public final class PostgresTransactionStarter implements TransactionStarter {
         this.offsetsTable = config.offsets().map(PostgresOffsetsTable::new);
         this.prepared = new HashMap<>();
         this.writes = true;
+        this.consumer = claims.map(ClaimsConfig::consumer)
+                .or(() -> config.offsets().map(OffsetsConfig::consumer))
+                .orElse("");
     }
 
     private PostgresTransactionStarter(PostgresTransactionStarter writing) {
@@ -67,6 +83,7 @@ public final class PostgresTransactionStarter implements TransactionStarter {
         this.offsetsTable = writing.offsetsTable;
         this.prepared = writing.prepared;
         this.writes = false;
+        this.consumer = writing.consumer;
     }
 
     /** Returns an instance that only reads offsets and claims. For that instance, an id that has no claim counts as new. */
@@ -94,6 +111,11 @@ public final class PostgresTransactionStarter implements TransactionStarter {
     }
 
     @Override
+    public void deadlocked() {
+        lockedBatchesLeft = LOCKED_BATCHES_AFTER_DEADLOCK;
+    }
+
+    @Override
     public void rollback() throws SQLException {
         connection.rollback();
     }
@@ -115,7 +137,9 @@ public final class PostgresTransactionStarter implements TransactionStarter {
     private MultiStatementResult send(
             Optional<OffsetUpdates> offsets, boolean alone, String claimsSql, List<Object> claimsArguments)
             throws SQLException {
+        boolean locks = !alone && lockedBatchesLeft > 0;
         String sql = settings.sql()
+                + (locks ? CONSUMER_LOCK : "")
                 + (writes && !alone ? CONSTRAINTS_IMMEDIATE : "")
                 + offsetsTable.map(table -> "; " + table.update()).orElse("")
                 + (claimsSql.isEmpty() ? "" : "; " + claimsSql);
@@ -125,12 +149,19 @@ public final class PostgresTransactionStarter implements TransactionStarter {
             prepared.put(sql, message);
         }
         List<Object> arguments = new ArrayList<>();
+        if (locks) {
+            lockedBatchesLeft--;
+            arguments.add(consumer);
+        }
         if (offsets.isPresent()) {
             arguments.addAll(offsetsTable.orElseThrow().arguments(connection, offsets.get(), writes));
         }
         arguments.addAll(claimsArguments);
         Sql.bind(prepared.get(sql), arguments.toArray());
         MultiStatementResult results = new MultiStatementResult(prepared.get(sql));
+        if (locks) {
+            results.rows(lock -> {});
+        }
         if (offsets.isPresent()) {
             results.rows(offsets.get()::read);
         }
