@@ -74,7 +74,8 @@ class PlainTablesIT {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void writesBatchWithOneStatement(boolean tableMode) {
-        postgres.run("INSERT INTO orders SELECT generate_series(1, 50); " + JdbcSinkProperties.triggerOn("lines"));
+        postgres.run("CREATE EXTENSION intarray; INSERT INTO orders SELECT generate_series(1, 50); "
+                + JdbcSinkProperties.triggerOn("lines"));
 
         try (SinkTaskHarness task = sink(tableMode, "upsert").start()) {
             task.write(batch(0));

@@ -14,7 +14,8 @@ import java.util.Set;
 /**
  * Reads from the catalog what a {@link TableWrite} can run in its table, and in the tables that it reaches through
  * partitions, inheritance and cascades. Whatever can run, and is not one of the known harmless forms, is an obstacle.
- * {@link CatalogVersion} has to cover everything that this class reads.
+ * {@link CatalogVersion} has to cover everything that this class reads. The operator for overlapping arrays is written
+ * with its schema, because the extension intarray would make it ambiguous.
  */
 public final class ReachedTables {
 
@@ -46,11 +47,11 @@ public final class ReachedTables {
                 UNION SELECT further.* FROM given, operations, LATERAL (
                     SELECT inhrelid, operation, cascaded FROM pg_inherits WHERE inhparent = id
                     UNION ALL SELECT id, unnest(ARRAY[4, 8]), cascaded FROM pg_partitioned_table
-                        WHERE partrelid = id AND operation = 16 AND partattrs::int2[] && %1$s
+                        WHERE partrelid = id AND operation = 16 AND partattrs::int2[] OPERATOR(pg_catalog.&&) %1$s
                     UNION ALL SELECT tgconstrrelid, CASE WHEN operation = 8 AND confdeltype = 'c' THEN 8 ELSE 16 END, true
                         FROM pg_trigger JOIN pg_constraint k ON k.oid = tgconstraint
                         WHERE tgrelid = id AND tgtype & operation <> 0 AND %2$s AND %3$s
-                            AND (operation = 8 OR confkey && %1$s)) AS further)
+                            AND (operation = 8 OR confkey OPERATOR(pg_catalog.&&) %1$s)) AS further)
             """.formatted(CHANGED, FIRES, CASCADES);
 
     /**
@@ -134,14 +135,14 @@ public final class ReachedTables {
                 id
             FROM given, operations JOIN pg_trigger ON tgrelid = id JOIN pg_proc p ON p.oid = tgfoid JOIN pg_language l ON l.oid = prolang
             WHERE NOT tgisinternal AND tgtype & operation <> 0 AND %s
-                AND (operation <> 16 OR cardinality(tgattr::int2[]) = 0 OR tgattr::int2[] && %s)
+                AND (operation <> 16 OR cardinality(tgattr::int2[]) = 0 OR tgattr::int2[] OPERATOR(pg_catalog.&&) %s)
             ORDER BY id, tgname""".formatted(TimestampTrigger.FROM_FUNCTIONS_WITH_SAME_NAME, FIRES, CHANGED);
 
     /** Selects each {@link Column}. A partition may number its columns differently from the tables above it. */
     private static final String COLUMNS = EXPRESSIONS + """
             SELECT id, attname, cascaded, attgenerated <> '',
                 (id, attname) IN (SELECT id, attname FROM defaults WHERE tree ~ %s),
-                EXISTS (SELECT FROM pg_constraint WHERE conrelid = id AND contype IN ('c', 'f') AND conkey && ARRAY[attnum, 0::int2])
+                EXISTS (SELECT FROM pg_constraint WHERE conrelid = id AND contype IN ('c', 'f') AND conkey OPERATOR(pg_catalog.&&) ARRAY[attnum, 0::int2])
                     OR EXISTS (SELECT FROM pg_attrdef WHERE adrelid = id AND adbin::text ~ mention)
                     OR atttypid IN (SELECT declared FROM types JOIN pg_constraint ON contypid = type WHERE type <> 0 AND contype = 'c'),
                 EXISTS (SELECT FROM pg_index WHERE indrelid = id AND (indisunique OR indisexclusion)

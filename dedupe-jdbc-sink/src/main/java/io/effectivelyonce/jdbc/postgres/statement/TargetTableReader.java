@@ -49,7 +49,8 @@ final class TargetTableReader {
     /** Selects the check constraints with their columns. A check that uses the whole row counts for all columns. */
     private static final String CHECKS =
             "SELECT DISTINCT conname, ARRAY(SELECT attname::text FROM pg_attribute WHERE attrelid = conrelid"
-                    + " AND conkey && ARRAY[attnum, 0::int2]), pg_get_constraintdef(k.oid)" + CONSTRAINTS
+                    + " AND conkey OPERATOR(pg_catalog.&&) ARRAY[attnum, 0::int2]), pg_get_constraintdef(k.oid)"
+                    + CONSTRAINTS
                     + " AND contype = 'c'";
 
     private final Connection connection;
