@@ -28,8 +28,8 @@ public final class TableWriter {
     /** After a missing row had to be deleted, this many transactions take the guard table's exclusive lock from their start. */
     private static final int EXCLUSIVE_TRANSACTIONS = 20;
 
-    /** After more consecutive conflicts than this, the task pauses before it retries. */
-    private static final int CONFLICTS_BEFORE_PAUSE = 3;
+    /** After this many consecutive conflicts, the writer reads its tables again. */
+    private static final int CONFLICTS_BEFORE_REREAD = 3;
 
     private final TableModeContext access;
     private final TableConfig config;
@@ -155,11 +155,11 @@ public final class TableWriter {
             return outcomes;
         } catch (DatabaseException error) {
             conflicts++;
-            if (conflicts >= CONFLICTS_BEFORE_PAUSE) {
+            if (conflicts >= CONFLICTS_BEFORE_REREAD) {
                 // A new trigger that skips rows looks like another session's change, so the tables are read again.
                 changes.forEach(change -> restrictions.forget(change.table()));
             }
-            throw conflicts <= CONFLICTS_BEFORE_PAUSE ? error : DatabaseException.lastingConflict(error.getMessage());
+            throw error;
         }
     }
 

@@ -107,6 +107,17 @@ class ServerLoopIT {
     }
 
     @Test
+    void sharesTransactionDespiteUnusedExtensions() {
+        for (String name : "btree_gist citext cube dblink hstore intarray ltree pg_trgm pgcrypto".split(" ", -1)) {
+            postgres.run("CREATE EXTENSION " + name);
+        }
+        postgres.run("CREATE TABLE t (id uuid PRIMARY KEY, k text CHECK (length(k) > 0))");
+
+        assertThat(logOf("insert into t (id, k) values (gen_random_uuid(), replace(:k::text, 'a', 'b'))"))
+                .contains("Events share a transaction");
+    }
+
+    @Test
     void keepsLoopDespiteUnusedExtensionsAndSimilarNames() {
         postgres.run(EXTENSION + "; CREATE VIEW activity AS SELECT query AS current_query FROM pg_stat_activity;"
                 + " CREATE FUNCTION similar_name() RETURNS int LANGUAGE sql AS 'SELECT 1 AS last_statement_timestamp'");
