@@ -124,6 +124,22 @@ tests:
               summary: "The queue of c has lost dead letters, or will lose open ones"
               runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#deadlettersexpire
 
+  - name: dead letters that stay open
+    interval: 1m
+    input_series:
+      - {series: 'effectively_once_needs_attention{connector="c", kind="queue"}', values: '1x60'}
+      - {series: 'effectively_once_needs_attention{connector="c", kind="rejected"}', values: '1x40 stale'}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: NeedsAttention, exp_alerts: []}
+      - eval_time: 35m
+        alertname: NeedsAttention
+        exp_alerts:
+          - exp_labels: {severity: warning, connector: c, kind: rejected}
+            exp_annotations:
+              summary: 'effectively-once status reports "rejected" for c'
+              runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#needsattention
+      - {eval_time: 50m, alertname: NeedsAttention, exp_alerts: []}
+
   - name: an expired group
     interval: 1m
     input_series:

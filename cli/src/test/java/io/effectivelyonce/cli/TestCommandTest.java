@@ -103,6 +103,33 @@ class TestCommandTest {
         test(PAID.replace("42.50", "\"busy\""), "--timeout=1").exits(1).prints("line 1", "no outcome");
     }
 
+    @Test
+    void failsIfNothingIsAppliedOrExpected() throws IOException {
+        String filtered = "{\"key\": \"k\", \"headers\": {\"id\": \"a2\", \"internal\": true}, \"value\": {}}";
+
+        test(filtered).exits(1).prints("no record of the file was applied");
+        test(filtered.replace("{}}", "{}, \"expect\": \"filtered\"}")).exits(0);
+        test(PAID + filtered).exits(0);
+    }
+
+    @Test
+    void failsIfDifferentRequestsShareAKey() throws IOException {
+        String unstated = PAID.replace(", \"expect\": \"applied\"", "");
+
+        test(unstated + unstated.replace("42.50", "7")).exits(1).prints("the idempotency key of line 1");
+        test(PAID + PAID.replace("order-1", "order-2")).exits(1).prints("the idempotency key of line 1");
+        test(unstated + unstated.replace(": 42", ":42")).exits(0);
+    }
+
+    @Test
+    void namesTheLineThatStopsTheTask() throws IOException {
+        test(
+                        PAID + "{\"key\": \"k\", \"headers\": {\"id\": \"a2\"}, \"value\": null}",
+                        "--set=behavior.on.null.values=fail")
+                .exits(1)
+                .prints("line 2");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             {"value": secret}                        | not valid JSON at column

@@ -130,10 +130,12 @@ public final class JdbcInspector extends SinkInspector<JdbcEvent> {
         return read.event()
                 .row()
                 .map(row -> WriteSet.of(
-                        Set.of(row.rowId()),
-                        config.table()
-                                .filter(table -> table.keyed() && table.guard().isEmpty())
-                                .isPresent()))
+                                Set.of(row.rowId()),
+                                config.table()
+                                        .filter(table ->
+                                                table.keyed() && table.guard().isEmpty())
+                                        .isPresent())
+                        .withVersion(row.version()))
                 .orElseGet(() -> statements.of(read.record(), read.event().runs()));
     }
 

@@ -9,7 +9,10 @@ import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.sink.EventSearch;
 import io.effectivelyonce.cli.sink.Sink;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -17,11 +20,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /** Makes the rows in which {@code trace} shows what became of the selected records in one sink. */
 record SinkTrace(Sink sink, EventSearch search, boolean values) {
+    /** This bounds the memory if a wrong event.id.from gives very many records one id. */
+    private static final int MOST_RELATED = 5 * EventSearch.MOST;
+
+    /** The order in which {@code verify} reads records, so that both subcommands take the same one for the first. */
+    private static final Comparator<RecordPosition> READING_ORDER = Comparator.comparing(
+                    (RecordPosition position) -> position.partition().topic())
+            .thenComparingInt(position -> position.partition().partition())
+            .thenComparingLong(RecordPosition::offset);
 
     /** Returns a row for each record, and for each selected event of which only a dead letter, a decision or a claim is left. */
     List<ReportRow> rows(List<ConsumerRecord<byte[], byte[]>> found) {
@@ -34,7 +46,7 @@ record SinkTrace(Sink sink, EventSearch search, boolean values) {
         evidence.queue().originals().forEach(original -> records.putIfAbsent(RecordPosition.of(original), original));
         List<ReportRow> rows = new ArrayList<>();
         Set<String> otherIds = new LinkedHashSet<>(search.ids(sink.records()));
-        for (RecordEvidence each : evidence.assess(List.copyOf(records.values()))) {
+        for (RecordEvidence each : assess(evidence, records)) {
             Optional<String> unreadable = each.inspected().unreadable();
             ReportRow row = row(Optional.of(each.position()), each)
                     .below("invalid", unreadable.filter(why -> !each.why().contains(why)))
@@ -59,6 +71,35 @@ record SinkTrace(Sink sink, EventSearch search, boolean values) {
         otherIds.forEach(id -> evidence.expired(Optional.empty(), Optional.of(id))
                 .ifPresent(record -> rows.add(row(Optional.empty(), record))));
         return rows;
+    }
+
+    /** A claim doesn't say which record has made it, so the selected records are judged with all others of their ids. */
+    private List<RecordEvidence> assess(
+            SinkEvidence evidence, Map<RecordPosition, ConsumerRecord<byte[], byte[]>> selected) {
+        List<RecordEvidence> alone = evidence.assess(List.copyOf(selected.values()));
+        List<RecordEvidence> claimed =
+                alone.stream().filter(RecordEvidence::isClaimed).toList();
+        if (claimed.isEmpty()) {
+            return alone;
+        }
+        Set<String> ids = new HashSet<>();
+        claimed.forEach(record -> record.id().ifPresent(ids::add));
+        Instant since = claimed.stream().anyMatch(record -> record.isClaimedBefore(search.since()))
+                ? Instant.EPOCH
+                : search.since();
+        boolean hasAll =
+                since.equals(search.since()) && search.ids(sink.records()).containsAll(ids);
+        Map<RecordPosition, ConsumerRecord<byte[], byte[]>> related = new TreeMap<>(READING_ORDER);
+        sink.reader().forEach(hasAll ? List.of() : sink.reader().ranges(sink.topics(), since), record -> {
+            if (related.size() < MOST_RELATED
+                    && sink.records().id(record).filter(ids::contains).isPresent()) {
+                related.put(RecordPosition.of(record), record);
+            }
+        });
+        related.putAll(selected);
+        Map<RecordPosition, RecordEvidence> judged = new HashMap<>();
+        evidence.assess(List.copyOf(related.values())).forEach(record -> judged.put(record.position(), record));
+        return selected.keySet().stream().map(judged::get).toList();
     }
 
     /** Returns the row that says why the sink's servers could not be queried. */

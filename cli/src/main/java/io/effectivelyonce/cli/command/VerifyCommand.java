@@ -20,6 +20,9 @@ import picocli.CommandLine.Option;
             "  effectively-once verify sink-tables --rows"
         })
 final class VerifyCommand extends AbstractQueryCommand {
+    private static final int EXAMPLES_IN_TEXT = 3;
+    /** Examples are kept in memory, which an empty copy of a large table must not exhaust. */
+    private static final int EXAMPLES_IN_JSON = 10_000;
 
     @Option(
             names = "--since",
@@ -43,7 +46,9 @@ final class VerifyCommand extends AbstractQueryCommand {
         if (rows && (connectors.isEmpty() || since.isPresent())) {
             throw CommandException.usage("--rows compares all rows of one sink; name it, and leave out --since");
         }
-        Verification verification = new Verification(cluster, report, rate, values);
+        int examples = json ? EXAMPLES_IN_JSON : EXAMPLES_IN_TEXT;
+        Verification verification =
+                new Verification(cluster, report, rate, values, verbose ? Integer.MAX_VALUE : examples);
         Instant start = since.orElse(Instant.now().minus(Duration.ofDays(1)));
         return ExitCodes.okIf(rows ? verification.checkRows(connectors) : verification.checkEvents(connectors, start));
     }

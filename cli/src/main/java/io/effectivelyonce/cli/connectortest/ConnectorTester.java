@@ -4,16 +4,16 @@ import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.output.ReportRow;
+import io.effectivelyonce.cli.sink.InspectedRecord;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.cli.sink.UnrecognisedRetry;
+import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.task.DetachedTask;
 import io.effectivelyonce.sink.task.DetachedTask.Result;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -38,9 +38,11 @@ public record ConnectorTester(Sink sink, Duration timeout, Report report) {
         if (!isValid(true)) {
             return false;
         }
+        List<InspectedRecord> before =
+                sink.records().lookUp(records.stream().map(TestRecord::record).toList());
         List<RecordResult> results = new ArrayList<>();
         try (DetachedTask task = sink.inspector().startTask(false)) {
-            deliverAll(task, records, results);
+            deliverAll(task, records, before, results);
             if (withRetries) {
                 retryAll(task, results);
             }
@@ -63,14 +65,19 @@ public record ConnectorTester(Sink sink, Duration timeout, Report report) {
         return problems.isEmpty();
     }
 
-    private void deliverAll(DetachedTask task, List<TestRecord> records, List<RecordResult> results) {
-        Map<String, TestRecord> firstOfId = new HashMap<>();
-        for (TestRecord record : records) {
-            report.progress("delivering records", results.size(), records.size());
+    private void deliverAll(
+            DetachedTask task, List<TestRecord> records, List<InspectedRecord> before, List<RecordResult> results) {
+        SharedIdentities identities = new SharedIdentities(sink);
+        for (int i = 0; i < records.size(); i++) {
+            report.progress("delivering records", i, records.size());
+            TestRecord record = records.get(i);
             Optional<String> id = sink.records().id(record.record());
-            Optional<TestRecord> earlier = id.map(known -> firstOfId.putIfAbsent(known, record));
             Result first = deliver(task, record, record.record());
-            results.add(new RecordResult(record, id, earlier, first, Optional.empty(), Optional.empty()));
+            Optional<String> fault = identities.check(record.line(), before.get(i), first.outcome());
+            results.add(new RecordResult(record, id, fault, first, Optional.empty(), Optional.empty()));
+        }
+        if (results.stream().noneMatch(result -> result.first().outcome() == Outcome.APPLIED)) {
+            results.replaceAll(RecordResult::inTestWithoutEffect);
         }
     }
 

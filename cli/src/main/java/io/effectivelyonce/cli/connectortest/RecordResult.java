@@ -5,30 +5,34 @@ import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.sink.UnrecognisedRetry;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.task.DetachedTask.Result;
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
  * The outcome of one record of a test, and the outcome of its second delivery.
  *
- * @param earlier the first record of the file that has the same event id
+ * @param fault why the event lacks its effect, although the sink has not rejected it
  * @param repetition why the sink took the second delivery for a new event, if it did
  */
 record RecordResult(
         TestRecord record,
         Optional<String> id,
-        Optional<TestRecord> earlier,
+        Optional<String> fault,
         Result first,
         Optional<Result> retry,
         Optional<UnrecognisedRetry> repetition) {
 
-    /** Returns whether the record is a duplicate with another value than the first of its id. That is probably a different event, which is lost. */
-    private boolean conflicts() {
-        return first.outcome() == Outcome.DUPLICATE
-                && earlier.isPresent()
-                && !Arrays.equals(
-                        earlier.get().record().value(), record.record().value());
+    static final String ALREADY_THERE = "the target already has this event or a newer one, from an earlier line or an"
+            + " earlier test; start each test with an empty target";
+
+    /** Marks the result as one of a test in which the sink applied nothing, so that only a stated outcome passes. */
+    RecordResult inTestWithoutEffect() {
+        String why = first.outcome() == Outcome.FILTERED
+                ? "no record of the file was applied; check when.from, when.in and the transforms, or add expect to the line"
+                : "no record of the file was applied; start each test with an empty target, or add expect to the line";
+        return record.expected().isEmpty() && isAsExpected()
+                ? new RecordResult(record, id, Optional.of(why), first, retry, repetition)
+                : this;
     }
 
     /**
@@ -39,14 +43,14 @@ record RecordResult(
         boolean wasDone = first.outcome() != Outcome.REJECTED && first.outcome() != Outcome.FILTERED;
         boolean isNew = result.outcome() == Outcome.APPLIED || result.outcome() == Outcome.REJECTED;
         Optional<UnrecognisedRetry> found = wasDone && isNew ? Optional.of(cause.get()) : Optional.empty();
-        return new RecordResult(record, id, earlier, first, Optional.of(result), found);
+        return new RecordResult(record, id, fault, first, Optional.of(result), found);
     }
 
-    /** A line without the field expect passes unless its record is rejected, or dropped for the id of another event. */
+    /** A line may state that its record is dropped or rejected. Stating that it is applied doesn't excuse a fault. */
     boolean isAsExpected() {
         return record.expected()
-                .map(first.outcome()::equals)
-                .orElse(first.outcome() != Outcome.REJECTED && !conflicts());
+                .map(expected -> expected == first.outcome() && (expected != Outcome.APPLIED || fault.isEmpty()))
+                .orElse(first.outcome() != Outcome.REJECTED && fault.isEmpty());
     }
 
     /** Returns whether the second delivery had a second effect or was rejected. */
@@ -71,13 +75,7 @@ record RecordResult(
     }
 
     private String why() {
-        if (conflicts() && !isAsExpected()) {
-            return "it has the event id of line " + earlier.orElseThrow().line()
-                    + " but another value, so it was dropped; set event.id.from to an id that each event has for itself";
-        }
         boolean known = first.outcome() == Outcome.DUPLICATE || first.outcome() == Outcome.STALE;
-        return known && !isAsExpected()
-                ? "the target already has this event or a newer one, from an earlier line or an earlier test; start each test with an empty target"
-                : first.reason();
+        return isAsExpected() ? first.reason() : fault.orElse(known ? ALREADY_THERE : first.reason());
     }
 }

@@ -46,6 +46,9 @@ public record RecordEvidence(
         /** {@link SharedIdComparison} sets this if an earlier record has the same event id. */
         Optional<Judgement> bySharedId = Optional.empty();
 
+        /** {@link SharedIdComparison} sets this if that earlier record can have made the claim. */
+        boolean comparedWithFirst;
+
         /** {@link LaterRecordSearch} sets this for a record whose order among the records of its key matters. */
         boolean overwrites;
 
@@ -88,7 +91,12 @@ public record RecordEvidence(
         return new RecordEvidence(
                 sink,
                 Optional.of(new InspectedRecord(
-                        record.raw(), id, record.evidence(), record.unreadable(), corrected.content())),
+                        record.raw(),
+                        id,
+                        record.evidence(),
+                        record.unreadable(),
+                        corrected.content(),
+                        corrected.filtered())),
                 id,
                 correction,
                 corrected.evidence(),
@@ -181,6 +189,16 @@ public record RecordEvidence(
     /** Returns whether the sink's table has a claim or a completed delivery for the event. */
     public boolean isClaimed() {
         return shows(Finding.APPLIED) && consumer().isPresent();
+    }
+
+    /** Returns whether the record's event id has had its claim or its delivery since before this time. */
+    public boolean isClaimedBefore(Instant time) {
+        return isClaimed() && target.at().filter(time::isAfter).isPresent();
+    }
+
+    /** Returns whether the record was compared with a record that can have made the claim of its event id. */
+    public boolean isComparedWithFirst() {
+        return context.comparedWithFirst;
     }
 
     /** Returns whether the sink would drop the record as a duplicate or as stale if the CLI wrote it now. */

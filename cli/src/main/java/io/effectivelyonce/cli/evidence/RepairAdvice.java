@@ -97,9 +97,10 @@ public record RepairAdvice(RecordEvidence record) {
         }
         return riskOfRedriving()
                 .filter(risk -> (record.isOpen() || record.isMissing()) && !record.shows(Finding.IN_DOUBT))
-                .map(risk ->
-                        "look at the target. Only if the effect is absent and still wanted, add --force to the next command. Otherwise run only this: effectively-once dead-letters dismiss "
-                                + connector + " --record " + record.position());
+                .map(risk -> "look at the target. Only if the effect is absent and still wanted, add --force to "
+                        + (record.isOpen() ? "redrive" : "reapply")
+                        + ". Otherwise run only this: effectively-once dead-letters dismiss " + connector + " --record "
+                        + record.position());
     }
 
     /** Returns the command line that settles the record or shows more. It never has --force, so it refuses to do anything unsafe. */

@@ -1,21 +1,24 @@
 package io.effectivelyonce.cli.evidence;
 
 import io.effectivelyonce.cli.decisions.Decision;
-import io.effectivelyonce.cli.output.Texts;
-import java.util.Arrays;
+import io.effectivelyonce.cli.sink.InspectedRecord;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /** Compares the records that share one claim. The first record that can have made the claim counts as applied, and the others as dropped. */
 final class SharedIdComparison {
     /** Only this many event ids are remembered, so records that are further apart are not compared. */
-    private static final int REMEMBERED = 100_000;
+    static final int REMEMBERED = 100_000;
+
+    /** The clock of a producer may be this far ahead of the database's. */
+    private static final Duration CLOCK_SKEW = Duration.ofMinutes(10);
 
     /** Two records are equal if either hash is: producers may format a value differently, and a transform may add the offset to it. */
-    private record Content(int written, int converted) {}
+    private record Content(int written, int converted, boolean followsClaim) {}
 
     private final Map<String, Content> contents = new LinkedHashMap<>();
 
@@ -29,23 +32,40 @@ final class SharedIdComparison {
                 && own.stream().noneMatch(each -> each.kind().writes());
     }
 
+    /** Returns whether the record was produced after its claim was made, which must then be that of another record. */
+    static boolean followsItsClaim(RecordEvidence record) {
+        return record.isClaimedBefore(
+                Instant.ofEpochMilli(record.raw().timestamp()).minus(CLOCK_SKEW));
+    }
+
+    static boolean mayHaveMadeClaim(RecordEvidence record) {
+        return record.isClaimed() && !record.inspected().filtered() && !comesLast(record) && !followsItsClaim(record);
+    }
+
+    boolean knowsIdOf(RecordEvidence record) {
+        return record.id().filter(contents::containsKey).isPresent();
+    }
+
     /** Adds to the record's evidence whether an earlier record has its id, and whether that record has the same value. */
     void compare(RecordEvidence record) {
         if (!record.isClaimed()) {
             return;
         }
-        if (contents.size() == REMEMBERED) {
-            contents.remove(contents.keySet().iterator().next());
-        }
-        int written =
-                Objects.hash(Arrays.hashCode(record.corrected().value()), Texts.header(record.raw(), "eventType"));
+        int written = InspectedRecord.writtenContent(record.corrected());
         int converted = record.inspected().content();
-        Content first = contents.putIfAbsent(record.id().orElseThrow(), new Content(written, converted));
+        Content first = contents.get(record.id().orElseThrow());
         if (first == null) {
+            // The id of an order identifies an event if the sink takes only one of the order's event types.
+            if (!record.inspected().filtered()) {
+                remember(record.id().orElseThrow(), new Content(written, converted, followsItsClaim(record)));
+            }
             return;
         }
+        record.context().comparedWithFirst = !first.followsClaim();
         if (first.written() == written || first.converted() == converted) {
             record.context().bySharedId = Judgement.is(RecordState.DUPLICATE, "");
+        } else if (record.inspected().filtered()) {
+            record.context().bySharedId = Judgement.is(RecordState.FILTERED, "");
         } else if (comesLast(record)) {
             record.context().bySharedId = Judgement.is(
                     RecordState.SUPERSEDED, "it had no effect, and was sent again under its id with another value");
@@ -54,5 +74,12 @@ final class SharedIdComparison {
                     RecordState.CONFLICTING,
                     "it was dropped as a duplicate, but an earlier record with its id has another value");
         }
+    }
+
+    private void remember(String id, Content content) {
+        if (contents.size() == REMEMBERED) {
+            contents.remove(contents.keySet().iterator().next());
+        }
+        contents.put(id, content);
     }
 }

@@ -67,7 +67,10 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
     public List<RecordEvidence> assess(List<ConsumerRecord<byte[], byte[]>> records) {
         List<RecordEvidence> all = gather(records);
         SharedIdComparison ids = new SharedIdComparison();
-        all.stream().sorted(Comparator.comparing(SharedIdComparison::comesLast)).forEach(ids::compare);
+        all.stream()
+                .sorted(Comparator.comparing(SharedIdComparison::comesLast)
+                        .thenComparing(SharedIdComparison::followsItsClaim))
+                .forEach(ids::compare);
         LaterRecordSearch search = new LaterRecordSearch(this);
         all.stream().filter(RecordEvidence::mayBeDeletedLater).forEach(search::add);
         search.finish(Set.of());
@@ -148,23 +151,35 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
      * out of order, and without its value. The action must not read from Kafka.
      */
     public void read(List<OffsetRange> ranges, Consumer<RecordEvidence> action) {
-        read(ranges, RecordEvidence::mayBeDeletedLater, action);
+        read(ranges, RecordEvidence::mayBeDeletedLater, record -> false, action);
     }
 
     /** Returns what would happen if the connector's tasks read these ranges, and gives the action the evidence for each record. */
     public ReplayPlan planReading(List<OffsetRange> ranges, Consumer<RecordEvidence> action) {
         ReplayPlan plan = new ReplayPlan();
-        read(ranges, each -> each.mayBeDeletedLater() || ReplayEffect.mayUndoLater(each), action.andThen(plan::add));
+        read(
+                ranges,
+                each -> each.mayBeDeletedLater() || ReplayEffect.mayUndoLater(each),
+                record -> false,
+                action.andThen(plan::add));
         return plan;
     }
 
-    private void read(List<OffsetRange> ranges, Predicate<RecordEvidence> needsLater, Consumer<RecordEvidence> action) {
+    /** @param postpone gets each record whose id is new to this read, and returns true if the caller judges it later */
+    void read(
+            List<OffsetRange> ranges,
+            Predicate<RecordEvidence> needsLater,
+            Predicate<RecordEvidence> postpone,
+            Consumer<RecordEvidence> action) {
         SharedIdComparison ids = new SharedIdComparison();
         LaterRecordSearch search = new LaterRecordSearch(this);
         List<RecordEvidence> last = new ArrayList<>();
         Consumer<RecordEvidence> step = record -> {
             if (SharedIdComparison.comesLast(record)) {
                 last.add(record);
+                return;
+            }
+            if (!ids.knowsIdOf(record) && postpone.test(record)) {
                 return;
             }
             ids.compare(record);

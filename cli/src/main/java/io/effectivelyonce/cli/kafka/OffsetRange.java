@@ -36,4 +36,8 @@ public record OffsetRange(TopicPartition partition, long from, long until) {
     public OffsetRange before(long offset) {
         return new OffsetRange(partition, from, Math.min(until, offset));
     }
+
+    public static Map<TopicPartition, Long> starts(List<OffsetRange> ranges) {
+        return ranges.stream().collect(Collectors.toMap(OffsetRange::partition, OffsetRange::from));
+    }
 }

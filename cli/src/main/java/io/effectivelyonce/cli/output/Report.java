@@ -100,6 +100,14 @@ public final class Report implements AutoCloseable {
         printWrapped(sentence, "", !sentence.contains("effectively-once ") && !sentence.contains(", add: "));
     }
 
+    /** Prints a heading and a line for each item, if there are any. The JSON output doesn't have them. */
+    public void list(String heading, List<String> items) {
+        if (!items.isEmpty()) {
+            print(heading);
+            items.forEach(item -> printWrapped("  " + item, "    ", true));
+        }
+    }
+
     /** Restarts the progress timer of an activity. Each activity has its own timer, so that a long job of many short reads still shows progress. */
     public void beginProgress(String activity) {
         lastProgress.put(activity, nanoTime.getAsLong());

@@ -4,7 +4,9 @@ import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.sink.inspect.Evidence;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
@@ -13,22 +15,39 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
  *
  * @param unreadable the error of the converter or transform that fails on the record, whatever the target shows
  * @param content a hash of the value that the sink gets after conversion
+ * @param filtered whether today's configuration excludes the record, even if its event id has a claim
  */
 public record InspectedRecord(
         ConsumerRecord<byte[], byte[]> raw,
         Optional<String> id,
         Evidence evidence,
         Optional<String> unreadable,
-        int content) {
+        int content,
+        boolean filtered) {
 
     public RecordPosition position() {
         return RecordPosition.of(raw);
     }
 
+    /** Returns a hash of the value and the event type as the producer has written them. */
+    public static int writtenContent(ConsumerRecord<byte[], byte[]> raw) {
+        return Objects.hash(Arrays.hashCode(raw.value()), Texts.header(raw, "eventType"));
+    }
+
+    /** Returns whether the target has the record's id or version, or a newer version. */
+    public boolean isKnownToTarget() {
+        return evidence.finding().isDone();
+    }
+
     /** Returns a copy without the record's value and headers, which needs little memory. */
     public InspectedRecord withoutValue() {
         return new InspectedRecord(
-                position().record(raw.timestamp(), raw.key(), null, List.of()), id, evidence, unreadable, content);
+                position().record(raw.timestamp(), raw.key(), null, List.of()),
+                id,
+                evidence,
+                unreadable,
+                content,
+                filtered);
     }
 
     public ReportRow addValuesTo(ReportRow row) {

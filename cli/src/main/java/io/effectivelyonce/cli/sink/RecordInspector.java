@@ -186,12 +186,13 @@ public final class RecordInspector {
                     id,
                     record.isPresent() ? found.next() : new Evidence(Finding.FILTERED, "a transform drops it"),
                     Optional.empty(),
-                    record.map(SharedIdWarning::contentOf).orElse(0));
+                    record.map(SharedIdWarning::contentOf).orElse(0),
+                    id.isPresent() && inspector.filters(record.orElseThrow()));
         } catch (RecordException e) {
             Optional<String> id = id(raw);
             Evidence evidence = id.flatMap(this::stored).orElseGet(() -> new Evidence(Finding.INVALID, e.getMessage()));
-            return found ->
-                    new InspectedRecord(raw, id, evidence, Optional.of(e.getMessage()), Arrays.hashCode(raw.value()));
+            return found -> new InspectedRecord(
+                    raw, id, evidence, Optional.of(e.getMessage()), Arrays.hashCode(raw.value()), false);
         }
     }
 }

@@ -164,11 +164,12 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unsettle
             return new Health(
                     state, "nothing was ever written to " + String.join(", ", topics) + suggestion(topics.get(0)), "");
         }
-        if (allHave(notes, TaskNote.State.ALL_FILTERED)
-                && !startedAfterSkip(notes.get(0).orElseThrow())) {
-            String why = "every record was filtered since the tasks started";
-            String remedy = "check when.in with: effectively-once preview " + sink.name();
-            return new Health(state, why, remedy, notes.get(0).map(TaskNote::since));
+        if (allHave(notes, TaskNote.State.ALL_FILTERED)) {
+            // This needs no attention, because it is normal for a sink that takes only a rare type of event.
+            String why =
+                    "every record was filtered since the tasks started; if you expected effects, check when.in with:"
+                            + " effectively-once preview " + sink.name();
+            return new Health(state, why, "", notes.get(0).map(TaskNote::since));
         }
         if (allHave(notes, TaskNote.State.ALL_REJECTED) && !unsettled.areDeadLettersSettled) {
             String why = "records were rejected, and none applied, since the tasks started";
@@ -176,14 +177,6 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unsettle
             return new Health(state, why, remedy, notes.get(0).map(TaskNote::since));
         }
         return new Health(state, "", "");
-    }
-
-    /** A skip restarts the tasks after a record that the filter let through, so the few records since then say nothing against the filter. */
-    private boolean startedAfterSkip(TaskNote note) {
-        return unsettled
-                .lastSkip
-                .filter(note.since().minus(TASK_START)::isBefore)
-                .isPresent();
     }
 
     private static boolean allHave(List<Optional<TaskNote>> notes, TaskNote.State state) {

@@ -10,7 +10,6 @@ import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.core.config.RawOptions;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.KafkaException;
@@ -26,8 +25,6 @@ final class UnsettledEvents {
     final long queued;
     /** True if the queue has dead letters, and all of them were sent again or dismissed. */
     final boolean areDeadLettersSettled;
-    /** The time at which an operator last skipped a record. */
-    final Optional<Instant> lastSkip;
     /** True if a count is missing because a server could not be queried. */
     boolean countFailed;
 
@@ -46,11 +43,7 @@ final class UnsettledEvents {
         Optional<Long> deadLetters = queued == 0 ? Optional.of(0L) : countDeadLetters();
         deadLetters.ifPresent(count -> status.gauges.put(ConnectorStatus.Gauge.OPEN_DEAD_LETTERS, count));
         this.areDeadLettersSettled = queued > 0 && deadLetters.equals(Optional.of(0L));
-        this.lastSkip = DecisionTopic.read(sink).all().stream()
-                .filter(decision -> decision.kind() == Decision.Kind.SKIPPED)
-                .map(Decision::at)
-                .max(Instant::compareTo);
-        if (lastSkip.isPresent()) {
+        if (DecisionTopic.read(sink).all().stream().anyMatch(decision -> decision.kind() == Decision.Kind.SKIPPED)) {
             LongSupplier skips =
                     () -> new SinkEvidence(sink).openSkips(sink.reader()).size();
             count(Notice.Kind.SKIPPED, "skipped records that are not settled", "verify", skips);

@@ -25,11 +25,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Checks that each outbox row of a period is in its topic, is in the quarantine topic, or is still waiting to be published. */
 final class OutboxCheck {
     /** At most this many rows are held in memory for one search of the topics. */
     private static final int MOST_SOUGHT = 200_000;
+
+    /** After the router, these transforms of Kafka keep every record, its topic and the headers that it has. */
+    private static final Pattern HARMLESS = Pattern.compile("org\\.apache\\.kafka\\.connect\\.transforms\\."
+            + "(InsertHeader|ValueToKey|(Cast|ExtractField|Flatten|HoistField|InsertField|MaskField|ReplaceField"
+            + "|SetSchemaMetadata|TimestampConverter)\\$(Key|Value))");
 
     private final Verification run;
     private final Connector connector;
@@ -52,20 +58,39 @@ final class OutboxCheck {
         this.search = new TopicSearch(run, topics, tally);
     }
 
-    /** Returns whether the outbox has any row. */
+    /** Returns whether the outbox has any row that can be checked. */
     static boolean run(Verification run, Connector connector, Instant since, Tally tally) {
-        if (connector.outboxRouter().isEmpty()
-                || RawOptions.list(connector.config(), "transforms").size() != 1) {
-            throw new CommandException(
-                    "rows can be followed into topics only if an outbox router is the only transform");
+        Optional<String> obstacle = connector.outboxRouter().isEmpty()
+                ? Optional.of("it has no outbox router")
+                : unknownTransform(connector)
+                        .map(name -> "the transform " + name + " may drop, route or change events");
+        Optional<ConnectionConfig> known =
+                obstacle.isPresent() ? Optional.empty() : SourceDatabase.login(connector, run.cluster.worker());
+        if (known.isEmpty()) {
+            tally.leaveOut("its rows, because " + obstacle.orElse("only PostgreSQL, MySQL and MariaDB can be read"));
+            return false;
         }
-        ConnectionConfig login = SourceDatabase.login(connector, run.cluster.worker())
-                .orElseThrow(() -> new CommandException("only PostgreSQL, MySQL and MariaDB can be read"));
+        ConnectionConfig login = known.get();
         try (OnDemandConnection database = new OnDemandConnection(login)) {
             OutboxCheck check = new OutboxCheck(run, connector, database, tally);
             return check.check(
                     check.polled ? check.polledTable(login.database()) : check.capturedTables(login.database()), since);
         }
+    }
+
+    /** Returns the first transform with which the router's options may no longer say where a row's record is. */
+    private static Optional<String> unknownTransform(Connector connector) {
+        List<String> names = RawOptions.list(connector.config(), "transforms");
+        for (String name : names) {
+            String type = RawOptions.text(connector.config(), "transforms." + name + ".type");
+            boolean isKnown = name.equals(names.get(0))
+                    ? type.endsWith("EventRouter")
+                    : HARMLESS.matcher(type).matches();
+            if (!isKnown) {
+                return Optional.of(name);
+            }
+        }
+        return Optional.empty();
     }
 
     private List<OutboxReader> polledTable(Database kind) {

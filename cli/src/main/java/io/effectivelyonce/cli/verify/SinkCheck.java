@@ -1,5 +1,7 @@
 package io.effectivelyonce.cli.verify;
 
+import io.effectivelyonce.cli.connect.ReusedOffsets;
+import io.effectivelyonce.cli.evidence.FirstRecordSearch;
 import io.effectivelyonce.cli.evidence.Judgement;
 import io.effectivelyonce.cli.evidence.RecordEvidence;
 import io.effectivelyonce.cli.evidence.RecordState;
@@ -15,6 +17,7 @@ import io.effectivelyonce.cli.status.RemovedRecords;
 import io.effectivelyonce.cli.status.SharedConsumerCheck;
 import io.effectivelyonce.cli.verify.Tally.Example;
 import io.effectivelyonce.cli.verify.Tally.Grade;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -38,6 +41,10 @@ final class SinkCheck {
     private final SupersededRecords superseded;
     private final Map<String, FollowedTable> followed = new TreeMap<>();
     private final Map<String, Set<String>> changedKeys = new TreeMap<>();
+    /** True if a record of the period was applied, or is known to be a true duplicate. */
+    private boolean hasEffect;
+    /** True if a record was dropped for a claim whose first record was not found. */
+    private boolean hasUnexplainedDrop;
 
     SinkCheck(Verification run, Sink sink, Tally tally, Instant since) {
         this.run = run;
@@ -77,7 +84,7 @@ final class SinkCheck {
                         .filter(whole -> whole.partition().equals(period.partition()))
                         .map(whole -> widened(period, whole, evidence)))
                 .toList();
-        evidence.read(ranges, this::count);
+        new FirstRecordSearch(sink, evidence, since).read(ranges, this::count);
         Predicate<RecordPosition> older = position -> ranges.stream().noneMatch(range -> range.contains(position));
         evidence.deadLetters().stream()
                 .filter(each -> each.isOpen() && older.test(each.position()))
@@ -89,7 +96,19 @@ final class SinkCheck {
                         .ifPresentOrElse(
                                 record -> evidence.assess(List.of(record)).forEach(this::count),
                                 () -> lost(skipped.range(), "after it was skipped")));
-        superseded.settle(ranges);
+        superseded.settle(ranges, hasEffect);
+        boolean idsAreOffsets = sink.inspector().table().isPresent()
+                && sink.option("event.id.from").matches("(.*,)?\\s*offset\\s*(,.*)?");
+        if (idsAreOffsets) {
+            tally.leaveOut("whether an offset was used for two events, which ids from offsets can't show");
+        }
+        if (hasUnexplainedDrop && !hasEffect) {
+            tally.fail(
+                    "whether its duplicates are different events",
+                    "It has applied no record of the period, and Kafka no longer has the first records of those that it"
+                            + " dropped as duplicates. Check that event.id.from is an id that each event has for itself"
+                            + (idsAreOffsets ? ReusedOffsets.PRECAUTION : ""));
+        }
         if (sink.inspector().requestsInDoubt().stream()
                 .flatMap(requests -> requests.list().stream())
                 .anyMatch(request -> request.since().isBefore(since))) {
@@ -165,18 +184,27 @@ final class SinkCheck {
         }
         RecordState state = judgement.state();
         boolean overdue = raw.timestamp() < since.toEpochMilli();
-        boolean claimedEarlier = record.at()
-                .filter(since.minus(Verification.CLOCK_SKEW)::isAfter)
-                .isPresent();
         Grade grade = grade(record, judgement, overdue);
-        if (state == RecordState.APPLIED && record.isClaimed() && claimedEarlier && !overdue) {
-            // The claim belongs to a record from before the period, whose value was not compared with this one.
+        boolean isDone = state == RecordState.APPLIED || state == RecordState.DUPLICATE;
+        boolean isUncompared = isDone && !overdue && !record.isComparedWithFirst() && hasOlderClaim(record);
+        hasEffect |= isDone && !isUncompared && !record.inspected().filtered();
+        if (isUncompared && record.inspected().filtered()) {
+            tally.add(Grade.CORRECT, RecordState.FILTERED, 1);
+        } else if (isUncompared) {
+            hasUnexplainedDrop = true;
             tally.add(Grade.PENDING, RecordState.DUPLICATE, 1);
         } else if (grade == Grade.WRONG || grade == Grade.DOUBTFUL || state == RecordState.REJECTED) {
             tally.add(grade, state, 1, example(record, raw));
         } else {
             tally.add(grade, state, 1);
         }
+    }
+
+    /** Returns whether the claim is from before the period, or older than the record by more than any time zone explains. */
+    private boolean hasOlderClaim(RecordEvidence record) {
+        return record.isClaimedBefore(since.minus(Verification.CLOCK_SKEW))
+                || record.isClaimedBefore(
+                        Instant.ofEpochMilli(record.raw().timestamp()).minus(Duration.ofDays(1)));
     }
 
     private Grade grade(RecordEvidence record, Judgement judgement, boolean overdue) {

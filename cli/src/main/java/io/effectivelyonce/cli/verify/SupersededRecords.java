@@ -26,6 +26,8 @@ final class SupersededRecords {
     private final Tally tally;
     /** The newest superseded record of each document, for as long as no newer record of that document has been seen. */
     private final Map<Set<Object>, Held> held = new LinkedHashMap<>();
+    /** True if the search has found the newer record of any document. */
+    private boolean isAnyExplained;
 
     SupersededRecords(Sink sink, Tally tally) {
         this.sink = sink;
@@ -57,16 +59,23 @@ final class SupersededRecords {
         }
     }
 
-    private void release(WriteSet newer) {
+    private boolean release(WriteSet newer) {
         Held older = held.get(newer.touches());
         if (older != null && older.version() < newer.version().orElseThrow()) {
             held.remove(newer.touches());
             tally.add(Grade.CORRECT, RecordState.SUPERSEDED, 1);
+            return true;
         }
+        return false;
     }
 
-    /** Searches for the newer records, first among those that have arrived during the check, and then in the period, where they may precede a late event. */
-    void settle(List<OffsetRange> period) {
+    /**
+     * Searches for the newer records, first among those that have arrived during the check, and then in the period,
+     * where they may precede a late event. Older records are read only if the result of the run depends on them.
+     *
+     * @param hasEffect whether the sink has applied any record of the period
+     */
+    void settle(List<OffsetRange> period, boolean hasEffect) {
         if (held.isEmpty()) {
             return;
         }
@@ -78,7 +87,21 @@ final class SupersededRecords {
         // A version that isn't an offset may also come from a record before the period, or from the index's first load.
         if (sink.option("version.from").equals("offset")) {
             held.values().forEach(each -> tally.add(Grade.WRONG, RecordState.SUPERSEDED, 1, example(each)));
-        } else if (!held.isEmpty()) {
+            return;
+        }
+        if (!hasEffect && !isAnyExplained) {
+            Map<TopicPartition, Long> starts = OffsetRange.starts(period);
+            search(sink.ranges().stream()
+                    .map(all -> all.before(starts.getOrDefault(all.partition(), 0L)))
+                    .toList());
+            if (!isAnyExplained) {
+                tally.fail(
+                        "whether its stale records are late events",
+                        "It has applied no record of the period, and no record in Kafka explains the higher versions of"
+                                + " their documents. Check that the versions of version.from have not become smaller");
+            }
+        }
+        if (!held.isEmpty()) {
             tally.add(Grade.PENDING, RecordState.SUPERSEDED, held.size());
             tally.leaveOut("documents that are newer than their records of the period, after a late event or an edit");
         }
@@ -86,7 +109,8 @@ final class SupersededRecords {
 
     private void search(List<OffsetRange> ranges) {
         sink.reader().readWhile(held.isEmpty() ? List.of() : ranges, batch -> {
-            batch.forEach(record -> sink.records().writeSet(record).ifPresent(this::release));
+            batch.forEach(
+                    record -> sink.records().writeSet(record).ifPresent(newer -> isAnyExplained |= release(newer)));
             return !held.isEmpty();
         });
     }
@@ -94,8 +118,8 @@ final class SupersededRecords {
     private Example example(Held record) {
         String why = record.why()
                 + ", and no newer record writes it: the document was edited, or its key has moved to lower offsets";
-        String first = "read the document in the index, and compare it with what the next command prints"
-                + ReusedOffsets.PRECAUTION;
+        String first =
+                "read the document in the index, and compare it with what preview prints" + ReusedOffsets.PRECAUTION;
         String preview = "effectively-once preview " + sink.name() + " --record " + record.position();
         return new Example(record.position().toString(), "", why, first, preview);
     }

@@ -7,18 +7,14 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The results of {@code verify} for one connector or table. The totals, the last line and the exit code of a run follow from its tallies alone. */
+/** The results of {@code verify} for one connector or table. The totals, the verdict and the exit code of a run follow from its tallies alone. */
 final class Tally {
-    private static final int MOST_EXAMPLES = 3;
-
     /** Says how an outcome counts in the totals. The last three constants all count as not checked. */
     enum Grade {
         CORRECT,
@@ -41,6 +37,22 @@ final class Tally {
         Example(String where, String id, String why, String precaution, String remedy) {
             this(where, id, why, precaution, remedy, Map.of());
         }
+
+        Example withoutValues() {
+            return new Example(where, id, why, precaution, remedy);
+        }
+    }
+
+    /** The parts of one connector or table that were not checked. */
+    record Omission(String name, List<String> parts) {
+        /** Returns the form that the JSON has, as in {@code orders (2 not-read-yet, the column tags)}. */
+        String json() {
+            return name + " (" + String.join(", ", parts) + ")";
+        }
+
+        Stream<String> lines() {
+            return parts.stream().map(part -> name + ": " + part);
+        }
     }
 
     private record Outcome(Grade grade, String word) {
@@ -61,15 +73,20 @@ final class Tally {
 
     private final String name;
     private final String connector;
+    private final int mostExamples;
+    private final boolean withValues;
     private final Map<Outcome, Long> counts = new LinkedHashMap<>();
     private final Map<Outcome, List<Example>> examples = new LinkedHashMap<>();
     private final Set<String> leftOut = new LinkedHashSet<>();
     private final Set<String> problems = new LinkedHashSet<>();
+    private long omittedExamples;
 
     /** @param connector for a table, the name of the sink that copies it; otherwise the same as the name */
-    Tally(String name, String connector) {
+    Tally(String name, String connector, int mostExamples, boolean withValues) {
         this.name = name;
         this.connector = connector;
+        this.mostExamples = mostExamples;
+        this.withValues = withValues;
     }
 
     void add(Grade grade, Enum<?> outcome, long count) {
@@ -82,9 +99,15 @@ final class Tally {
         add(grade, outcome, count);
         List<Example> known =
                 examples.computeIfAbsent(new Outcome(grade, Texts.word(outcome)), key -> new ArrayList<>());
-        if (known.size() < MOST_EXAMPLES) {
-            known.add(example);
+        if (known.size() < mostExamples) {
+            known.add(withValues ? example : example.withoutValues());
+        } else {
+            omittedExamples++;
         }
+    }
+
+    long omittedExamples() {
+        return omittedExamples;
     }
 
     /** Names a part of the pipeline that can't be checked even if it is healthy. The run can still succeed. */
@@ -114,13 +137,12 @@ final class Tally {
         return !problems.isEmpty() || count(Grade.WRONG, Grade.DOUBTFUL) > 0;
     }
 
-    /** Lists everything that was not checked, as in {@code orders (2 not-read-yet, the column tags)}. */
-    Optional<String> omissions() {
+    /** Lists everything that was not checked. */
+    Omission omission() {
         Stream<String> counted = counts.keySet().stream()
                 .filter(outcome -> outcome.grade().compareTo(Grade.WRONG) > 0)
                 .map(outcome -> counts.get(outcome) + " " + outcome.word());
-        String all = Stream.concat(counted, leftOut.stream()).collect(Collectors.joining(", "));
-        return all.isEmpty() ? Optional.empty() : Optional.of(name + " (" + all + ")");
+        return new Omission(name, Stream.concat(counted, leftOut.stream()).toList());
     }
 
     /** @param members the names of the counts that the JSON has, even if they are zero */
@@ -141,7 +163,7 @@ final class Tally {
                 .field("note", String.join(". ", problems.isEmpty() ? leftOut : problems));
     }
 
-    Stream<ReportRow> examples(String heading, boolean withValues) {
+    Stream<ReportRow> examples(String heading) {
         return examples.keySet().stream()
                 .flatMap(outcome -> examples.get(outcome).stream().map(example -> {
                     ReportRow row = new ReportRow()

@@ -9,6 +9,7 @@ import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.cli.verify.Tally.Grade;
+import io.effectivelyonce.cli.verify.Tally.Omission;
 import io.effectivelyonce.core.config.RawOptions;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,11 +22,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 
-/** One run of {@code verify}. It chooses the check for each connector, and derives the last line and the exit code from the results. */
+/** One run of {@code verify}. It chooses the check for each connector, and derives the verdict and the exit code from the results. */
 public final class Verification {
     private static final List<String> RECORD_COUNTS =
             List.of("applied duplicate superseded filtered rejected dismissed waiting missing cannot-know".split(" "));
@@ -42,16 +42,21 @@ public final class Verification {
     final List<Connector> pipeline = new ArrayList<>();
 
     private final boolean withValues;
+    private final int mostExamples;
     private final List<Tally> connectors = new ArrayList<>();
     private final List<Tally> tables = new ArrayList<>();
-    private final List<String> uncheckedConnectors = new ArrayList<>();
+    private final List<Omission> uncheckedConnectors = new ArrayList<>();
+    private final List<String> unnamedConnectors = new ArrayList<>();
     private boolean hasSeenEvents;
 
-    public Verification(Cluster cluster, Report report, Optional<Integer> perSecond, boolean withValues) {
+    /** @param mostExamples how many records or rows to list for each outcome of a connector or table */
+    public Verification(
+            Cluster cluster, Report report, Optional<Integer> perSecond, boolean withValues, int mostExamples) {
         this.cluster = cluster;
         this.report = report;
         this.rate = new RateLimit(perSecond);
         this.withValues = withValues;
+        this.mostExamples = mostExamples;
     }
 
     /** Checks the outbox rows and the records of a period, first for the sources and then for the sinks. Returns whether the run has succeeded. */
@@ -62,7 +67,7 @@ public final class Verification {
         for (Connector other : cluster.deployed()) {
             if (chosen.stream().noneMatch(each -> each.name().equals(other.name()))) {
                 pipeline.add(other);
-                uncheckedConnectors.add(other + " (not named)");
+                unnamedConnectors.add(other.name());
             }
         }
         for (Connector connector : chosen) {
@@ -71,7 +76,7 @@ public final class Verification {
                 connectors.add(
                         tally(connector.name(), connector.name(), tally -> check(connector, sink, since, tally)));
             } else if (names.isEmpty()) {
-                uncheckedConnectors.add(connector + " (" + omissions(connector) + ")");
+                uncheckedConnectors.add(new Omission(connector.name(), omissions(connector)));
             } else {
                 throw CommandException.usage(connector + " is neither a sink of Effectively Once nor the source of an"
                         + " outbox; to check a copied table, name its sink and add --rows");
@@ -94,16 +99,19 @@ public final class Verification {
     }
 
     /** Describes what is left unchecked of a connector that is neither the source of an outbox nor one of our sinks. */
-    private String omissions(Connector connector) {
+    private List<String> omissions(Connector connector) {
         if (!CapturedTables.areCapturedBy(connector)) {
-            return "neither an outbox nor a sink of Effectively Once";
+            return List.of("neither an outbox nor a sink of Effectively Once");
         }
-        Supplier<String> unread = () -> new CapturedTables(connector, cluster.worker())
+        Supplier<List<String>> unread = () -> new CapturedTables(connector, cluster.worker())
                 .topics().stream()
                         .filter(topic -> !hasReader(FollowedTable.routed(connector, topic)))
-                        .map(topic -> ", the table of " + topic + ", which no known sink reads")
-                        .collect(Collectors.joining());
-        return "changes that never reached Kafka" + CommandException.valueOr(unread, ", any table that no sink reads");
+                        .map(topic -> "the table of " + topic + ", which no known sink reads")
+                        .toList();
+        List<String> parts =
+                new ArrayList<>(List.of("the comparison of its tables with their copies, which needs --rows"));
+        parts.addAll(CommandException.valueOr(unread, List.of("any table that no sink reads")));
+        return parts;
     }
 
     /** Returns whether a connector of the pipeline subscribes to the topic. A subscription that can't be resolved here doesn't count. */
@@ -142,8 +150,8 @@ public final class Verification {
     }
 
     /** Runs a check. If the check fails, the failure becomes part of its tally, so that it doesn't hide the other connectors' results. */
-    private static Tally tally(String name, String connector, Consumer<Tally> check) {
-        Tally tally = new Tally(name, connector);
+    private Tally tally(String name, String connector, Consumer<Tally> check) {
+        Tally tally = new Tally(name, connector, mostExamples, withValues);
         try {
             check.accept(tally);
         } catch (CommandException | KafkaException e) {
@@ -179,26 +187,45 @@ public final class Verification {
         List<Tally> all = Stream.concat(connectors.stream(), tables.stream()).toList();
         String heading = connectors.isEmpty() ? "table" : "connector";
         report.table(
-                "examples",
-                all.stream().flatMap(each -> each.examples(heading, withValues)).toList());
-        List<String> leftOut = new ArrayList<>();
-        all.forEach(each -> each.omissions().ifPresent(leftOut::add));
-        leftOut.addAll(uncheckedConnectors);
+                "examples", all.stream().flatMap(each -> each.examples(heading)).toList());
+        long omitted = all.stream().mapToLong(Tally::omittedExamples).sum();
+        if (omitted > 0) {
+            report.note("And " + omitted + " more; --verbose lists all.");
+        }
+        List<Omission> leftOut = Stream.concat(all.stream().map(Tally::omission), uncheckedConnectors.stream())
+                .filter(each -> !each.parts().isEmpty())
+                .toList();
         long correct = sum(all, Grade.CORRECT);
         long wrong = sum(all, Grade.WRONG);
         long unchecked = sum(all, Grade.values()) - correct - wrong;
         boolean alarm = all.stream().anyMatch(Tally::needsAttention);
-        String verdict = leftOut.isEmpty() ? verdictIfComplete : "Nothing wrong was found.";
+        String verdict =
+                leftOut.isEmpty() && unnamedConnectors.isEmpty() ? verdictIfComplete : "Nothing wrong was found.";
         if (alarm || uncheckable) {
             verdict = alarm || correct > 0 ? "This needs attention." : "Nothing was checked.";
         }
         ReportRow counts =
                 new ReportRow().cell("correct", correct).cell("wrong", wrong).cell("not-checked", unchecked);
         Map<String, Object> summary = counts.json();
-        summary.put("left-out", leftOut);
+        summary.put(
+                "left-out",
+                Stream.concat(
+                                leftOut.stream().map(Omission::json),
+                                unnamedConnectors.stream().map(name -> name + " (not named)"))
+                        .toList());
         report.json("summary", summary);
-        report.note(correct + " correct, " + wrong + " wrong, " + unchecked + " not checked" + period + ". " + verdict
-                + (leftOut.isEmpty() ? "" : " Left out: " + String.join("; ", leftOut) + "."));
+        report.note(correct + " correct, " + wrong + " wrong, " + unchecked + " not checked" + period + ". " + verdict);
+        printLeftOut(leftOut);
         return !alarm && !uncheckable;
+    }
+
+    private void printLeftOut(List<Omission> leftOut) {
+        List<String> lines =
+                new ArrayList<>(leftOut.stream().flatMap(Omission::lines).toList());
+        if (!unnamedConnectors.isEmpty()) {
+            lines.add(unnamedConnectors.size() + (unnamedConnectors.size() == 1 ? " connector" : " connectors")
+                    + " that you didn't name");
+        }
+        report.list("Left out of this check:", lines);
     }
 }

@@ -305,7 +305,8 @@ final class SimulatedSink implements EvidenceSource, RepairSteps {
                         Optional.of(id(record)).filter(id -> kind != Kind.INDEX),
                         stored(id(record)).orElseGet(() -> withoutRow(record)),
                         Optional.of("no JSON").filter(why -> Value.of(record).content() == Content.UNREADABLE),
-                        Value.of(record).event()))
+                        Value.of(record).event(),
+                        false))
                 .toList();
     }
 

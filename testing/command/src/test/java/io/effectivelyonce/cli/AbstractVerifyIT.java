@@ -39,8 +39,9 @@ abstract class AbstractVerifyIT extends AbstractOffsetsIT {
                 .collect(Collectors.joining(" "));
     }
 
-    static String lastLine(Run run) {
-        return run.out().lines().reduce((earlier, later) -> later).orElseThrow();
+    /** The verdict, and the list of what was left out. */
+    static String conclusion(Run run) {
+        return run.out().substring(run.out().lastIndexOf("\n\n")).strip();
     }
 
     /** Runs a command, and checks its exit code and counts. */

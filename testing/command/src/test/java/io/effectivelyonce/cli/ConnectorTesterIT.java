@@ -81,6 +81,52 @@ class ConnectorTesterIT extends AbstractCommandIT {
     }
 
     @Test
+    void failsOnTheClaimsOfAnEarlierTest() throws Exception {
+        jdbcSink();
+        set("event.id.from=key", "event.id.type=text", "dedupe.table.name=NAME_claims");
+        String payment = "{\"key\": \"first\", \"value\": {\"amount\": 5}}\n";
+        test(payment + payment, database("--target")).exits(0);
+
+        set("statements.pay.sql=insert into NAME values (:amount * 100)");
+        test(payment, database("--target")).exits(1).prints("empty target");
+        test(payment + payment.replace("first", "free").replace("5", "0"), database("--target"))
+                .exits(1)
+                .prints("empty target", "Unexpected outcomes: 1");
+    }
+
+    @Test
+    void failsIfChangesOfARowShareAVersion() throws Exception {
+        useDatabase("connection.");
+        sql("create table NAME (sku text primary key, title text, version bigint)");
+        set("connector.class=DedupeJdbcSink", "insert.mode=upsert", "pk.mode=record_key", "pk.fields=sku");
+        set("table.name.format=NAME", "dedupe.mode=none", "version.column=version");
+
+        assertFindsSharedVersion(database("--target"));
+    }
+
+    @Test
+    void failsIfChangesOfADocumentShareAVersion() throws Exception {
+        searchSink();
+
+        assertFindsSharedVersion("--target " + stack.servers.elasticsearch().url());
+    }
+
+    private void assertFindsSharedVersion(String target) {
+        set("version.from=header.version");
+        String changes = """
+                {"key": "a", "headers": {"version": 7}, "value": {"title": "new"}}
+                {"key": "a", "headers": {"version": 7}, "value": {"title":"new"}}
+                {"key": "a", "headers": {"version": 5}, "value": {"title": "late"}}
+                {"key": "a", "headers": {"version": 7}, "value": {"title": "other"}}
+                """;
+
+        Run first = test(changes, target + " --json").exits(1).prints("the key and the version of line 1");
+
+        assertThat(first.json().findValuesAsText("result")).containsExactly("passed", "passed", "passed", "failed");
+        test(changes.lines().findFirst().orElseThrow(), target).exits(1).prints("empty target");
+    }
+
+    @Test
     void aSinkWithoutClaimsIsNamedAsTheCause() throws Exception {
         jdbcSink();
         config.remove("event.id.from");

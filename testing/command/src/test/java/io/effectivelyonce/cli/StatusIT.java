@@ -79,7 +79,7 @@ class StatusIT extends AbstractCommandIT {
     }
 
     @Test
-    void theFilterIsNotBlamedIfOnlyFilteredRecordsFollowASkippedOne() throws Exception {
+    void onlyAdvisesIfEveryRecordIsFiltered() throws Exception {
         jdbcSink();
         set("when.from=key", "when.in=k100");
         pay(100, 1);
@@ -90,7 +90,10 @@ class StatusIT extends AbstractCommandIT {
         run("skip NAME --record NAME:0:0 --execute").exits(0);
         awaitOffset(2);
 
-        run("status NAME").prints("skipped records that are not settled").hides("when.in");
+        run("status NAME").exits(1).prints("skipped records that are not settled");
+        run("dead-letters dismiss NAME --record NAME:0:0 --execute").exits(0);
+        awaitStatus("every record was filtered");
+        run("status NAME").exits(0).hides("when.in");
     }
 
     @Test

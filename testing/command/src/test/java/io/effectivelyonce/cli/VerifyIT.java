@@ -74,7 +74,7 @@ class VerifyIT extends AbstractVerifyIT {
         Run found = verify("NAME", 1, "applied=2 missing=1").prints("skipped");
         sql("alter table NAME drop constraint small");
         follow(found, "", 0);
-        verify("NAME", 0, "applied=3");
+        verify("NAME", 0, "applied=3").prints("ids from offsets");
 
         connect().stop(name);
         pay(3, 4, 5);
@@ -125,7 +125,7 @@ class VerifyIT extends AbstractVerifyIT {
     }
 
     @Test
-    void aLateEventIsCorrectIfTheNewerOneIsInThePeriodAndOtherwiseNotChecked() throws Exception {
+    void failsIfAllRecordsAreStaleWithoutProof() throws Exception {
         searchSink();
         set("behavior.on.null.values=ignore");
         stack.producer
@@ -136,7 +136,14 @@ class VerifyIT extends AbstractVerifyIT {
         awaitOffset(2);
 
         run("verify NAME").exits(0).prints("2 correct, 0 wrong, 0 not checked");
-        run("verify NAME --since 1h").exits(0).prints("0 correct, 0 wrong, 1 not checked", "a late event or an edit");
+        run("verify NAME --since 1h").exits(0).prints("1 correct, 0 wrong, 0 not checked");
+
+        removeBefore(name, 1);
+        run("verify NAME --since 1h").exits(1).prints("It has applied no record of the period");
+
+        send("b", "{\"v\":1}");
+        awaitOffset(3);
+        run("verify NAME --since 1h").exits(0).prints("1 correct, 0 wrong, 1 not checked", "a late event or an edit");
     }
 
     @Test
@@ -187,7 +194,7 @@ class VerifyIT extends AbstractVerifyIT {
             sql("insert into NAME (aggregateid, aggregatetype) values ('a', '" + topic + "')");
             await().atMost(LIMIT).until(this::unmarked, List::isEmpty);
         }
-        assertThat(lastLine(run("verify " + source()).exits(0)))
+        assertThat(conclusion(run("verify " + source()).exits(0)))
                 .contains("the topic " + other + ", which no known sink reads");
 
         removeBefore(other, 2);
@@ -291,15 +298,15 @@ class VerifyIT extends AbstractVerifyIT {
         assertThat(run("verify").exits(0).out())
                 .containsPattern(source() + " +2 +2 +0(?s:.*)" + name + " +2 +2 +0")
                 .endsWith("Everything is accounted for.\n");
-        assertThat(lastLine(run("verify NAME").exits(0)))
-                .contains(source() + " (not named)")
+        assertThat(conclusion(run("verify NAME").exits(0)))
+                .endsWith("Nothing wrong was found.\nLeft out of this check:\n  1 connector that you didn't name")
                 .doesNotContain("Everything");
-        assertThat(lastLine(run("verify --since " + Instant.now()).exits(0)))
+        assertThat(conclusion(run("verify --since " + Instant.now()).exits(0)))
                 .as("a quiet period")
                 .contains("0 wrong");
 
         sql("delete from NAME");
-        assertThat(lastLine(run("verify").exits(1))).contains("the rows that were deleted");
+        assertThat(conclusion(run("verify").exits(1))).contains("the rows that were deleted");
     }
 
     @Test
@@ -479,6 +486,108 @@ class VerifyIT extends AbstractVerifyIT {
                         .prints("compaction may have removed")
                         .hides("clear the row's mark", "Everything"));
         run("status " + source() + " NAME").exits(0);
+    }
+
+    @Test
+    void comparesDroppedRecordsWithThoseBeforeThePeriod() throws Exception {
+        claimOnFriday();
+        send("k", "{\"amount\":1}");
+        send("k", "{\"amount\":1}");
+        awaitOffset(3);
+        verify("NAME --since 26h", 0, "duplicate=2").prints("2 correct");
+        run("replay NAME --from beginning --execute").exits(0);
+        awaitOffset(3);
+        verify("NAME --since 26h", 0, "duplicate=2");
+
+        Instant later = Instant.now();
+        send("k", "{\"amount\":2}");
+        send("k", "{\"amount\":1}");
+        awaitOffset(5);
+        verify("NAME --since " + later, 1, "duplicate=2").prints("1 conflicting, 1 duplicate", name + ":0:3");
+        assertThat(trace("--record NAME:0:3")).containsExactly("conflicting");
+        assertThat(trace("--record NAME:0:0")).containsExactly("applied");
+        assertThat(trace("--id k --since " + later)).containsExactly("conflicting", "duplicate");
+    }
+
+    @Test
+    void failsIfAllRecordsAreDroppedWithoutProof() throws Exception {
+        claimOnFriday();
+        removeBefore(name, 1);
+        send("k", "{\"amount\":2}");
+        send("k", "{\"amount\":2}");
+        awaitOffset(3);
+        verify("NAME --since 26h", 1, "duplicate=2").prints("It has applied no record of the period");
+        verify("NAME --since beginning", 1, "duplicate=2");
+
+        pay(3);
+        awaitOffset(4);
+        verify("NAME --since 26h", 0, "applied=1 duplicate=2").prints("2 not checked");
+    }
+
+    @Test
+    void ignoresFilteredRecordsWithTheIdOfAnEvent() throws Exception {
+        set("when.from=value.amount", "when.in=1");
+        claimOnFriday();
+        send("k", "{\"amount\":2}");
+        awaitOffset(2);
+        verify("NAME", 0, "filtered=1");
+
+        send("other", "{\"amount\":2}");
+        send("other", "{\"amount\":1}");
+        awaitOffset(4);
+        run("verify NAME --since beginning").exits(0);
+        assertThat(trace("--record NAME:0:1 --record NAME:0:3")).containsExactly("filtered", "applied");
+    }
+
+    @Test
+    void listsAllMissingRowsDespiteAnInsertedHeader() throws Exception {
+        outbox();
+        Map<String, String> source = pollingSource();
+        source.putAll(Map.of(
+                "transforms", "outbox,extra",
+                "transforms.extra.type", "org.apache.kafka.connect.transforms.InsertHeader",
+                "transforms.extra.header", "origin",
+                "transforms.extra.value.literal", "shop"));
+        connect().put(source(), source);
+        sql("insert into NAME (aggregateid) values ('a')");
+        await().atMost(LIMIT).until(this::unmarked, List::isEmpty);
+        verify(source(), 0, "applied=1");
+
+        sql("insert into NAME (published_at) select now() from generate_series(1, 12)");
+        assertThat(verify(source(), 1, "applied=1 missing=12").json().get("examples"))
+                .hasSize(12);
+        run("verify " + source()).exits(1).prints("And 9 more; --verbose lists all");
+        assertThat(run("verify --verbose " + source()).out().lines())
+                .filteredOn(line -> line.startsWith("  do:"))
+                .hasSize(12);
+    }
+
+    @Test
+    void leavesOutAnOutboxWithAnUnknownTransform() throws Exception {
+        jdbcSink();
+        pay(1);
+        deploy();
+        awaitOffset(1);
+        config.clear();
+        config.putAll(pollingSource());
+        set(
+                "name=" + source(),
+                "transforms=outbox,extra",
+                "transforms.extra.type=org.apache.kafka.connect.transforms.Filter");
+
+        run("verify NAME " + configFile())
+                .exits(0)
+                .prints("\n  " + source() + ": its rows, because the transform extra");
+    }
+
+    /** Starts a sink whose event ids are the keys, and which has applied the amount 1 for the key k three days ago. */
+    private void claimOnFriday() throws Exception {
+        jdbcSink();
+        set("event.id.from=key", "event.id.type=text", "dedupe.table.name=NAME_claims");
+        payOnFriday(1);
+        deploy();
+        awaitOffset(1);
+        sql("update NAME_claims set processed_at = processed_at - interval '3 days'");
     }
 
     private void payOnFriday(int... amounts) throws Exception {

@@ -1,6 +1,8 @@
 package io.effectivelyonce.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.time.DayOfWeek.MONDAY;
+import static java.time.DayOfWeek.SUNDAY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -14,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.DayOfWeek;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -122,10 +125,13 @@ class VerifyRowsIT extends AbstractVerifyIT {
         followIntoATable();
         awaitEqual(20);
         awaitStatus("idle");
-        assertThat(nightlyScript()).isEqualTo("exit 0");
-        assertThat(lastLine(run("verify NAME --rows").exits(0)))
+        assertThat(nightlyScript(MONDAY)).isEqualTo("exit 0");
+        sql("insert into NAME_copy (tenant, id) values ('extra', 0)");
+        assertThat(nightlyScript(SUNDAY)).contains("1 extra").endsWith("exit 1");
+        sql("delete from NAME_copy where id = 0");
+        assertThat(conclusion(run("verify NAME --rows").exits(0)))
                 .isEqualTo("20 correct, 0 wrong, 0 not checked. The copy equals its source.");
-        assertThat(lastLine(run("verify --since " + Instant.now()).exits(0)))
+        assertThat(conclusion(run("verify --since " + Instant.now()).exits(0)))
                 .contains("the table public." + name + ", whose rows without a record in the period")
                 .doesNotContain("no known sink");
 
@@ -150,7 +156,7 @@ class VerifyRowsIT extends AbstractVerifyIT {
                 () -> verify("NAME --rows", 1, "missing=10 different=10"),
                 "update NAME set count = count + 1",
                 "select pg_sleep(0.05)");
-        assertThat(nightlyScript()).contains("20 wrong").endsWith("exit 1");
+        assertThat(nightlyScript(MONDAY)).contains("20 wrong").endsWith("exit 1");
     }
 
     /** Debezium and the sink make the copy, so this also shows that the values of each type arrive as they are compared. */
@@ -196,18 +202,24 @@ class VerifyRowsIT extends AbstractVerifyIT {
         run("verify NAME --rows").exits(1).prints("public." + name + "_unseen");
         set("topics.regex=NAME_types[.]public[.]NAME_types");
         deploy();
-        assertThat(lastLine(run("verify --since " + Instant.now())))
+        assertThat(conclusion(run("verify --since " + Instant.now())))
                 .contains(name + "_unseen, which no known sink reads");
     }
 
     /** Runs the manual's script where two versions of the command are unpacked, and returns its output and exit code. */
-    private String nightlyScript() throws Exception {
+    private String nightlyScript(DayOfWeek day) throws Exception {
         Path opt = Files.createTempDirectory(folder, "opt");
         Files.createDirectories(opt.resolve("effectivelyonce-cli-0.9.0/bin/effectively-once"));
         Files.createSymbolicLink(opt.resolve("effectivelyonce-cli-0.10.0"), stack.cliHome());
         String page = Files.readString(SecuredStack.ROOT.resolve("docs/operating/monitoring.md"));
+        String weekly = page.lines()
+                .filter(line -> line.contains("$(date +%u)"))
+                .findFirst()
+                .orElseThrow();
         int begin = page.indexOf("#!/bin/sh");
         String script = page.substring(begin, page.indexOf("```", begin))
+                .replace("exit $failed", weekly.replace("sink-tables", name) + "\nexit $failed")
+                .replace("$(date +%u)", Integer.toString(day.getValue()))
                 .replace("http://localhost:8083", stack.connectUrl())
                 .replace("/opt/kafka/config/connect-distributed.properties", stack.securedWorkerConfig())
                 .replace("/opt/effectivelyonce", opt + "/effectivelyonce");

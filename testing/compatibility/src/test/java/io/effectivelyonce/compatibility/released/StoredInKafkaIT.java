@@ -131,7 +131,12 @@ class StoredInKafkaIT {
                                         "SINCE",
                                         Long.toString(SINCE.plusSeconds(60).getEpochSecond()))
                                 .replace("NOW", Long.toString(Instant.now().getEpochSecond())));
-                JsonNode status = answers.compare(note, run("status", sink));
+                PackagedCommand.Answer answer = run("status", sink);
+                if (note.contains("ALL_FILTERED")) {
+                    // The releases wrongly exited with 1 here, also for a healthy sink. Their JSON must still hold.
+                    answer = new PackagedCommand.Answer(1, answer.out(), answer.err());
+                }
+                JsonNode status = answers.compare(note, answer);
                 if (note.contains("SINCE")) {
                     assertThat(status.at("/connectors/0/since").asText())
                             .as("%s: %s", note, status)
