@@ -64,6 +64,35 @@ abstract class AbstractMySqlKeysIT extends TableModePart {
     }
 
     @Test
+    void combinesAlternatingInsertsAndUpdates() {
+        db.run("CREATE TABLE orders (id int PRIMARY KEY, v text, n int AUTO_INCREMENT UNIQUE,"
+                + " at timestamp(6) DEFAULT now(6) ON UPDATE now(6))");
+        try (SinkTaskHarness task =
+                upserts().set("batch.size", "200").set("linger.ms", "20000").start()) {
+            task.write(IntStream.range(0, 200)
+                    .mapToObj(i -> row(i, i / 2, fields("v", "v" + i % 2)))
+                    .toList());
+        }
+        // All rows of one statement get the same time.
+        assertThat(db.rows("SELECT count(DISTINCT at), count(*) FROM orders WHERE v = 'v1' AND n = id + 1"))
+                .containsExactly("1 100");
+        db.run("INSERT INTO orders (id) VALUES (100)");
+        assertThat(db.rows("SELECT max(n) FROM orders")).containsExactly("101");
+    }
+
+    @Test
+    void keepsNumberOfRowThatIsUpdatedWithNull() {
+        db.run(
+                "CREATE TABLE orders (id int PRIMARY KEY, n int AUTO_INCREMENT UNIQUE); INSERT INTO orders VALUES (1, 1), (2, 2)");
+        try (SinkTaskHarness task =
+                upserts().set("batch.size", "2").set("linger.ms", "20000").start()) {
+            task.write(row(0, 1, fields("n", 7)), row(1, 2, fields("n", null)));
+            assertThat(task.deadLetters()).hasSize(1);
+        }
+        assertThat(db.rows("SELECT n FROM orders ORDER BY id")).containsExactly("7", "2");
+    }
+
+    @Test
     void updatesUseUpNoNumbersAndZeroIsAKey() {
         db.run("CREATE TABLE orders (n int AUTO_INCREMENT PRIMARY KEY, id int UNIQUE, v text)");
         try (SinkTaskHarness task = upserts().start()) {

@@ -99,7 +99,7 @@ public record TableCatalogEntry(
     }
 
     /** Returns whether the catalog proves that a write does nothing but change the table's rows and follow its foreign keys. */
-    boolean isPlain() {
+    public boolean isPlain() {
         return showsTriggers
                 && !definition.isEmpty()
                 && batchRestrictions().findAny().isEmpty();
@@ -173,6 +173,11 @@ public record TableCatalogEntry(
                 .flatMap(line -> PARENT.matcher(line).results())
                 .map(parent -> parent.group(1).replace("``", "`"))
                 .collect(Collectors.toSet());
+    }
+
+    /** Returns whether the table may have a foreign key to itself. */
+    public boolean refersToItself() {
+        return parents().contains(simpleName());
     }
 
     static BatchRestriction ownStatements(String reason) {

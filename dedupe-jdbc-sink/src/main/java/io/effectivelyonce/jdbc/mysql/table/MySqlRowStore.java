@@ -27,7 +27,8 @@ import java.util.stream.IntStream;
 
 /**
  * Reads, locks and writes the rows of MySQL tables for table mode. Rows are written in the order of their events, and adjacent rows with
- * the same columns share a statement unless the table has a trigger.
+ * the same columns share a statement unless the table has a trigger. {@link LockedRowBatching} makes the one
+ * exception to that order.
  */
 final class MySqlRowStore implements RowStore {
     private static final int MOST_INSERTS = 5_000;
@@ -59,11 +60,17 @@ final class MySqlRowStore implements RowStore {
 
     @Override
     public void write(List<WritePlanner.Step> steps, boolean locked) throws SQLException, DatabaseException {
-        for (List<WritePlanner.Step> run : DistinctKeyBatches.inOrder(
-                steps.stream().filter(step -> step.write().hasEffect()).toList(),
-                WritePlanner.Step::hasFormOf,
-                this::onceInStatement)) {
-            writeAlike(run.stream().map(WritePlanner.Step::write).toList());
+        List<WritePlanner.Step> arranged = LockedRowBatching.insertsFirst(
+                steps.stream().filter(step -> step.write().hasEffect()).toList(), catalog::batching);
+        boolean mayCascade = steps.stream()
+                .map(WritePlanner.Step::write)
+                .anyMatch(write -> write.kind() == RowWrite.Kind.DELETE
+                        || !write.definition()
+                                .sql()
+                                .equals(steps.get(0).write().definition().sql()));
+        for (List<WritePlanner.Step> run :
+                DistinctKeyBatches.inOrder(arranged, WritePlanner.Step::hasFormOf, this::onceInStatement)) {
+            writeAlike(run.stream().map(WritePlanner.Step::write).toList(), mayCascade);
         }
     }
 
@@ -76,13 +83,20 @@ final class MySqlRowStore implements RowStore {
         return step.write().kind() == RowWrite.Kind.UPDATE ? step.key() : null;
     }
 
-    private void writeAlike(List<RowWrite> writes) throws SQLException, DatabaseException {
+    private void writeAlike(List<RowWrite> writes, boolean mayCascade) throws SQLException, DatabaseException {
         RowWrite form = writes.get(0);
         target = "table " + form.definition().sql();
         noteColumns(form);
         RowStatementBuilder statements = statementsFor(form);
         List<List<Object>> rows =
                 writes.stream().map(write -> statements.row(write.textValues())).toList();
+        if (form.kind() == RowWrite.Kind.UPDATE
+                && rows.size() > 1
+                && config.mode() == TableConfig.InsertMode.UPSERT
+                && catalog.batching(form.definition()).upsertFindsRow(form, mayCascade)
+                && writes.stream().noneMatch(LockedRowBatching::hasNullNumber)) {
+            rows = rows.subList(updateByUpsert(statements, rows), rows.size());
+        }
         List<List<List<Object>>> parts = switch (form.kind()) {
             case INSERT, UPSERT -> runner.split(rows, MOST_INSERTS, RowStatementBuilder::size);
             case UPDATE, DELETE -> runner.split(rows, RowStatementBuilder.MOST_KEYS, statements::sizeWithKeys);
@@ -103,6 +117,29 @@ final class MySqlRowStore implements RowStore {
                 throw e;
             }
         }
+    }
+
+    /**
+     * Updates locked rows with upserts, which cost the server less than an UPDATE that compares each row with each key.
+     *
+     * @return how many of the leading rows were updated
+     */
+    private int updateByUpsert(RowStatementBuilder statements, List<List<Object>> rows) throws SQLException {
+        int updated = 0;
+        try {
+            for (List<List<Object>> part :
+                    runner.split(rows, MOST_INSERTS, row -> RowStatementBuilder.size(row) + ",0".length())) {
+                runner.update(statements.upsertExisting(part));
+                updated += part.size();
+            }
+        } catch (SQLException e) {
+            // An upsert also checks the row that it would insert, so only an UPDATE shows whether a record is invalid.
+            // After an error in the data, the server has undone only this statement.
+            if (SqlStateClassifier.causeOf(DatabaseKind.MYSQL, e).kind() != DatabaseException.Kind.RECORD) {
+                throw e;
+            }
+        }
+        return updated;
     }
 
     private static RowStatementBuilder statementsFor(RowWrite form) {

@@ -35,6 +35,7 @@ final class MySqlTableCatalog implements TableCatalog {
     private final Connection connection;
     private final HiddenTriggerWarning hiddenTriggers;
     private final Map<String, Boolean> sharing = new HashMap<>();
+    private final Map<String, LockedRowBatching> batching = new HashMap<>();
 
     MySqlTableCatalog(Connection connection, HiddenTriggerWarning hiddenTriggers) {
         this.connection = connection;
@@ -150,8 +151,16 @@ final class MySqlTableCatalog implements TableCatalog {
         hiddenTriggers.warn(connection, found);
         List<BatchRestriction> shared =
                 found.stream().flatMap(TableCatalogEntry::batchRestrictions).toList();
-        read(table).ifPresent(definition -> sharing.put(definition.sql(), shared.isEmpty()));
+        read(table).ifPresent(definition -> {
+            sharing.put(definition.sql(), shared.isEmpty());
+            found.forEach(entry -> batching.put(definition.sql(), LockedRowBatching.of(entry)));
+        });
         return shared;
+    }
+
+    /** Returns how locked rows of the table may be written, according to the last call of {@link #batchRestriction}. */
+    LockedRowBatching batching(TableDefinition table) {
+        return batching.getOrDefault(table.sql(), LockedRowBatching.UNKNOWN);
     }
 
     /** Returns whether several rows of the table may be written with one statement, according to the last call of {@link #batchRestriction}. */

@@ -32,6 +32,7 @@ final class RowStatementBuilder {
     private final List<String> columns;
     private final List<MySqlType> types;
     private final int keyColumns;
+    private final List<String> omittedAutoIncrement;
 
     /** @param keyColumns the number of key columns, which come first in {@code columns} */
     RowStatementBuilder(TableDefinition table, List<String> columns, int keyColumns) {
@@ -41,6 +42,10 @@ final class RowStatementBuilder {
                 .map(name -> (MySqlType) table.column(name).type())
                 .toList();
         this.keyColumns = keyColumns;
+        this.omittedAutoIncrement = table.numbered().stream()
+                .filter(name -> columns.stream().noneMatch(name::equalsIgnoreCase))
+                .map(BoundSql::quoted)
+                .toList();
     }
 
     /** Converts the encoded values of a row to the objects that are bound as parameters. */
@@ -67,13 +72,21 @@ final class RowStatementBuilder {
     }
 
     BoundSql insert(List<List<Object>> rows) {
-        BoundSql sql = new BoundSql("INSERT INTO " + table + " (" + String.join(", ", columns) + ") VALUES (");
+        return insert(rows, List.of());
+    }
+
+    /** @param zeroed further columns, which get the value 0 */
+    private BoundSql insert(List<List<Object>> rows, List<String> zeroed) {
+        List<String> names = new ArrayList<>(columns);
+        names.addAll(zeroed);
+        String endOfRow = ",0".repeat(zeroed.size()) + ")";
+        BoundSql sql = new BoundSql("INSERT INTO " + table + " (" + String.join(", ", names) + ") VALUES (");
         return sql.list(
                         rows.size(),
-                        "),(",
+                        endOfRow + ",(",
                         row -> sql.list(
                                 columns.size(), ",", i -> sql.bind(rows.get(row).get(i))))
-                .add(")");
+                .add(endOfRow);
     }
 
     /**
@@ -82,6 +95,18 @@ final class RowStatementBuilder {
      * #foundHigherVersion} recognizes.
      */
     BoundSql upsert(List<List<Object>> rows, Optional<String> versionColumn) {
+        return insert(rows).add(onDuplicateKey(versionColumn));
+    }
+
+    /**
+     * Builds an upsert for rows that are certain to exist. The AUTO_INCREMENT column gets a 0 that is never stored, so
+     * that the server uses up no numbers; the session has NO_AUTO_VALUE_ON_ZERO.
+     */
+    BoundSql upsertExisting(List<List<Object>> rows) {
+        return insert(rows, omittedAutoIncrement).add(onDuplicateKey(Optional.empty()));
+    }
+
+    private String onDuplicateKey(Optional<String> versionColumn) {
         String version = versionColumn.map(BoundSql::quoted).orElse("");
         StringJoiner set = new StringJoiner(", ").setEmptyValue(columns.get(0) + " = " + columns.get(0));
         for (String column : columns.subList(keyColumns, columns.size())) {
@@ -92,7 +117,7 @@ final class RowStatementBuilder {
                                     + "), " + value + ")"
                             : value));
         }
-        return insert(rows).add(" ON DUPLICATE KEY UPDATE " + set);
+        return " ON DUPLICATE KEY UPDATE " + set;
     }
 
     static boolean foundHigherVersion(SQLException error) {
