@@ -4,7 +4,7 @@ set -eu
 folder=$1
 while IFS= read -r line; do
   case $line in
-    *url:*.zip) archive=${line##*/} ;;
+    *url:*) archive=${line##*/} ;;
     *'sha512sum: filled in by'*)
       read -r sum _ < "$folder/$archive.sha512"
       line="${line%%sha512sum:*}sha512sum: $sum"

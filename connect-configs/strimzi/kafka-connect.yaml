@@ -10,7 +10,8 @@ metadata:
 spec:
   version: 4.3.1
   replicas: 2
-  bootstrapServers: kafka-kafka-bootstrap:9092
+  # my-cluster is the name of your Kafka resource, as in queues.yaml
+  bootstrapServers: my-cluster-kafka-bootstrap:9092
   groupId: effectively-once
   configStorageTopic: effectively-once-configs
   offsetStorageTopic: effectively-once-offsets
@@ -77,9 +78,16 @@ spec:
           - type: zip
             url: https://archives.example.com/effectivelyonce-idempotent-http-sink-0.5.0.zip
             sha512sum: filled in by checksums.sh
+      # For cli.yaml. It stays packed, because the workers would otherwise find a second copy of each plugin in it.
+      - name: cli
+        artifacts:
+          - type: other
+            url: https://archives.example.com/effectivelyonce-cli-0.5.0.tar.gz
+            fileName: cli.tar.gz
+            sha512sum: filled in by checksums.sh
   template:
     connectContainer:
-      # what ${env:...} in connectors.yaml reads
+      # what ${env:...} in connectors.yaml reads; cli.yaml needs the same
       env:
         - name: POSTGRES_HOST
           value: postgres

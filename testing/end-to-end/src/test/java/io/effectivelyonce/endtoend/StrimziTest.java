@@ -145,8 +145,11 @@ class StrimziTest {
     @Test
     void thePluginsAreTheArchivesOfThisBuildAndTheirChecksumsAreFilledIn() throws IOException, InterruptedException {
         Map<String, String> sums = new HashMap<>();
-        for (String plugin : ShippedModules.plugins()) {
-            String archive = "effectivelyonce-%s-%s.zip".formatted(plugin, version());
+        List<String> modules = new ArrayList<>(ShippedModules.plugins());
+        modules.add("cli");
+        for (String plugin : modules) {
+            String archive =
+                    "effectivelyonce-%s-%s.%s".formatted(plugin, version(), plugin.equals("cli") ? "tar.gz" : "zip");
             String sum = Integer.toHexString(plugin.hashCode()).repeat(16);
             sums.put(archive, sum);
             Files.writeString(folder.resolve(archive + ".sha512"), sum + " *" + archive + "\n");
@@ -196,6 +199,36 @@ class StrimziTest {
         assertThat(offsets)
                 .allSatisfy(each ->
                         assertThat(each.at("/partition/kafka_topic")).isEqualTo(sink.at("/spec/config/topics")));
+    }
+
+    @Test
+    void givesCliImageAndVariablesOfWorkers() throws IOException {
+        JsonNode container = Strimzi.documents(read("cli.yaml")).get(0).at("/spec/template/spec/containers/0");
+
+        assertThat(container.path("image")).isEqualTo(cluster().at("/spec/build/output/image"));
+        assertThat(container.path("env")).containsAll(cluster().at("/spec/template/connectContainer/env"));
+    }
+
+    @Test
+    void admitsCliToRestApi() throws IOException {
+        List<JsonNode> resources = Strimzi.documents(read("cli.yaml"));
+        JsonNode policy = resources.get(1).path("spec");
+
+        assertThat(strings(policy.at("/podSelector/matchLabels")))
+                .containsValue(cluster().at("/metadata/name").asText() + "-connect");
+        assertThat(policy.at("/ingress/0/from/0/podSelector/matchLabels"))
+                .isNotEmpty()
+                .isEqualTo(resources.get(0).at("/spec/template/metadata/labels"));
+    }
+
+    @Test
+    void namesOneKafkaCluster() throws IOException {
+        String bootstrap = cluster().at("/spec/bootstrapServers").asText();
+
+        assertThat(Strimzi.documents(read("queues.yaml")))
+                .map(queue ->
+                        queue.at("/metadata/labels").path("strimzi.io/cluster").asText() + "-kafka-bootstrap:9092")
+                .containsOnly(bootstrap);
     }
 
     private JsonNode cluster() throws IOException {
