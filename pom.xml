@@ -80,7 +80,7 @@
     <!-- 4.3.0 to 4.4.0 can lose a committed transaction when a single broker is killed: KAFKA-20734 -->
     <broker.version>4.2.1</broker.version>
     <worker.version>4.3.1</worker.version>
-    <debezium.version>3.7.1.Final</debezium.version>
+    <debezium.version>3.8.0.Final</debezium.version>
     <elasticsearch.version>9.5.3</elasticsearch.version>
     <elasticsearch-jdk17.version>8.19.0</elasticsearch-jdk17.version>
     <elasticsearch-7.version>7.17.29</elasticsearch-7.version>

@@ -69,6 +69,25 @@
       <version>${project.version}</version>
       <scope>runtime</scope>
     </dependency>
+    <!-- Kafka's client brings older versions of these codecs. They are declared here so that Dependabot follows them. -->
+    <dependency>
+      <groupId>com.github.luben</groupId>
+      <artifactId>zstd-jni</artifactId>
+      <version>1.6.0-1</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>at.yawk.lz4</groupId>
+      <artifactId>lz4-java</artifactId>
+      <version>1.14.1</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.xerial.snappy</groupId>
+      <artifactId>snappy-java</artifactId>
+      <version>1.1.10.12</version>
+      <scope>runtime</scope>
+    </dependency>
     <!-- the converters and transforms that every worker has -->
     <dependency>
       <groupId>org.apache.kafka</groupId>

@@ -51,8 +51,8 @@ spec:
         artifacts:
           # not type maven, which has no checksum
           - type: tgz
-            url: https://repo1.maven.org/maven2/io/debezium/debezium-connector-postgres/3.7.1.Final/debezium-connector-postgres-3.7.1.Final-plugin.tar.gz
-            sha512sum: d118c8eb994153c9cb687ee9071d09d07b5a03aafc03f5d898bd8ffa86ba801342be30723736f8d2803ae4a708a33295335f54d9f1af99d8c348461579a85868
+            url: https://repo1.maven.org/maven2/io/debezium/debezium-connector-postgres/3.8.0.Final/debezium-connector-postgres-3.8.0.Final-plugin.tar.gz
+            sha512sum: 600d5d9de7ae7a40ad5b5ffd7b8dc02a59b70e5bb9c69ea95091ffe164df07d30394f546544575a430c4362e9c763282b2bca7019f71932d07ed05d59537cba5
       - name: outbox-smt
         artifacts:
           - type: zip
