@@ -144,7 +144,7 @@ final class BulkItemClassifier {
     private static ItemResult invalid(BulkOperation operation, Item item) {
         String problem = RefusedField.in(item.reason());
         return new ItemResult.Invalid(new RecordException("the server refused the document (" + item + ", index "
-                        + operation.key().index() + ", id " + operation.key().id() + "): "
+                        + operation.key().index() + "): "
                         + (problem.isEmpty() ? "compare the record with the mapping of the index" : problem)
                         + ". The server's own message is left out because it may quote the document")
                 .withReason(item.isError() ? item.errorType() : "status " + item.status()));

@@ -89,7 +89,7 @@ final class PoisonPillDetector {
         DocumentKey key = queued.operation().key();
         resultHandler.rejected(
                 queued,
-                new RecordException("the document (index " + key.index() + ", id " + key.id() + ", "
+                new RecordException("the document (index " + key.index() + ", "
                                 + queued.operation().bytes() + " bytes) " + problem
                                 + "; repair or shrink it in the producer")
                         .withReason(reason));

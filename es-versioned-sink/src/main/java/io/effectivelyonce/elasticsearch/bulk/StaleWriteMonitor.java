@@ -42,7 +42,7 @@ final class StaleWriteMonitor {
         Long timestamp = operation.record().record().timestamp();
         boolean isNew = timestamp != null && timestamp >= startedAt;
         Window window = isNew ? newRecords : oldRecords;
-        if (window.add(operation.operation(), outcome, existingVersion)) {
+        if (window.add(operation, outcome, existingVersion)) {
             Object[] details = {window.stale, Window.WRITES, window.examples, DocumentOptions.VERSION_FROM};
             if (isNew) {
                 LOG.warn(NEW_RECORDS, details);
@@ -68,13 +68,14 @@ final class StaleWriteMonitor {
         private long nextLogged = 1;
 
         /** Whether this was the last write of a window that has to be logged. */
-        boolean add(BulkOperation operation, Outcome outcome, String existingVersion) {
+        boolean add(QueuedOperation queued, Outcome outcome, String existingVersion) {
             writes++;
             if (outcome == Outcome.STALE) {
                 stale++;
                 if (examples.size() < EXAMPLES) {
-                    examples.add("index " + operation.key().index() + ", id "
-                            + operation.key().id() + ": version " + operation.version()
+                    BulkOperation operation = queued.operation();
+                    examples.add("index " + operation.key().index() + ", record " + queued.record() + ": version "
+                            + operation.version()
                             + (existingVersion.isEmpty() ? "" : " (the index has " + existingVersion + ")"));
                 }
             }

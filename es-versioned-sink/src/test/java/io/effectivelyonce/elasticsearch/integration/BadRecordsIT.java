@@ -75,7 +75,7 @@ class BadRecordsIT {
             task.write(records);
             assertThat(task.deadLetters()).hasSize(1);
             assertThat(task.deadLetters().get(0).reason())
-                    .contains("offset 1", "status 400", "_parsing_exception", topic.name(), "id bad")
+                    .contains("offset 1", "status 400", "_parsing_exception", topic.name())
                     .doesNotContain("geheim");
         }
         assertThat(server.count(topic.name())).isEqualTo(2);

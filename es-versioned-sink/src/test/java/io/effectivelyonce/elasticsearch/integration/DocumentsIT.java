@@ -171,7 +171,7 @@ class DocumentsIT {
                     topic.header("tenant", "b").product("p3", 1));
             assertThat(task.deadLetters())
                     .singleElement()
-                    .satisfies(dead -> assertThat(dead.reason()).contains("id p2", "routing is empty"));
+                    .satisfies(dead -> assertThat(dead.reason()).contains("offset 1", "routing is empty"));
         }
         assertThat(server.count(topic.name())).isEqualTo(2);
     }
