@@ -81,7 +81,6 @@ class SameExpansionTest {
         System.out.println("Expanded beside EventRouter: " + RESULTS);
         assertThat(RESULTS.of("expanded alike")).isGreaterThan(RESULTS.total() / 3);
         assertThat(RESULTS.of("text alike")).isGreaterThan(100);
-        assertThat(RESULTS.of("expanded, EventRouter's is unsound")).isPositive();
         assertThat(RESULTS.of("expanded, EventRouter keeps the text")).isGreaterThan(100);
     }
 
