@@ -9,15 +9,22 @@ import java.time.Duration;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.connect.source.SourceRecord;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The rows of one poll, and which of them Kafka has confirmed. Thread-safe, because the producer's thread may confirm. */
 final class Batch {
     /** The memory of the objects that the task has for each row, such as its digest, its record and its offset. */
     private static final long ROW_BYTES = 640;
+
+    private static final Logger LOG = LoggerFactory.getLogger(Batch.class);
 
     private final String id = UUID.randomUUID().toString();
     private final List<? extends Column> key;
@@ -26,6 +33,9 @@ final class Batch {
     private final BitSet confirmed = new BitSet();
     private final BitSet dropped = new BitSet();
     private final String[] topics;
+    private final long readAt = System.nanoTime();
+    private final Map<Integer, RecordMetadata> positions = new ConcurrentHashMap<>();
+    private boolean logged;
     private int passed;
 
     /** Null when {@link #dropped} has changed. */
@@ -129,6 +139,44 @@ final class Batch {
         confirmed.set(0, size());
     }
 
+    /** Remembers where Kafka has put a row's record, if the log will need that. */
+    void published(int index, RecordMetadata metadata) {
+        if (LOG.isTraceEnabled()) {
+            positions.put(index, metadata);
+        }
+    }
+
+    /** The task's thread calls this method, because the producer's thread lacks the connector's log context. */
+    private void logConfirmed() {
+        if (logged || rows.isEmpty() || !LOG.isDebugEnabled()) {
+            return;
+        }
+        logged = true;
+        int published = passed - dropped.get(0, passed).cardinality();
+        LOG.debug(
+                "Connect confirmed {} in {} ms: {} published, {} dropped",
+                this,
+                Duration.ofNanos(System.nanoTime() - readAt).toMillis(),
+                published,
+                size() - published);
+        for (int i = 0; LOG.isTraceEnabled() && i < size(); i++) {
+            String position = positions.containsKey(i) ? " as " + positions.get(i) : "";
+            LOG.trace(
+                    "Row {}: {}",
+                    rows.get(i).key(),
+                    i >= passed || dropped.get(i) ? "dropped" : "published" + position);
+        }
+    }
+
+    /** Names the batch by its id, which is its source offset, and by the primary keys of its first and last rows. */
+    @Override
+    public String toString() {
+        return rows.isEmpty()
+                ? "no rows"
+                : "batch " + id + " (" + size() + " rows, " + bytes() + " bytes, keys "
+                        + rows.get(0).key() + ".." + rows.get(size() - 1).key() + ")";
+    }
+
     /** The number of rows before the first unconfirmed one. */
     private synchronized int confirmed() {
         return confirmed.nextClearBit(0);
@@ -139,7 +187,11 @@ final class Batch {
     }
 
     synchronized boolean awaitConfirmed(Duration atMost) throws InterruptedException {
-        return TimedWait.until(this, this::isConfirmed, atMost);
+        boolean all = TimedWait.until(this, this::isConfirmed, atMost);
+        if (all) {
+            logConfirmed();
+        }
+        return all;
     }
 
     /**

@@ -37,6 +37,9 @@ final class BatchRecord extends TrackedRecord {
         if (metadata != null && !metadata.hasOffset()) {
             batch.unacknowledged();
         } else {
+            if (metadata != null) {
+                batch.published(index, metadata);
+            }
             batch.confirm(index, metadata != null);
         }
     }

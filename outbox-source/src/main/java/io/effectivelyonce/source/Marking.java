@@ -50,6 +50,7 @@ final class Marking {
         if (!marker.pending(connection, checked.keys()).isEmpty()) {
             // Either others have changed these rows, or the mark doesn't work. Only the state before the mark tells
             // which.
+            LOG.debug("Repeating the mark of batch {}: some of its rows are still pending", batch);
             connection.rollback();
             dialect.begin(connection);
             if (!dialect.describe(connection, config)

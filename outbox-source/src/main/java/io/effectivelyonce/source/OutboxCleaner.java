@@ -30,8 +30,8 @@ final class OutboxCleaner {
     OutboxCleaner(SourceConfig config, ConnectionFactory connections) {
         this.config = config;
         this.connections = connections;
-        this.thread =
-                new TaskThread("outbox-source-cleanup", this::run, end -> LOG.debug("The cleanup has ended", end));
+        this.thread = new TaskThread(
+                "outbox-source-cleanup", this::run, end -> LOG.debug("The cleanup has ended: {}", end.getMessage()));
     }
 
     /** To be called when the connector is known to own the outbox. */
@@ -74,6 +74,7 @@ final class OutboxCleaner {
                 dialect.begin(connection);
                 deleted = outbox.deleteExpired(connection, PORTION);
                 connection.commit();
+                LOG.debug("Deleted {} old rows of {}", deleted, config.table());
             } while (deleted >= PORTION && !Thread.currentThread().isInterrupted());
         } catch (SQLException e) {
             warn(Grants.explain(e, connection, dialect, config).orElseThrow(() -> e));

@@ -1,13 +1,14 @@
 package io.effectivelyonce.source;
 
 import io.effectivelyonce.core.Outage;
+import io.effectivelyonce.core.RedactedException;
 import io.effectivelyonce.core.memory.MemoryPool;
 import io.effectivelyonce.core.memory.SizeCounter;
 import io.effectivelyonce.core.metrics.TaskMetrics;
-import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.database.FailureCause;
+import io.effectivelyonce.database.RefreshableConnectionConfig;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.database.SqlStateHints;
 import io.effectivelyonce.source.config.SourceConfig;
@@ -18,6 +19,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +34,7 @@ final class OutboxPoller {
     private static final int FIRST_LIMIT = 16;
 
     private final SourceConfig config;
-    private final ConnectionFactory connections;
+    private final RefreshableConnectionConfig connections;
     private final Optional<BatchOffset> committed;
     private final SqlStateHints hints;
     private final Outage outage;
@@ -48,7 +51,7 @@ final class OutboxPoller {
 
     OutboxPoller(
             SourceConfig config,
-            ConnectionFactory connections,
+            RefreshableConnectionConfig connections,
             Optional<BatchOffset> committed,
             TaskMetrics shown,
             MemoryPool memory) {
@@ -86,6 +89,7 @@ final class OutboxPoller {
     /** Marks a confirmed batch and reads the next. Empty after a failure: the same batch is then passed again. */
     Optional<OutboxSession.Poll> poll(Batch confirmed) {
         long began = System.nanoTime();
+        BooleanSupplier staleCredentials = connections.staleCredentialsCheck();
         // The server converts every row that is asked for, also those for which the batch has no bytes left.
         int limit =
                 (int) Math.min(Math.min(config.batchSize(), fitting), Math.max(SMALLEST_LIMIT, 2 * confirmed.size()));
@@ -95,16 +99,26 @@ final class OutboxPoller {
             polledAt = Instant.now();
             failing = Optional.empty();
             measure(poll.batch());
-            metrics.polled(confirmed.size(), poll, Duration.ofNanos(System.nanoTime() - began));
+            Duration took = Duration.ofNanos(System.nanoTime() - began);
+            metrics.polled(confirmed.size(), poll, took);
+            if (LOG.isDebugEnabled() && confirmed.size() + poll.batch().size() > 0) {
+                LOG.debug("Poll marked {} and read {} in {} ms", confirmed, poll.batch(), took.toMillis());
+            }
             dueAt = poll.full() ? began : began + config.interval().toNanos();
             poll.first().ifPresent(this::checkSize);
             return Optional.of(poll);
         } catch (SQLException e) {
-            failed(e);
+            failed(e, recovered || staleCredentials.getAsBoolean());
             return Optional.empty();
-        } catch (RuntimeException e) {
+        } catch (KafkaException e) {
             disconnect();
             throw e;
+        } catch (RuntimeException e) {
+            disconnect();
+            throw RedactedException.taskFailure(
+                    "Polling table " + config.table()
+                            + " failed unexpectedly; please report this, and restart the task: nothing is lost",
+                    e);
         }
     }
 
@@ -145,14 +159,14 @@ final class OutboxPoller {
     }
 
     /** Only a configuration that has never worked fails the task. */
-    private void failed(SQLException thrown) {
+    private void failed(SQLException thrown, boolean mayBeTemporary) {
         DatabaseException failure = session == null
                 ? SqlStateClassifier.beforeAnyRecord(config.connection().kind(), "connecting", thrown)
                 : SqlStateClassifier.ofStatement(config.connection().kind(), "polling table " + config.table(), thrown);
         Optional<String> grants = session == null ? Optional.empty() : session.missingGrants(thrown);
         disconnect();
         String reason = failure.getMessage() + "; " + grants.orElseGet(() -> remedy(failure));
-        if (!recovered && failure.kind() == DatabaseException.Kind.CONFIGURATION) {
+        if (!mayBeTemporary && failure.kind() == DatabaseException.Kind.CONFIGURATION) {
             throw new ConnectException(reason);
         }
         failing = Optional.of(reason);
@@ -190,6 +204,7 @@ final class OutboxPoller {
         try {
             if (session != null && last.size() > 0) {
                 session().finish(last);
+                LOG.debug("Marked what Kafka has confirmed of the last {}", last);
             }
         } catch (SQLException e) {
             LOG.warn(

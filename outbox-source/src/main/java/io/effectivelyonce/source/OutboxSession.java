@@ -1,5 +1,6 @@
 package io.effectivelyonce.source;
 
+import io.effectivelyonce.core.RedactedException;
 import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.SqlStateClassifier;
@@ -97,6 +98,10 @@ final class OutboxSession implements AutoCloseable {
         begin();
         if (committed.isPresent()) {
             String batch = committed.get().batch();
+            LOG.debug(
+                    "Resuming at the committed offset: Kafka has {} rows of batch {}",
+                    committed.get().rows(),
+                    batch);
             marking.mark(
                     outbox, batch, marking.findable(outbox, committed.get().sent(state.rows(connection, batch))), true);
         } else {
@@ -122,7 +127,8 @@ final class OutboxSession implements AutoCloseable {
             LOG.warn(
                     "The task could not check the outbox for missing indexes and unsafe columns ({}), and publishes anyway."
                             + " Validate the connector's configuration to see why.",
-                    e.getClass().getName());
+                    e.getClass().getName(),
+                    RedactedException.of(e));
         }
         connection.rollback();
     }

@@ -51,7 +51,7 @@ public final class PollingOutboxSourceConnector extends SourceConnector {
         restarter = new TaskThread(
                 "outbox-source-restarter",
                 () -> TaskRestarter.run(given, this::restartTask),
-                end -> LOG.debug("The restarter has ended", end));
+                end -> LOG.debug("The restarter has ended: {}", end.getMessage()));
         restarter.start();
     }
 

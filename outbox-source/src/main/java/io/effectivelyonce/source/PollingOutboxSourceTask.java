@@ -73,7 +73,9 @@ public final class PollingOutboxSourceTask extends SourceTask {
         poller = new OutboxPoller(config, connections, committed, metrics, memory);
         metrics.waiting().add(this::lateSince);
         watcher = new TaskThread(
-                "outbox-source-watcher", () -> watch(config), end -> LOG.debug("The watcher has ended", end));
+                "outbox-source-watcher",
+                () -> watch(config),
+                end -> LOG.debug("The watcher has ended: {}", end.getMessage()));
         watcher.start();
     }
 

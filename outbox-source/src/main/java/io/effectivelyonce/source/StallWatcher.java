@@ -1,5 +1,6 @@
 package io.effectivelyonce.source;
 
+import io.effectivelyonce.core.RedactedException;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.source.config.SourceConfig;
 import io.effectivelyonce.source.table.StateTables.Note;
@@ -50,9 +51,7 @@ final class StallWatcher implements AutoCloseable {
             }
         } catch (SQLException | ConnectException e) {
             // the task's own thread reports what is wrong with the database
-            LOG.debug(
-                    "The check for a stalled outbox could not query the database: {}",
-                    e.getClass().getName());
+            LOG.debug("The check for a stalled outbox could not query the database", RedactedException.of(e));
             metrics.lookFailed();
         }
     }

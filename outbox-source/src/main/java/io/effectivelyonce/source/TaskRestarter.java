@@ -1,5 +1,6 @@
 package io.effectivelyonce.source;
 
+import io.effectivelyonce.core.RedactedException;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.source.config.SourceConfig;
@@ -58,9 +59,7 @@ final class TaskRestarter {
                 TimeUnit.MINUTES.sleep(MINUTES_AFTER_REFUSAL);
             }
             // the task reports what is wrong with the database
-            LOG.debug(
-                    "The connector could not query the database: {}",
-                    e.getClass().getName());
+            LOG.debug("The connector could not query the database", RedactedException.of(e));
             return List.of();
         }
     }

@@ -63,6 +63,16 @@ class PostgresSourceIT extends AbstractSourceIT {
                 create trigger skip before update on outbox_event for each row execute function skip()""";
     }
 
+    @Test
+    void usesPasswordRotatedBeforeFirstPoll() throws Exception {
+        postgres.run("insert into outbox_event (type) values ('a')");
+        try (SourceHarness source = start("connection.password", "outdated")) {
+            source.configs().put("connection.password", postgres.server().password());
+
+            assertThat(source.awaitRecords()).hasSize(1);
+        }
+    }
+
     /** The JDBC sink's loop commits in this way. A crash can't remove what is in the flushed part of the log. */
     @Test
     void aRowThatWasCommittedWithoutAFlushIsDurableBeforeItIsPublished() throws Exception {
