@@ -1,6 +1,6 @@
 package io.effectivelyonce.httpcommon;
 
-import io.effectivelyonce.core.config.ConfigRefresher;
+import io.effectivelyonce.core.ConfigRefresher;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.ProxySelector;

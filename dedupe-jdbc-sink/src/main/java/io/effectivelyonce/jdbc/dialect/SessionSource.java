@@ -1,6 +1,6 @@
 package io.effectivelyonce.jdbc.dialect;
 
-import io.effectivelyonce.core.config.ConfigRefresher;
+import io.effectivelyonce.core.ConfigRefresher;
 import io.effectivelyonce.database.DatabaseException;
 import java.util.function.BooleanSupplier;
 

@@ -1,6 +1,6 @@
 package io.effectivelyonce.elasticsearch.bulk;
 
-import io.effectivelyonce.core.config.ConfigRefresher;
+import io.effectivelyonce.core.ConfigRefresher;
 import io.effectivelyonce.elasticsearch.bulk.BulkReply.Cause;
 import io.effectivelyonce.elasticsearch.bulk.BulkResponse.Item;
 import io.effectivelyonce.elasticsearch.client.HttpTransport;

@@ -1,6 +1,6 @@
 package io.effectivelyonce.elasticsearch.client;
 
-import io.effectivelyonce.core.config.ConfigRefresher;
+import io.effectivelyonce.core.ConfigRefresher;
 import io.effectivelyonce.httpcommon.HttpResult;
 import io.effectivelyonce.httpcommon.HttpResult.Failure;
 import io.effectivelyonce.httpcommon.HttpSender;

@@ -1,6 +1,6 @@
 package io.effectivelyonce.elasticsearch.client;
 
-import io.effectivelyonce.core.config.ConfigRefresher;
+import io.effectivelyonce.core.ConfigRefresher;
 import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.httpcommon.InvalidOptionException;
 import java.io.ByteArrayInputStream;

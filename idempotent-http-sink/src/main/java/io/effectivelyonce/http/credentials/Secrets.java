@@ -1,6 +1,6 @@
 package io.effectivelyonce.http.credentials;
 
-import io.effectivelyonce.core.config.ConfigRefresher;
+import io.effectivelyonce.core.ConfigRefresher;
 import io.effectivelyonce.http.auth.CredentialsFile;
 import io.effectivelyonce.httpcommon.WatchedFiles;
 import java.io.IOException;

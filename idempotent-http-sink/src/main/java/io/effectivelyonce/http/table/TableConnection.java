@@ -1,6 +1,6 @@
 package io.effectivelyonce.http.table;
 
-import io.effectivelyonce.core.config.ConfigRefresher;
+import io.effectivelyonce.core.ConfigRefresher;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.RefreshableConnectionConfig;
 import io.effectivelyonce.http.config.HttpSinkConfig;

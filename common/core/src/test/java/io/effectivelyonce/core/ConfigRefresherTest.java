@@ -1,4 +1,4 @@
-package io.effectivelyonce.core.config;
+package io.effectivelyonce.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

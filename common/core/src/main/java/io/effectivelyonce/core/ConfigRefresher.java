@@ -1,6 +1,5 @@
-package io.effectivelyonce.core.config;
+package io.effectivelyonce.core;
 
-import io.effectivelyonce.core.RedactedException;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
