@@ -47,6 +47,18 @@
     </dependency>
     <dependency>
       <groupId>io.effectivelyonce</groupId>
+      <artifactId>part-worker-log4j</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.effectivelyonce</groupId>
       <artifactId>part-jmx-exporter</artifactId>
       <version>${project.version}</version>
       <type>pom</type>

@@ -31,6 +31,7 @@
     <module>worker-4.2</module>
     <module>worker-4.4</module>
     <module>worker-secured</module>
+    <module>worker-log4j</module>
     <module>mirror-maker</module>
     <module>jmx-exporter</module>
     <module>debezium-postgres</module>

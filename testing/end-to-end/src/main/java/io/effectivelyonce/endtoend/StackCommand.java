@@ -1,6 +1,7 @@
 package io.effectivelyonce.endtoend;
 
 import io.effectivelyonce.endtoend.environment.Pipeline;
+import io.effectivelyonce.localstack.connect.WorkerSettings;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
@@ -120,7 +121,8 @@ public final class StackCommand implements Runnable {
             hidden = true,
             description = "Runs the stack until the process is ended. The command up starts this in the background.")
     void keep() throws IOException, SQLException, InterruptedException {
-        try (Pipeline pipeline = Pipeline.start(Checkout.find(), folder.resolve("servers"))) {
+        try (Pipeline pipeline =
+                Pipeline.start(Checkout.find(), folder.resolve("servers"), WorkerSettings::log4j, plan -> {})) {
             pipeline.createQueues();
             KafkaScripts.write(Checkout.find(), scripts());
             state().remember(pipeline);

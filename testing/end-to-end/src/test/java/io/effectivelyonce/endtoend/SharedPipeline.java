@@ -69,6 +69,7 @@ final class SharedPipeline implements ParameterResolver {
                         checkout,
                         folder,
                         worker -> forLongRun(worker)
+                                .log4j()
                                 .plugin(avro)
                                 .plugin(brokenSinks)
                                 // commits more often than in production, because tests wait for committed offsets

@@ -186,6 +186,11 @@ public final class ConnectRest {
         client.request("DELETE", connector(name) + "/offsets", null);
     }
 
+    /** Sets the level of a logger and those below it, on a worker with {@link WorkerSettings#log4j}. */
+    public void setLogLevel(String logger, String level) {
+        client.request("PUT", "/admin/loggers/" + logger, Map.of("level", level));
+    }
+
     /**
      * Validates a configuration.
      *

@@ -133,6 +133,33 @@ public final class ConnectWorker extends JavaServer {
         try (var out = Files.newBufferedWriter(configuration())) {
             properties().store(out, null);
         }
+        if (usesLog4j()) {
+            Files.writeString(logConfiguration(), log4jProperties());
+        }
+    }
+
+    private boolean usesLog4j() {
+        return settings.partOr(PART).equals(WorkerSettings.LOG4J_PART);
+    }
+
+    private Path logConfiguration() {
+        return folder().resolve("log4j2.properties");
+    }
+
+    private static String log4jProperties() {
+        StringBuilder text = new StringBuilder("""
+shutdownHook=disable
+appender.out.type=Console
+appender.out.name=out
+appender.out.layout.type=PatternLayout
+appender.out.layout.charset=UTF-8
+appender.out.layout.pattern=[%d] %p %X{connector.context}%m (%c)%n
+rootLogger=INFO, out
+""");
+        for (int i = 0; i < QUIET_LOGGERS.size(); i++) {
+            text.append("logger.%1$s.name=%2$s\nlogger.%1$s.level=WARN\n".formatted(i, QUIET_LOGGERS.get(i)));
+        }
+        return text.toString();
     }
 
     private Properties properties() {
@@ -166,10 +193,14 @@ public final class ConnectWorker extends JavaServer {
         settings.exporterRules()
                 .ifPresent(rules ->
                         options.add("-javaagent:" + layout.jars(EXPORTER).get(0) + "=" + exporter() + ":" + rules));
-        options.add("-Dorg.slf4j.simpleLogger.defaultLogLevel=info");
-        QUIET_LOGGERS.forEach(logger -> options.add("-Dorg.slf4j.simpleLogger.log." + logger + "=warn"));
-        options.add("-Dorg.slf4j.simpleLogger.showDateTime=true");
-        options.add("-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS");
+        if (usesLog4j()) {
+            options.add("-Dlog4j2.configurationFile=" + logConfiguration());
+        } else {
+            options.add("-Dorg.slf4j.simpleLogger.defaultLogLevel=info");
+            QUIET_LOGGERS.forEach(logger -> options.add("-Dorg.slf4j.simpleLogger.log." + logger + "=warn"));
+            options.add("-Dorg.slf4j.simpleLogger.showDateTime=true");
+            options.add("-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS");
+        }
         String part = settings.partOr(PART);
         return java(Jdk.current(), options, layout.target(part), layout.lib(part), MAIN, configuration());
     }

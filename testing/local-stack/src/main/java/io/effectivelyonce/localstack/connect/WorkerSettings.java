@@ -22,6 +22,8 @@ public final class WorkerSettings extends BaseSettings<WorkerSettings> {
     /** No healthy worker is silent for this long, even on a slow machine. */
     static final String LONG_TIMEOUT_MS = "30000";
 
+    static final String LOG4J_PART = "worker-log4j";
+
     private final Map<String, String> properties = new LinkedHashMap<>();
     private final Set<String> removed = new HashSet<>();
     private final List<PluginSource> plugins = new ArrayList<>();
@@ -41,6 +43,11 @@ public final class WorkerSettings extends BaseSettings<WorkerSettings> {
     public WorkerSettings part(String name) {
         part = Optional.of(name);
         return this;
+    }
+
+    /** Logs as Kafka's distribution does: with the connector's context, and with levels that the REST API can change. */
+    public WorkerSettings log4j() {
+        return part(LOG4J_PART);
     }
 
     /**
