@@ -351,7 +351,7 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
             published.assignments  | status = 1 -- sent       | stray --
             published.assignments  | status = 1, sent = true  | sent
             published.assignments  | attempts = 1             | must set a column that pending.condition tests
-            published.column       | status                   | For a status, leave this option out
+            published.column       | status                   | set published.column to an empty value
             published.retention.ms | 1000                     | a status doesn't say when
             due.column             | attempts                 | is no timestamp
             """)
@@ -363,6 +363,18 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
 
         assertThat(problems(with(options, option, value)))
                 .hasEntrySatisfying(option, text -> assertThat(text).contains(message));
+    }
+
+    @Test
+    void advisesOnMarkThatIsNotNull() {
+        run(RAILS + "; alter table outbox_event add published_at timestamp not null default current_timestamp");
+        String[] status = {
+            "order.column", "id", "pending.condition", "status = 0", "published.assignments", "status = 1"
+        };
+
+        assertThat(problems(status).get("published.column"))
+                .contains("drop the column's NOT NULL", "set published.column to an empty value");
+        assertThat(problems(with(status, "published.column", ""))).isEmpty();
     }
 
     @Test

@@ -183,9 +183,9 @@ public final class SourceOptions extends ConnectorOptions {
         if (values.is(PUBLISHED, "") && !deletes && !values.isSet(CONDITION)) {
             rules.refuse(
                     PUBLISHED,
-                    "is empty, so rows can't be marked; name a column, or for a status set " + CONDITION + " and "
-                            + ASSIGNMENTS + ". Only if the table keeps no sent rows, publish and delete all with "
-                            + RETENTION + "=0");
+                    "is empty, so rows can't be marked. Name a timestamp or a boolean column. If the table has a status"
+                            + " instead, set " + CONDITION + " and " + ASSIGNMENTS + ". With " + RETENTION
+                            + "=0 the source needs no mark, but it publishes and deletes every row, including rows that were sent before");
         }
         if (deletes && values.isSet(ASSIGNMENTS)) {
             rules.refuse(

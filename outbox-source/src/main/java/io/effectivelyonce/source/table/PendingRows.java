@@ -19,9 +19,9 @@ import java.util.stream.Stream;
  */
 public record PendingRows<C extends Column>(
         Optional<C> mark, Optional<SqlFragment> condition, Optional<SqlFragment> assignments, Optional<C> due) {
-    private static final String FOR_A_STATUS =
-            ". For a status, leave this option out, and set " + SourceOptions.CONDITION
-                    + " (such as status = 'pending') and " + SourceOptions.ASSIGNMENTS + " (such as status = 'sent')";
+    private static final String FOR_A_STATUS = ". If the table has a status instead, set " + SourceOptions.PUBLISHED
+            + " to an empty value, and set " + SourceOptions.CONDITION + " (such as status = 'pending') and "
+            + SourceOptions.ASSIGNMENTS + " (such as status = 'sent')";
 
     /** Throws {@link OptionException} if the columns don't fit the configuration. */
     static <C extends Column> PendingRows<C> of(List<C> columns, SourceConfig config) {
@@ -50,10 +50,16 @@ public record PendingRows<C extends Column>(
                 && !mark.get().isBoolean()
                 && !(mark.get().isTimestamp() && mark.get().nullable())) {
             throw new OptionException(
-                    SourceOptions.PUBLISHED,
-                    "column " + name.get() + " must be a boolean or a timestamp that allows null" + FOR_A_STATUS);
+                    SourceOptions.PUBLISHED, "column " + name.get() + whyNoMark(mark.get()) + FOR_A_STATUS);
         }
         return mark;
+    }
+
+    private static String whyNoMark(Column column) {
+        return column.isTimestamp()
+                ? " is NOT NULL, but the source publishes the rows in which it is null. Name another column, or drop the"
+                        + " column's NOT NULL and its default, and insert new rows with null"
+                : " must be a boolean or a timestamp that allows null";
     }
 
     private void checkMarking(List<C> columns, SourceConfig config) {
