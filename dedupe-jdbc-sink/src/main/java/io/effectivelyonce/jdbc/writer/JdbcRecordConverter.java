@@ -7,6 +7,7 @@ import io.effectivelyonce.jdbc.config.TableModeOptions;
 import io.effectivelyonce.jdbc.event.EventTimeExtractor;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.row.RowChangeConverter;
+import io.effectivelyonce.jdbc.sql.NamedParameter;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.sink.RecordConverter;
 import io.effectivelyonce.sink.RecordException;
@@ -15,6 +16,7 @@ import io.effectivelyonce.sink.event.EventId;
 import io.effectivelyonce.sink.event.EventIdExtractor;
 import io.effectivelyonce.sink.filter.FilteredTypeWarning;
 import io.effectivelyonce.sink.filter.TypeMatcher;
+import io.effectivelyonce.sink.selector.QuotedText;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -57,7 +59,7 @@ public final class JdbcRecordConverter implements RecordConverter<JdbcEvent> {
                     ? new Filtered<>()
                     : unmatched(record);
         }
-        Optional<EventId> id = needsId ? ids.read(record) : ids.select(record);
+        Optional<EventId> id = needsId ? ids.read(record) : unclaimedId(record, matching);
         if (needsId && id.isEmpty()) {
             throw new RecordException(
                     onMissingId,
@@ -86,6 +88,18 @@ public final class JdbcRecordConverter implements RecordConverter<JdbcEvent> {
         return matching;
     }
 
+    /** Without claims, the id identifies nothing unless a statement binds it, so it needn't be valid. */
+    private Optional<EventId> unclaimedId(SinkRecord record, List<StatementConfig> matching) {
+        try {
+            return ids.select(record);
+        } catch (RecordException error) {
+            if (matching.stream().anyMatch(each -> each.sql().parameters().contains(new NamedParameter.ClaimedId()))) {
+                throw error;
+            }
+            return Optional.empty();
+        }
+    }
+
     /** If claims don't need the time, it is only used for metrics, and a record without one is valid. */
     private Optional<Instant> time(SinkRecord record, Optional<EventId> id) {
         try {
@@ -108,7 +122,12 @@ public final class JdbcRecordConverter implements RecordConverter<JdbcEvent> {
                 rows.isPresent()
                         ? "the record is a tombstone, and " + TableModeOptions.DELETE_ENABLED
                                 + " is false; set it to true, or behavior.on.unmatched=ignore"
-                        : "no statement matches this record; add its kind to a statements.NAME.when.in, or set"
+                        : "no statement matches this record" + quotesAroundType(record)
+                                + "; add its kind to a statements.NAME.when.in, or set"
                                 + " behavior.on.unmatched=ignore");
+    }
+
+    private String quotesAroundType(SinkRecord record) {
+        return statements.get(0).when().typeOf(record).map(QuotedText::hint).orElse("");
     }
 }

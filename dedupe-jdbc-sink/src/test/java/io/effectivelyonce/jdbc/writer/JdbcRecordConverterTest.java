@@ -197,4 +197,25 @@ class JdbcRecordConverterTest {
                         .bytes())
                 .isGreaterThan(1_000 * (100 + 100));
     }
+
+    @Test
+    void ignoresInvalidIdThatNothingUses() {
+        config.put("dedupe.mode", "none");
+        SinkRecords records = SinkRecords.topic("orders");
+        assertThat(names(event(records.header("id", "\uFFFD")
+                        .header("eventType", "Noted")
+                        .value(ORDER))))
+                .containsExactly("all");
+        assertThatThrownBy(() -> read(records.header("id", "\uFFFD")
+                        .header("eventType", "Paid")
+                        .value(ORDER)))
+                .hasMessageContaining("header.converter");
+    }
+
+    @Test
+    void namesQuotesOfUnmatchedType() {
+        config.put("behavior.on.unmatched", "reject");
+        assertThatThrownBy(() -> read(SinkRecords.event(0, null, "\"Paid\"", ORDER)))
+                .hasMessageContaining("quotes");
+    }
 }

@@ -1,5 +1,6 @@
 package io.effectivelyonce.elasticsearch.document;
 
+import io.effectivelyonce.core.data.ConnectValues;
 import io.effectivelyonce.core.memory.SizeCounter;
 import io.effectivelyonce.elasticsearch.config.DocumentOptions;
 import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkConfig;
@@ -73,8 +74,7 @@ public final class DocumentConverter implements RecordConverter<BulkOperation> {
     @Override
     public Conversion<BulkOperation> convert(SinkRecord record) {
         marks.ifPresent(offsets -> offsets.read(record));
-        Optional<String> type =
-                deleteWhenFrom.map(from -> from.select(record).value()).map(Object::toString);
+        Optional<String> type = deleteWhenFrom.flatMap(from -> type(from, record));
         boolean delete = deletions.isPresent() && deletions.get().lists(type, record);
         if (record.value() == null && !delete) {
             if (onNull != NullValues.DELETE) {
@@ -101,6 +101,13 @@ public final class DocumentConverter implements RecordConverter<BulkOperation> {
                 operation,
                 2 * SizeCounter.ofArray(operation.bytes()) + OVERHEAD,
                 operation.struct().isPresent());
+    }
+
+    /** Bytes are refused, because they would equal no listed type, and the document would never be deleted. */
+    private static Optional<String> type(Selector from, SinkRecord record) {
+        SelectedValue found = from.select(record);
+        return Optional.ofNullable(found.value())
+                .map(value -> ConnectValues.isBytes(value) ? IdText.ofKind(from, found) : value.toString());
     }
 
     private void warnIfEnvelope(SinkRecord record) {

@@ -316,4 +316,11 @@ class DocumentConverterTest {
                 .contains("\"_id\":\"pan\"");
         assertThat(read(Map.of(), Map.of("id", "M\uFFFDller"), Map.of())).isInstanceOf(Converted.class);
     }
+
+    @Test
+    void refusesBytesAsTypeOfDelete() {
+        Map<String, String> condition = Map.of("delete.when.from", "value.type", "delete.when.in", "D");
+        assertThatThrownBy(() -> read(condition, "p1", Map.of("type", new byte[] {'D'})))
+                .hasMessageContaining("value.type is of type byte[]");
+    }
 }

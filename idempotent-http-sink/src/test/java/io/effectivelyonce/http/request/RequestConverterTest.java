@@ -289,4 +289,15 @@ class RequestConverterTest {
                 .isInstanceOf(RecordException.class)
                 .hasMessageContaining("topic,partition,offset");
     }
+
+    @Test
+    void refusesBinaryKeyOnlyAsIdentity() {
+        SinkRecord record = SinkRecords.keyed("M\uFFFDller", Records.of("text"));
+        for (String url : List.of(URL + "/${key}", URL + "?id=${key?}")) {
+            assertThatThrownBy(() -> request(record, "http.api.url", url)).hasMessageContaining("key.converter");
+        }
+        assertThatThrownBy(() -> request(record, "idempotency.key.header", "Key", "event.id.from", "topic,key"))
+                .hasMessageContaining("key.converter");
+        assertThat(body(request(record))).isEqualTo("text");
+    }
 }

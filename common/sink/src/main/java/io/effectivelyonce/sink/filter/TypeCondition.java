@@ -46,7 +46,7 @@ public record TypeCondition(Selector from, Optional<Selector> fallback, Set<Stri
     }
 
     /** Says which type the record has and where, for the message about a record that the condition doesn't choose. */
-    public String describe(SinkRecord record) {
+    String describe(SinkRecord record) {
         Selector selector = selectorFor(record);
         Optional<String> type = typeOf(record);
         String found = type.map(name -> FilteredTypeWarning.isTypeName(name)

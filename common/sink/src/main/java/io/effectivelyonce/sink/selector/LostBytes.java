@@ -69,8 +69,9 @@ public final class LostBytes {
                 ? "Let the producer write the header as text. If the connector reads only binary headers, set " + option
                         + "=org.apache.kafka.connect.converters.ByteArrayConverter instead"
                 : "Set " + option + " to the converter for the producer's serializer:"
-                        + " org.apache.kafka.connect.converters.LongConverter for a Long, IntegerConverter for an"
-                        + " Integer, or ByteArrayConverter for other bytes";
+                        + " org.apache.kafka.connect.converters.LongConverter for a Long,"
+                        + " org.apache.kafka.connect.converters.IntegerConverter for an Integer, or"
+                        + " org.apache.kafka.connect.converters.ByteArrayConverter for other bytes";
         return new RecordException(from + " was read as text, but its bytes are binary or not UTF-8, so different ids"
                 + " could become one. " + remedy);
     }
