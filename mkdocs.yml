@@ -59,6 +59,7 @@ nav:
           - guides/mysql.md
           - guides/elasticsearch.md
           - guides/http.md
+      - guides/existing-events.md
       - guides/testing.md
       - guides/migrating.md
       - Recipes:

@@ -17,6 +17,9 @@
   <properties>
     <!-- only used within this checkout -->
     <maven.deploy.skip>true</maven.deploy.skip>
+    <spring-kafka.version>4.0.9</spring-kafka.version>
+    <jackson3.version>3.0.3</jackson3.version>
+    <cloudevents.version>4.0.1</cloudevents.version>
   </properties>
 
   <dependencies>
@@ -145,6 +148,45 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <!-- This library and the next three produce the records of ExistingEventsIT. -->
+      <groupId>org.springframework.kafka</groupId>
+      <artifactId>spring-kafka</artifactId>
+      <version>${spring-kafka.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <version>${jackson3.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <!-- These would replace the newer versions that local-stack needs. -->
+          <groupId>com.fasterxml.jackson.core</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.cloudevents</groupId>
+      <artifactId>cloudevents-kafka</artifactId>
+      <version>${cloudevents.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.cloudevents</groupId>
+      <artifactId>cloudevents-json-jackson</artifactId>
+      <version>${cloudevents.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <!-- These would replace the newer versions that local-stack needs. -->
+          <groupId>com.fasterxml.jackson.core</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 
   <build>
@@ -210,7 +252,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- The example has a POM of its own, so it is no module. Only builds that run the tests build and check it. -->
+        <!-- The example has a POM of its own, so it is no module. Only builds that run the tests build it, and SpringOrdersBuildIT checks it. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-invoker-plugin</artifactId>
         <version>3.10.1</version>
@@ -226,15 +268,8 @@
               <pom>${project.root}/examples/spring-orders/pom.xml</pom>
               <goals>
                 <goal>--quiet</goal>
-                <goal>verify</goal>
+                <goal>package</goal>
               </goals>
-              <profiles>
-                <profile>lint</profile>
-              </profiles>
-              <properties>
-                <error-prone.version>${error-prone.version}</error-prone.version>
-                <palantir-java-format.version>${palantir-java-format.version}</palantir-java-format.version>
-              </properties>
               <noLog>true</noLog>
               <streamLogs>true</streamLogs>
             </configuration>

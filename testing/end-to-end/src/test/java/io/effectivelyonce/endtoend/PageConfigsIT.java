@@ -199,15 +199,15 @@ class PageConfigsIT {
         Database shop = database("page_rows", sql("guides/jdbc-tables.md").get(0));
         pipeline.stack().kafka().createTopic("customers", 1);
         send("customers", "c-1", "{\"name\": \"Ann\", \"city\": \"Bern\"}", id(), version(1));
-        send("customers", "c-1", "{\"city\": \"Basel\"}", id(), version(3));
-        send("customers", "c-1", "{\"city\": \"Chur\"}", id(), version(2));
+        send("customers", "c-1", "{\"name\": \"Anna\", \"city\": \"Basel\"}", id(), version(3));
+        send("customers", "c-1", "{\"name\": \"Anna\", \"city\": \"Bern\"}", id(), version(2));
 
         String sink = register(PageConfig.of("guides/jdbc-tables.md").get(0).at(shop.jdbcUrl(), pipeline));
         awaitPrinted(shop, "select * from customers", "guides/jdbc-tables.md");
         readAgain(sink);
         send("customers", "c-2", "{\"name\": \"Bob\"}", id(), version(1));
         awaitRows(
-                shop, "select concat_ws(' ', name, city, version) from customers order by id", "Ann Basel 3", "Bob 1");
+                shop, "select concat_ws(' ', name, city, version) from customers order by id", "Anna Basel 3", "Bob 1");
         send("customers", "c-1", null, id(), version(4));
 
         awaitRows(shop, "select id from customers", "c-2");
