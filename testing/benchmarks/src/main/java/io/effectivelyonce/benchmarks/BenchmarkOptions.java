@@ -49,7 +49,9 @@ public final class BenchmarkOptions {
 
     /** Runs a benchmark that has these options as a mixin, and ends the JVM with its exit code. */
     public static void main(Object benchmark, String[] arguments) {
-        System.exit(new CommandLine(benchmark).execute(arguments));
+        // The user's options follow those of bin/bench all, and replace them.
+        System.exit(
+                new CommandLine(benchmark).setOverwrittenOptionsAllowed(true).execute(arguments));
     }
 
     /** Whether the short form of the benchmark was chosen. */

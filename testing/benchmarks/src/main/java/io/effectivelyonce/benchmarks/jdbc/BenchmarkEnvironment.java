@@ -125,6 +125,12 @@ final class BenchmarkEnvironment implements AutoCloseable {
         flush();
     }
 
+    void insertOldOrders(String table, List<String> ids) throws SQLException {
+        for (String statement : target.oldOrders(table, ids)) {
+            execute(statement);
+        }
+    }
+
     void flush() throws SQLException {
         execute(target.flushing());
     }

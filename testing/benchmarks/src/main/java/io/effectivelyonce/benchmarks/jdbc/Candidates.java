@@ -60,12 +60,16 @@ final class Candidates {
                 new BareLoop("bare-arrays", length.events(), BareLoop.Way.ARRAYS),
                 new BareLoop("bare-copy", length.events(), BareLoop.Way.COPY),
                 insert,
+                insertInto("orders_stamped", "ours-stamped-insert"),
+                fewer(3, insertInto("orders_audited", "ours-audited-insert")),
                 WithTables.after(fillStock("stock"), plain),
-                WithTables.after(fillStock("stock"), guard),
                 WithTables.after(fillStock("stock_with_trigger"), trigger),
-                WithTables.after(fillStock("stock_with_notify"), halved(stockWith("notify"))),
-                WithTables.after(fillStock("stock_with_audit"), halved(stockWith("audit"))),
+                WithTables.after(fillStock("stock"), guard),
+                WithTables.after(fillStock("stock_with_notify"), fewer(8, stockWith("notify"))),
+                WithTables.after(fillStock("stock_with_audit"), fewer(8, stockWith("audit"))),
                 peer("debezium-unnest", 1, tuned(UNNEST)),
+                into("orders_stamped", peer("debezium-stamped-insert", 1, tuned(UNNEST))),
+                into("orders_audited", peer("debezium-audited-insert", 1, tuned(UNNEST))),
                 peer("debezium-rewrite", 1, tuned(Map.of("connection.url", "?reWriteBatchedInserts=true"))),
                 fewer(4, peer("debezium-default", 1, Map.of())),
                 perEvent("per-event", 0),
@@ -77,10 +81,18 @@ final class Candidates {
                 peerUpsert("debezium-upsert"),
                 tableUpsert("ours-table-upsert"),
                 follow("ours-follow"),
+                copy("ours-copy"),
+                into("orders_with_domain", copy("ours-copy-with-domain")),
+                into("orders_with_domain", peerUpsert("debezium-copy-with-domain")),
+                fewer(8, into("orders_with_function", copy("ours-copy-with-function"))),
                 WithTables.mostlyExisting(
                         counting("orders_versioned", ours("ours-upsert-existing", Form.SCHEMA, 1, guardedUpsert()))),
                 WithTables.mostlyExisting(peerUpsert("debezium-upsert-existing")),
                 WithTables.mostlyExisting(tableUpsert("ours-table-upsert-existing")),
+                WithTables.mostlyExisting(into("orders_stamped", tableUpsert("ours-stamped-upsert"))),
+                WithTables.mostlyExisting(into("orders_keyed", tableUpsert("ours-keyed-upsert"))),
+                WithTables.mostlyExisting(into("orders_keyed", peerUpsert("debezium-keyed-upsert"))),
+                WithTables.mostlyExisting(into("orders_stamped", peerUpsert("debezium-stamped-upsert"))),
                 WithTables.mostlyExisting(follow("ours-follow-existing")),
                 table("ours-table-insert", "orders", Map.of("insert.mode", "insert")),
                 business(),
@@ -112,8 +124,8 @@ final class Candidates {
         SinkConnector upsert = fewer(4, counting("orders", orderAndStock("ours-order-and-upsert", order, adding)));
         Map<String, String> rewrite =
                 tuned(Map.of("connection.url", "&rewriteBatchedStatements=true", "quote.identifiers", "true"));
-        SinkConnector peerUpsert = peer("debezium-upsert", 1, rewrite);
-        peerUpsert.config().put("insert.mode", "upsert");
+        Map<String, String> rewriteUpserts = new HashMap<>(rewrite);
+        rewriteUpserts.put("insert.mode", "upsert");
         return List.of(
                 insert,
                 fewer(4, peer("debezium-rewrite", 1, rewrite)),
@@ -122,7 +134,11 @@ final class Candidates {
                 WithTables.after(fillStock("stock"), upsert),
                 fewer(4, table("ours-table-insert", "orders", Map.of("insert.mode", "insert"))),
                 fewer(4, table("ours-table-upsert", "orders", Map.of())),
-                fewer(4, peerUpsert),
+                fewer(4, peer("debezium-upsert", 1, rewriteUpserts)),
+                WithTables.mostlyExisting(fewer(4, table("ours-table-upsert-existing", "orders", Map.of()))),
+                WithTables.mostlyExisting(fewer(4, table("ours-keyed-upsert", "orders_keyed", Map.of()))),
+                WithTables.mostlyExisting(
+                        fewer(4, into("orders_keyed", peer("debezium-keyed-upsert", 1, rewriteUpserts)))),
                 new Redelivery("ours-redelivery", insert),
                 // with a round trip for each execution, a round would take minutes
                 new OnlyThisBuild(WithTables.after(fillStock("stock"), away(update, "ours-order-and-stock-1ms", 1))),
@@ -147,14 +163,7 @@ final class Candidates {
 
     /** The same on the table {@code stock_with_KIND}, which has a trigger. */
     private SinkConnector stockWith(String kind) {
-        return fewer(
-                8, orderAndStock("ours-stock-with-" + kind, INSERT, UPDATE.replace("stock", "stock_with_" + kind)));
-    }
-
-    /** Halves the events of a candidate that version 0.3.0 writes with a flush for each event, at under a thousand events a second. */
-    private static SinkConnector halved(SinkConnector all) {
-        Topic half = new Topic(all.topic().form(), all.topic().partitions(), all.events() / 2);
-        return new SinkConnector(all.name(), all.table(), half, all.roundTripMillis(), all.config());
+        return orderAndStock("ours-stock-with-" + kind, INSERT, UPDATE.replace("stock", "stock_with_" + kind));
     }
 
     private static String fillStock(String table) {
@@ -199,6 +208,24 @@ final class Candidates {
                         "header.version",
                         "version.column",
                         "version"));
+    }
+
+    /** A copy that switches triggers and foreign keys off, as the sample sink-tables.json does. */
+    private SinkConnector copy(String name) {
+        SinkConnector sink = follow(name);
+        sink.config().put("session.replication.role", "replica");
+        return sink;
+    }
+
+    private SinkConnector insertInto(String table, String name) {
+        return ours(name, Form.SCHEMA, 1, INSERT.replace("orders", table));
+    }
+
+    /** Lets the peer, or our sink in table mode, write another table. */
+    private static SinkConnector into(String table, SinkConnector plain) {
+        plain.config().replace("table.name.format", table);
+        plain.config().replace("collection.name.format", table);
+        return counting(table, plain);
     }
 
     private SinkConnector table(String name, String table, Map<String, String> changes) {

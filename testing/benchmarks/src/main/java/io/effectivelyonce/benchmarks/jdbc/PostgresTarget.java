@@ -17,7 +17,7 @@ final class PostgresTarget implements TargetDatabase {
                 placed_at timestamptz not null,
                 lines     jsonb not null
             );
-            create table orders_versioned (like orders including all, version bigint not null);
+            create table orders_versioned (like orders including all, version bigint not null default 0);
             create table stock (sku text primary key, reserved bigint not null) with (fillfactor = 50);
             create table stock_with_trigger (like stock including all, updated_at timestamptz) with (fillfactor = 50);
             create function stamp() returns trigger language plpgsql as 'begin new.updated_at = now(); return new; end';
@@ -36,6 +36,34 @@ final class PostgresTarget implements TargetDatabase {
                 processed_at timestamptz not null default now(),
                 primary key (event_id, consumer)
             )""";
+
+    /** The table of orders with the additions that applications usually have. */
+    private static final String ORDINARY_TABLES = """
+            create table orders_stamped (like orders including all, updated_at timestamptz not null default now());
+            create trigger stamp before update on orders_stamped for each row execute function stamp();
+
+            create table customers (id bigint primary key);
+            insert into customers select generate_series(0, 99999);
+            create table orders_keyed (
+                like orders including all,
+                number bigserial unique,
+                foreign key (customer) references customers,
+                check (total >= 0)
+            );
+            create index on orders_keyed (customer);
+
+            create domain order_status as text check (value in ('placed', 'paid', 'packed', 'sent'));
+            create table orders_with_domain (like orders_versioned including all);
+            alter table orders_with_domain alter status type order_status;
+
+            create function is_amount(numeric) returns boolean language plpgsql as 'begin return $1 >= 0; end';
+            create table orders_with_function (like orders_versioned including all, check (is_amount(total)));
+
+            create table orders_audited (like orders including all);
+            create table orders_audit (transaction_id bigint not null, id uuid not null, status text not null);
+            create function audit_order() returns trigger language plpgsql
+                as 'begin insert into orders_audit values (txid_current(), new.id, new.status); return null; end';
+            create trigger audit after insert or update on orders_audited for each row execute function audit_order()""";
 
     @Override
     public String benchmark() {
@@ -67,7 +95,7 @@ final class PostgresTarget implements TargetDatabase {
 
     @Override
     public List<String> tables() {
-        return List.of(TABLES);
+        return List.of(TABLES, ORDINARY_TABLES, "vacuum analyze customers");
     }
 
     @Override
@@ -75,7 +103,17 @@ final class PostgresTarget implements TargetDatabase {
         return List.of(
                 "truncate orders, orders_versioned, stock, processed_events",
                 "truncate stock_with_trigger, stock_with_notify, stock_with_audit, stock_audit",
+                "truncate orders_stamped, orders_keyed, orders_with_domain, orders_with_function",
+                "truncate orders_audited, orders_audit",
                 "drop table if exists offset_claims");
+    }
+
+    @Override
+    public List<String> oldOrders(String table, List<String> ids) {
+        return List.of(
+                "insert into %s select id, 0, 'old', 0, 'epoch', '[]' from unnest('{%s}'::uuid[]) as id"
+                        .formatted(table, String.join(",", ids)),
+                "vacuum analyze " + table);
     }
 
     @Override

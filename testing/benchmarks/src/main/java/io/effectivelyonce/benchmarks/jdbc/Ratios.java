@@ -13,7 +13,22 @@ final class Ratios {
 
     /** Adds the ratios between the measured candidates. */
     static void addTo(Report report) {
-        new Ratios(report).add();
+        Ratios ratios = new Ratios(report);
+        ratios.addOrdinaryTables();
+        ratios.add();
+    }
+
+    private void addOrdinaryTables() {
+        report.ratio("stamped_insert_vs_insert", "ours-stamped-insert", "ours-insert");
+        report.ratio("audited_insert_vs_insert", "ours-audited-insert", "ours-insert");
+        report.ratio("stamped_upsert_vs_plain", "ours-stamped-upsert", "ours-table-upsert-existing");
+        report.ratio("keyed_upsert_vs_plain", "ours-keyed-upsert", "ours-table-upsert-existing");
+        report.ratio("copy_with_domain_vs_plain", "ours-copy-with-domain", "ours-copy");
+        report.ratio("copy_with_function_vs_plain", "ours-copy-with-function", "ours-copy");
+        for (String work :
+                List.of("stamped-insert", "audited-insert", "stamped-upsert", "keyed-upsert", "copy-with-domain")) {
+            report.ratio(work.replace('-', '_') + "_vs_peer", "ours-" + work, "debezium-" + work);
+        }
     }
 
     private void add() {

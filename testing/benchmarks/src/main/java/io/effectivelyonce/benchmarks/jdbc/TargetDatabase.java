@@ -25,6 +25,9 @@ interface TargetDatabase {
     /** The statements that empty the tables. */
     List<String> clearing();
 
+    /** The statements that give a table of orders an older row for each of these ids. */
+    List<String> oldOrders(String table, List<String> ids);
+
     /** The statement after which no earlier writes remain to be done. */
     String flushing();
 

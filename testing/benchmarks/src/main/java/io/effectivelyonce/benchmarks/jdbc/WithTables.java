@@ -1,13 +1,12 @@
 package io.effectivelyonce.benchmarks.jdbc;
 
 import java.io.IOException;
-import java.io.StringReader;
-import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
-import org.postgresql.PGConnection;
 
 /**
  * A sink that needs rows or tables of its own.
@@ -26,22 +25,15 @@ record WithTables(SinkConnector sink, Setup setup) implements Candidate {
     /** Nine of ten events find an older row in the sink's table. The last event doesn't, so the number of rows shows the end. */
     static WithTables mostlyExisting(SinkConnector sink) {
         return new WithTables(sink, environment -> {
-            String values = "\t0\told\t0\tepoch\t[]" + (sink.table().equals("orders_versioned") ? "\t0\n" : "\n");
-            StringBuilder rows = new StringBuilder();
+            List<String> ids = new ArrayList<>();
             Random random = new Random(OrderEvents.SEED);
             for (int i = 0; i < sink.events(); i++) {
                 UUID id = OrderEvents.order(OrderEvents.Form.SCHEMA, random, i).id();
                 if ((sink.events() - 1 - i) % 10 != 0) {
-                    rows.append(id).append(values);
+                    ids.add(id.toString());
                 }
             }
-            try (Connection connection = environment.connection()) {
-                connection
-                        .unwrap(PGConnection.class)
-                        .getCopyAPI()
-                        .copyIn("copy " + sink.table() + " from stdin", new StringReader(rows.toString()));
-            }
-            environment.execute("vacuum analyze " + sink.table());
+            environment.insertOldOrders(sink.table(), ids);
         });
     }
 
