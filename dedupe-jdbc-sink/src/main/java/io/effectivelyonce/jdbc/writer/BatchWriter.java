@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.writer;
 import io.effectivelyonce.core.Outage;
 import io.effectivelyonce.core.metrics.WaitCause;
 import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.jdbc.config.DatabaseHints;
 import io.effectivelyonce.jdbc.dialect.WriteSession;
 import io.effectivelyonce.jdbc.offsets.JdbcOffsetStore;
@@ -204,7 +205,7 @@ final class BatchWriter {
                     size == 1 && records.get(0) == suspect ? NextRecords.WRITTEN_BEFORE : NextRecords.NOT_TRIED;
             // Tables are created and altered on a second connection, whose login has already worked for this session.
             boolean worked = hasWritten
-                    || (result instanceof Refusal refusal && refusal.error().refusesLogin());
+                    || (result instanceof Refusal refusal && refusal.error().reason() == FailureCause.LOGIN_REFUSED);
             recover(records, (Failure) result, new History(size, worked, pauses, List.copyOf(repeats), true, known));
         }
     }

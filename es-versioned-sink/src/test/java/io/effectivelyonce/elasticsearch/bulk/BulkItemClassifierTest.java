@@ -128,8 +128,8 @@ class BulkItemClassifierTest {
                     .isInstanceOfSatisfying(
                             ItemResult.Invalid.class,
                             faulty -> assertThat(faulty.error().getMessage())
-                                    .contains("400", type, "products", "p1")
-                                    .doesNotContain("secret"));
+                                    .contains("400", type, "products")
+                                    .doesNotContain("p1", "secret"));
         }
     }
 }
