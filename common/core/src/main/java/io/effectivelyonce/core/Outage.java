@@ -74,7 +74,7 @@ public final class Outage {
         if (warning.isDue(cause)) {
             logged = true;
             LOG.warn(
-                    "{} has failed since {} (attempt {}). The task waits and tries again; nothing is lost. The reason: {}",
+                    "{} has failed since {} (attempt {}). The task waits and tries again; it skips no record. The reason: {}",
                     activity,
                     Instant.ofEpochSecond(since / 1000),
                     attempts,

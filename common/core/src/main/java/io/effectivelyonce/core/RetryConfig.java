@@ -44,7 +44,7 @@ public record RetryConfig(Duration first, Duration longest, Optional<Duration> t
                 ConfigDef.Range.atLeast(-1),
                 Importance.MEDIUM,
                 "How long the task retries without any success before it fails, in"
-                        + " milliseconds; -1 retries forever. No record is lost in either case.");
+                        + " milliseconds; -1 retries forever. The task skips no record in either case.");
     }
 
     public static RetryConfig of(OptionValues values) {
@@ -69,9 +69,10 @@ public record RetryConfig(Duration first, Duration longest, Optional<Duration> t
      */
     public void checkTimeout(String activity, Duration failing, String reason) {
         if (timeout.isPresent() && failing.compareTo(timeout.get()) >= 0) {
-            throw new ConnectException(activity + " has failed for " + failing.toMillis() + " ms, and " + TIMEOUT
-                    + " is over; the last reason: " + reason
-                    + ". Nothing is lost: restart the task when the server is available, or set -1 to retry forever");
+            throw new ConnectException(
+                    activity + " has failed for " + failing.toMillis() + " ms, and " + TIMEOUT
+                            + " is over; the last reason: " + reason
+                            + ". No record was skipped: restart the task when the server is available, or set -1 to retry forever");
         }
     }
 }

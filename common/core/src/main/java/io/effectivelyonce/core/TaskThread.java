@@ -57,7 +57,7 @@ public final class TaskThread {
             logUnexpected(Thread.currentThread(), e);
             onFailure.accept(RedactedException.taskFailure(
                     "unexpected error in thread " + name + " (" + e.getClass().getName()
-                            + "); restart the task: nothing is lost",
+                            + "); restart the task, which skips no record",
                     e));
         }
     }

@@ -86,6 +86,10 @@ final class Backpressure {
         changed.forEach((pauses, partitions) -> partitions.forEach(partition -> paused.put(partition, pauses)));
     }
 
+    boolean hasPaused() {
+        return paused.containsValue(true);
+    }
+
     /** This method must be called when the task gets partitions. */
     void partitionsAdded() {
         lastPaused = Optional.empty();

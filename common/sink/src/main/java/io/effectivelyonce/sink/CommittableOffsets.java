@@ -11,6 +11,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.sink.SinkTaskContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -115,6 +116,7 @@ final class CommittableOffsets<E> {
 
     /** Reports changed progress to the offset store, together with the records that the writer is about to get. */
     void publishProgress(List<PendingRecord<E>> coming) {
+        tracker.publishCompleted();
         if (offsetStore.isEmpty()) {
             return;
         }
@@ -154,6 +156,23 @@ final class CommittableOffsets<E> {
         return tracker.lowestPending(partition).equals(OptionalLong.of(offset))
                 ? "the record at that offset has no outcome yet"
                 : "the server has not stored a higher offset yet";
+    }
+
+    /** See {@link OffsetStore#passesOver}. */
+    boolean passesOver(PartitionAssignment assignment, SinkRecord record) {
+        return assignment.rewoundTo().isPresent()
+                && offsetStore.isPresent()
+                && offsetStore.get().passesOver(assignment, record);
+    }
+
+    /** See {@link OffsetStore#polledNothing}. */
+    void polledNothing() {
+        offsetStore.ifPresent(OffsetStore::polledNothing);
+    }
+
+    /** See {@link OffsetStore#awaitsRecords}. */
+    boolean awaitsRecords() {
+        return offsetStore.filter(OffsetStore::awaitsRecords).isPresent();
     }
 
     /** Returns whether the server has not stored all progress yet. */

@@ -3,6 +3,7 @@ package io.effectivelyonce.sink;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
  * Offsets that the server stores together with the data. The offset that is committed to Kafka is never higher than the
@@ -33,4 +34,20 @@ public interface OffsetStore<E> {
      * again, because this task may die before the rewound offset is committed.
      */
     Map<PartitionAssignment, Long> lostCommits();
+
+    /**
+     * Returns whether a record is delivered only because the store is looking for its place in the partition. Such a
+     * record has had its outcome, so it is neither converted nor counted. The task asks only after a rewind.
+     */
+    default boolean passesOver(PartitionAssignment assignment, SinkRecord record) {
+        return false;
+    }
+
+    /** Returns whether a stored offset is ahead of the delivered records, and the store waits for Kafka to catch up. */
+    default boolean awaitsRecords() {
+        return false;
+    }
+
+    /** Notes that a poll has returned no records, although the task had paused no partition. */
+    default void polledNothing() {}
 }

@@ -53,7 +53,10 @@ final class OffsetTracker<E> {
                     begin,
                     pendingRecords.isEmpty() ? next : pendingRecords.first().offset(),
                     unconverted.isEmpty() ? next : unconverted.iterator().next().offset(),
-                    next);
+                    next,
+                    unconverted.isEmpty()
+                            ? assignment.delivered
+                            : unconverted.iterator().next().readBefore());
         }
     }
 
@@ -107,6 +110,17 @@ final class OffsetTracker<E> {
     /** Records the delivery of a record that has no outcome to wait for. */
     void skip(PartitionAssignment assignment, SinkRecord record) {
         states.get(assignment.partition()).skip(record.originalKafkaOffset());
+        assignment.delivered = assignment.delivered.after(record);
+    }
+
+    /** Tells each assignment up to which position its records have their outcome. */
+    void publishCompleted() {
+        for (PartitionState<E> state : states.values()) {
+            state.assignment.setCompleted(
+                    state.pendingRecords.isEmpty()
+                            ? state.assignment.delivered
+                            : state.pendingRecords.first().readBefore());
+        }
     }
 
     /**
@@ -135,8 +149,8 @@ final class OffsetTracker<E> {
 
     /** Adds a delivered record that waits for its outcome. */
     PendingRecord<E> add(PartitionAssignment assignment, SinkRecord record, E event, long size) {
-        skip(assignment, record);
         PendingRecord<E> pending = new PendingRecord<>(assignment, record, event, size);
+        skip(assignment, record);
         PartitionState<E> state = states.get(assignment.partition());
         state.pendingRecords.add(pending);
         if (event == null) {

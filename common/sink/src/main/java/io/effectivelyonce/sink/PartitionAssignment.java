@@ -14,6 +14,10 @@ public final class PartitionAssignment {
     private final OptionalLong rewoundTo;
     private volatile boolean active = true;
     private volatile boolean heldUp;
+    private volatile ReadPosition completed = ReadPosition.NONE;
+
+    /** The position after the last delivered record. Only the task thread uses this field. */
+    ReadPosition delivered = ReadPosition.NONE;
 
     PartitionAssignment(TopicPartition partition) {
         this(partition, OptionalLong.empty());
@@ -51,6 +55,15 @@ public final class PartitionAssignment {
 
     void setHeldUp(boolean heldUp) {
         this.heldUp = heldUp;
+    }
+
+    /** Returns a position up to which all records have their outcome. */
+    public ReadPosition completed() {
+        return completed;
+    }
+
+    void setCompleted(ReadPosition completed) {
+        this.completed = completed;
     }
 
     void end() {

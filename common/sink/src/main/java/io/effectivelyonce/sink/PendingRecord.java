@@ -11,6 +11,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 public final class PendingRecord<E> {
     private final PartitionAssignment assignment;
     private final long offset;
+    private final ReadPosition readBefore;
     private final SinkRecord record;
     private final E event;
 
@@ -30,6 +31,7 @@ public final class PendingRecord<E> {
 
     PendingRecord(PartitionAssignment assignment, SinkRecord record, E event, long bytes) {
         this.assignment = assignment;
+        this.readBefore = assignment.delivered;
         this.offset = record.originalKafkaOffset();
         this.record = record;
         this.event = event;
@@ -44,6 +46,11 @@ public final class PendingRecord<E> {
     /** Returns the record's offset in its original topic and partition. */
     public long offset() {
         return offset;
+    }
+
+    /** Returns what the task had read of the partition before this record. */
+    public ReadPosition readBefore() {
+        return readBefore;
     }
 
     /**

@@ -97,6 +97,9 @@ public final class StartedSinkTask<E> {
      */
     public void put(Collection<SinkRecord> records) {
         committable.clearRewinds();
+        if (records.isEmpty() && !backpressure.hasPaused()) {
+            committable.polledNothing();
+        }
         processResults();
         stopIfFailed();
         committable.requestRewinds();
@@ -109,7 +112,7 @@ public final class StartedSinkTask<E> {
     }
 
     private void scheduleNextPoll() {
-        if (tracker.hasPending() || committable.isBehind()) {
+        if (tracker.hasPending() || committable.isBehind() || committable.awaitsRecords()) {
             context.timeout(POLL_WHILE_PENDING.toMillis());
         }
         outcomes.pending(tracker.oldestPending(), tracker.oldestTimestamp(), tracker.lag());
@@ -190,6 +193,10 @@ public final class StartedSinkTask<E> {
     }
 
     private void convert(PartitionAssignment assignment, SinkRecord record, List<PendingRecord<E>> entries) {
+        if (committable.passesOver(assignment, record)) {
+            tracker.skip(assignment, record);
+            return;
+        }
         try {
             RecordConverter.Conversion<E> conversion = converter.convert(record);
             if (conversion instanceof RecordConverter.Converted<E> read) {

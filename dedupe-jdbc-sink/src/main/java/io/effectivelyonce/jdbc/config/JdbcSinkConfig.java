@@ -143,7 +143,11 @@ public record JdbcSinkConfig(
         return Optional.of(new OffsetsConfig(
                 consumer,
                 TableName.parse(options.text(OffsetOptions.TABLE), StatementOptions.syntax(options.configured())),
-                options.getBoolean(OffsetOptions.CREATE)));
+                options.getBoolean(OffsetOptions.CREATE),
+                options.configured()
+                        .getOrDefault("consumer.override.auto.offset.reset", "earliest")
+                        .strip()
+                        .equals("earliest")));
     }
 
     private static List<StatementConfig> statements(OptionValues options) {

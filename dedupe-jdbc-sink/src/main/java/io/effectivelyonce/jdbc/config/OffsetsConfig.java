@@ -8,5 +8,6 @@ import io.effectivelyonce.database.TableName;
  * @param consumer the name under which the offsets are stored
  * @param table the offsets table
  * @param create whether a missing table is created
+ * @param resetsToEarliest false if the connector overrides Connect's {@code auto.offset.reset=earliest}
  */
-public record OffsetsConfig(String consumer, TableName table, boolean create) {}
+public record OffsetsConfig(String consumer, TableName table, boolean create, boolean resetsToEarliest) {}

@@ -1,10 +1,12 @@
 package io.effectivelyonce.jdbc.offsets;
 
 import io.effectivelyonce.core.Scheduler;
+import io.effectivelyonce.jdbc.offsets.PartitionOffsetState.RowCheck;
 import io.effectivelyonce.sink.OffsetStore;
 import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PartitionProgress;
 import io.effectivelyonce.sink.PendingRecord;
+import io.effectivelyonce.sink.ReadPosition;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -12,11 +14,13 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
  * Tracks the offsets that are to be stored in the database. The task's thread updates the offsets, and the writer thread stores them with
@@ -37,6 +41,11 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
 
     private static final Duration NOTHING_TO_DO = Duration.ofHours(1);
 
+    /** If Kafka delivers nothing for this long although the stored offset is ahead, the log seems to end before it. */
+    private static final Duration WAIT_FOR_RECORDS = Duration.ofSeconds(10);
+
+    private final MarkPolicy policy;
+    private final LogChangeRecovery logChanges;
     private final Scheduler clock;
     private final Runnable wakeWriter;
     private final Map<PartitionAssignment, PartitionOffsetState<E>> partitions = new LinkedHashMap<>();
@@ -45,12 +54,17 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
     private long lastWrite;
     private long lastCheck;
 
+    /** Counts how often rows were lowered. A transaction that began before that may have read their old values. */
+    private int generation;
+
     /**
      * Creates an empty store.
      *
      * @param wakeWriter runs when offsets have advanced, but there are no records whose transaction would store them
      */
-    public JdbcOffsetStore(Scheduler clock, Runnable wakeWriter) {
+    public JdbcOffsetStore(Scheduler clock, MarkPolicy policy, Runnable wakeWriter) {
+        this.policy = policy;
+        this.logChanges = new LogChangeRecovery(policy, clock);
         this.clock = clock;
         this.wakeWriter = wakeWriter;
         this.lastWrite = clock.nanoTime() - BETWEEN_WRITES.toNanos();
@@ -68,9 +82,8 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
     private synchronized void update(
             Map<PartitionAssignment, PartitionProgress> progress, List<PendingRecord<E>> records) {
         removeRevoked();
-        progress.forEach((assignment, reached) -> partitions
-                .computeIfAbsent(assignment, one -> new PartitionOffsetState<>(one, reached.begin(), clock))
-                .update(reached));
+        progress.forEach(
+                (assignment, reached) -> stateOf(assignment, reached.begin()).update(reached));
         PartitionOffsetState<E> partition = null;
         for (PendingRecord<E> record : records) {
             // The lookup is skipped for most records, because adjacent records usually come from the same partition.
@@ -81,6 +94,10 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
                 partition.add(record);
             }
         }
+    }
+
+    private PartitionOffsetState<E> stateOf(PartitionAssignment assignment, long begin) {
+        return partitions.computeIfAbsent(assignment, one -> new PartitionOffsetState<>(one, begin, clock));
     }
 
     private void removeRevoked() {
@@ -98,6 +115,76 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
         Map<PartitionAssignment, Long> taken = Map.copyOf(rewinds);
         rewinds.clear();
         return taken;
+    }
+
+    @Override
+    public synchronized boolean passesOver(PartitionAssignment assignment, SinkRecord record) {
+        long offset = record.originalKafkaOffset();
+        Optional<Scan> scan = isRewinding(assignment) ? Optional.empty() : logChanges.scanOf(assignment);
+        if (scan.isPresent()) {
+            Optional<StoredMark> missed = scan.get().markMissedBy(record);
+            // If Kafka has no record from the marked one up to where the task was, there was only a gap.
+            if (missed.isPresent() && lostCommits.hasGoneBack(assignment.partition(), offset)) {
+                doubt(
+                        stateOf(assignment, offset),
+                        missed.get(),
+                        scan.get().until(),
+                        "Kafka doesn't have the last record that the sink has read before that offset");
+            }
+            if (!isRewinding(assignment) && scan.get().passesOver(record)) {
+                return true;
+            }
+        }
+        if (!isRewinding(assignment)) {
+            lostCommits.resumed(assignment.partition(), offset);
+        }
+        return false;
+    }
+
+    @Override
+    public synchronized boolean awaitsRecords() {
+        return partitions.values().stream().anyMatch(this::awaitsRecords);
+    }
+
+    private boolean awaitsRecords(PartitionOffsetState<E> partition) {
+        return partition.assignment().isActive()
+                && partition.storedAhead().isPresent()
+                && logChanges.mayScan(partition.assignment().partition());
+    }
+
+    @Override
+    public synchronized void polledNothing() {
+        for (PartitionOffsetState<E> partition : partitions.values()) {
+            if (awaitsRecords(partition) && partition.idleFor(clock.nanoTime()).compareTo(WAIT_FOR_RECORDS) >= 0) {
+                doubt(
+                        partition,
+                        partition.storedAhead().orElseThrow(),
+                        partition.reached(),
+                        "the partition seems to end before that offset");
+            }
+        }
+    }
+
+    /** Rewinds the partition for a scan, unless the task has scanned it too often. */
+    private void doubt(PartitionOffsetState<E> partition, StoredMark stored, long reached, String reason) {
+        TopicPartition name = partition.assignment().partition();
+        long until = Math.min(reached, partition.watermark());
+        if (logChanges.mayScan(name)) {
+            logChanges
+                    .doubt(name, stored, until, partition.hasReadAll(), reason)
+                    .ifPresent(scan -> {
+                        lostCommits.rewinding(
+                                name,
+                                until,
+                                Math.min(scan.from(), stored.offset().next()));
+                        rewind(partition, scan.from());
+                    });
+        }
+    }
+
+    private void rewind(PartitionOffsetState<E> partition, long offset) {
+        partition.rewind();
+        rewinds.put(partition.assignment(), offset);
     }
 
     /** Returns whether the partition is about to be read again because commits were lost. */
@@ -149,6 +236,7 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
             lastWrite = clock.nanoTime();
         }
         Map<PartitionAssignment, List<PendingRecord<E>>> byPartition = byPartition(records);
+        Map<TopicPartition, ReadPosition> positions = new HashMap<>();
         List<OffsetUpdate> updates = new ArrayList<>();
         for (PartitionOffsetState<E> partition : partitions.values()) {
             List<PendingRecord<E>> ofPartition = byPartition.getOrDefault(partition.assignment(), List.of());
@@ -157,11 +245,19 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
             }
             if (partition.hasUpdate(ofPartition)) {
                 updates.addAll(partition.write(ofPartition));
+                partition
+                        .positionAfter(ofPartition)
+                        .ifPresent(
+                                position -> positions.put(partition.assignment().partition(), position));
             } else if (all) {
                 updates.addAll(partition.check());
             }
         }
-        return new OffsetUpdates(this, updates);
+        return new OffsetUpdates(this, updates, hasMarks() ? positions : Map.of(), generation);
+    }
+
+    boolean hasMarks() {
+        return policy.stops() || policy.readsAgain();
     }
 
     /** Returns the rows of the offsets table that a trial transaction with these records must check. Such a transaction is never committed. */
@@ -185,7 +281,7 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
                 updates.addAll(rows.apply(partition));
             }
         }
-        return new OffsetUpdates(this, updates);
+        return new OffsetUpdates(this, updates, Map.of(), generation);
     }
 
     private static <E> Map<PartitionAssignment, List<PendingRecord<E>>> byPartition(
@@ -195,12 +291,55 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
 
     /** Returns whether the offsets table still contains all committed offsets. If it doesn't, the transaction must not be committed. */
     synchronized boolean verify(OffsetUpdates updates) {
+        if (updates.generation() != generation) {
+            return false;
+        }
         boolean intact = true;
         // Every row is checked, so that all partitions that have lost commits are rewound together.
         for (OffsetUpdate update : updates.all()) {
             intact &= verifyRow(update, updates);
         }
+        if (intact && hasMarks()) {
+            for (PartitionAssignment assignment : updates.assignments()) {
+                intact &= verifyMark(partitions.get(assignment), updates);
+            }
+        }
         return intact;
+    }
+
+    /** Compares what the task has read with the stored mark. Returns whether the transaction may be committed. */
+    private boolean verifyMark(PartitionOffsetState<E> partition, OffsetUpdates updates) {
+        StoredMark stored = updates.storedMark(partition.assignment().partition());
+        if (policy.stops()) {
+            return !(partition.contradicts(stored.mark(), Long.MAX_VALUE) && partition.keepMark(stored.mark()));
+        }
+        Optional<Scan> scan = logChanges.scanOf(partition.assignment()).filter(Scan::mustLowerRows);
+        if (scan.isPresent()) {
+            if (stored.until().next() > 0
+                    && logChanges.resumeAt(stored) < scan.get().resumeAt()) {
+                doubt(partition, stored, scan.get().until(), "the database has lost further commits");
+            }
+            if (!partition.isRewinding()) {
+                updates.mustLower(partition.assignment(), partition.begin());
+            }
+            return false;
+        }
+        partition.found(stored);
+        if (stored.marks().stream()
+                .anyMatch(mark -> partition.contradicts(mark, stored.offset().next()))) {
+            doubt(
+                    partition,
+                    stored,
+                    partition.reached(),
+                    "a record below that offset is newer than those that the sink has read there");
+        }
+        return !partition.isRewinding();
+    }
+
+    /** Notes that the rows of these partitions no longer have the offsets of another log. */
+    synchronized void lowered(Collection<PartitionAssignment> assignments) {
+        generation++;
+        assignments.forEach(assignment -> logChanges.scanOf(assignment).ifPresent(Scan::rowsLowered));
     }
 
     private boolean verifyRow(OffsetUpdate update, OffsetUpdates updates) {
@@ -211,7 +350,13 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
         }
         OptionalLong before = updates.before(update);
         TopicPartition name = partition.assignment().partition();
-        OptionalLong rewindTo = switch (partition.compare(update, before)) {
+        boolean belowScan = !update.isMarker()
+                && logChanges
+                        .scanOf(update.assignment())
+                        .filter(scan -> scan.reliesOnMoreThan(before.orElse(-1)))
+                        .isPresent();
+        RowCheck check = belowScan ? RowCheck.BELOW_CONFIRMED : partition.compare(update, before);
+        OptionalLong rewindTo = switch (check) {
             case AS_EXPECTED -> OptionalLong.empty();
             case FIRST_READ -> lostCommits.checkFirstRead(partition.assignment(), partition.begin(), before);
             case BELOW_CONFIRMED ->
@@ -221,8 +366,7 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
                         name, partition.reached(), partition.provenOffset(updates.before(name)));
         };
         if (rewindTo.isPresent()) {
-            partition.rewind();
-            rewinds.put(partition.assignment(), rewindTo.getAsLong());
+            rewind(partition, rewindTarget(partition, check, updates.storedMark(name), rewindTo.getAsLong()));
             return false;
         }
         if (!update.isMarker()) {
@@ -232,6 +376,21 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
         // This transaction then fails, and the next one writes a higher marker.
         partition.noteMarker(before.orElse(-1));
         return update.next().orElse(Long.MAX_VALUE) > before.orElse(-1);
+    }
+
+    /** Returns the offset to seek to if the records from {@code lostFrom} on must be written again. */
+    private long rewindTarget(PartitionOffsetState<E> partition, RowCheck check, StoredMark stored, long lostFrom) {
+        TopicPartition name = partition.assignment().partition();
+        long to = Math.min(lostFrom, partition.watermark());
+        if (check == RowCheck.FIRST_READ && lostCommits.hasJumpedAhead(name, partition.begin())) {
+            logChanges.continueAt(partition.assignment(), to);
+            return to;
+        }
+        logChanges.forgetScan(name);
+        // A starting task is often one offset ahead, because of the marker that ends a Kafka transaction.
+        boolean mayBeRestored =
+                check == RowCheck.BELOW_CONFIRMED || (check == RowCheck.FIRST_READ && partition.begin() > to + 1);
+        return mayBeRestored ? logChanges.checkMarkBefore(name, stored, to) : to;
     }
 
     /**

@@ -30,10 +30,9 @@ final class LostCommitDetector {
      *
      * @param to the offset that the task went back to
      * @param from the offset at which the task would have continued
-     * @param logged whether the outcome of the rewind has been logged
      * @param returned whether the task was sent back to {@code from}, because Kafka had continued at a later offset
      */
-    private record Rewind(long to, long from, boolean logged, boolean returned) {}
+    private record Rewind(long to, long from, boolean returned) {}
 
     /** Counts how often the task has gone back to one offset because another task had raised a marker. */
     private record Doubt(long to, int times) {}
@@ -41,10 +40,13 @@ final class LostCommitDetector {
     private final Map<TopicPartition, Rewind> rewinds = new HashMap<>();
     private final Map<TopicPartition, Doubt> doubts = new HashMap<>();
 
+    /** These rewinds have not shown yet whether there are records between their two offsets. */
+    private final Map<TopicPartition, Rewind> undecided = new HashMap<>();
+
     /** Handles the loss of commits that were confirmed to this task. Returns the offset from which to read again. */
     OptionalLong handleLoss(TopicPartition partition, long confirmed, long to) {
         logLoss(partition, confirmed, to);
-        rewinds.put(partition, new Rewind(to, confirmed, true, false));
+        rewinding(partition, confirmed, to);
         return OptionalLong.of(to);
     }
 
@@ -63,7 +65,7 @@ final class LostCommitDetector {
                         + " from offset {}, in case that hides a failover.",
                 partition,
                 to);
-        rewinds.put(partition, new Rewind(to, confirmed, true, false));
+        rewinding(partition, confirmed, to);
         return OptionalLong.of(to);
     }
 
@@ -86,7 +88,8 @@ final class LostCommitDetector {
                 partition,
                 now.getAsLong(),
                 begin);
-        rewinds.put(partition, new Rewind(now.getAsLong(), begin, false, false));
+        rewinding(partition, begin, now.getAsLong());
+        undecided.put(partition, rewinds.get(partition));
         return now;
     }
 
@@ -101,20 +104,41 @@ final class LostCommitDetector {
                     rewind.to(),
                     begin,
                     rewind.from());
-            rewinds.put(partition, new Rewind(rewind.to(), rewind.from(), true, true));
+            rewinds.put(partition, new Rewind(rewind.to(), rewind.from(), true));
             return OptionalLong.of(rewind.from());
         }
-        if (!rewind.logged() && begin < rewind.from()) {
-            logLoss(partition, rewind.from(), rewind.to());
-            rewinds.put(partition, new Rewind(rewind.to(), rewind.from(), true, rewind.returned()));
-        }
         return OptionalLong.empty();
+    }
+
+    /** Notes that the task goes back to the offset {@code to}, and would have continued at {@code from}. */
+    void rewinding(TopicPartition partition, long from, long to) {
+        rewinds.put(partition, new Rewind(to, from, false));
+        undecided.remove(partition);
+    }
+
+    /** Returns whether Kafka has continued beyond the offset from which the task went back. */
+    boolean hasJumpedAhead(TopicPartition partition, long offset) {
+        return rewinds.containsKey(partition) && offset > rewinds.get(partition).from();
+    }
+
+    /** Returns whether Kafka has continued before the offset from which the task went back. */
+    boolean hasGoneBack(TopicPartition partition, long offset) {
+        return rewinds.containsKey(partition) && offset < rewinds.get(partition).from();
+    }
+
+    /** Notes that a record is written after a rewind. The first such record shows whether commits were lost. */
+    void resumed(TopicPartition partition, long offset) {
+        Rewind rewind = undecided.remove(partition);
+        if (rewind != null && offset < rewind.from()) {
+            logLoss(partition, rewind.from(), rewind.to());
+        }
     }
 
     private static void logLoss(TopicPartition partition, long known, long to) {
         LOG.warn(
                 "{}: the database has lost commits, probably in a failover to a replica that was behind. It had confirmed offset"
-                        + " {} and now has {}. Writing the records from {} on again; no data is lost.",
+                        + " {} and now has {}. Writing the records from {} on again, as far as Kafka still has them. A move to"
+                        + " a Kafka cluster with higher offsets looks the same. Check the result with effectively-once verify.",
                 partition,
                 known,
                 to,

@@ -2,15 +2,15 @@ package io.effectivelyonce.jdbc.offsets;
 
 import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PendingRecord;
+import io.effectivelyonce.sink.ReadPosition;
+import io.effectivelyonce.sink.replay.OffsetMark;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -20,6 +20,11 @@ import org.apache.kafka.common.TopicPartition;
 public final class OffsetUpdates {
 
     private final JdbcOffsetStore<?> store;
+    private final Map<TopicPartition, ReadPosition> positions;
+    private final int generation;
+    private final Map<PartitionAssignment, Long> toLower = new TreeMap<>(
+            Comparator.comparing(assignment -> assignment.partition().toString()));
+    private final Map<TopicPartition, List<OffsetMark>> marks = new HashMap<>();
     private List<OffsetUpdate> updates;
     private boolean mayStopEarly;
     private Map<TopicPartition, Row> previous = Map.of();
@@ -27,11 +32,17 @@ public final class OffsetUpdates {
     /**
      * The content of a row before the transaction.
      *
-     * @param updated the time at which the row was written, in seconds since 1970
+     * @param updated the time at which the row was written, in milliseconds since 1970
      */
     public record Row(long next, long updated) {}
 
-    OffsetUpdates(JdbcOffsetStore<?> store, List<OffsetUpdate> updates) {
+    OffsetUpdates(
+            JdbcOffsetStore<?> store,
+            List<OffsetUpdate> updates,
+            Map<TopicPartition, ReadPosition> positions,
+            int generation) {
+        this.positions = positions;
+        this.generation = generation;
         this.store = store;
         this.updates = updates;
     }
@@ -43,11 +54,19 @@ public final class OffsetUpdates {
     public Map<TopicPartition, OptionalLong> rows() {
         Map<TopicPartition, OptionalLong> rows =
                 new TreeMap<>(Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition));
+        if (store.hasMarks()) {
+            for (PartitionAssignment assignment : assignments()) {
+                StoredMark.SUFFIXES.forEach(
+                        suffix -> rows.put(StoredMark.row(assignment.partition(), suffix), OptionalLong.empty()));
+            }
+        }
+        positions.forEach((partition, position) ->
+                StoredMark.values(partition, position).forEach((row, value) -> rows.put(row, OptionalLong.of(value))));
         updates.forEach(update -> rows.put(update.row(), update.next()));
         return rows;
     }
 
-    /** Reads the previous content of the rows from a result with topic, partition, offset, and the time in seconds since 1970. */
+    /** Reads the previous content of the rows from a result with topic, partition, offset, and the time in milliseconds since 1970. */
     public void read(ResultSet rows) throws SQLException {
         Map<TopicPartition, Row> found = new HashMap<>();
         while (rows.next()) {
@@ -64,6 +83,35 @@ public final class OffsetUpdates {
     /** Returns whether the offsets table still contains all committed offsets. If it doesn't, the transaction must not be committed. */
     public boolean verify() {
         return store.verify(this);
+    }
+
+    void mustLower(PartitionAssignment assignment, long offset) {
+        toLower.put(assignment, offset);
+    }
+
+    /** Returns whether {@link #verify} has failed because rows have the offsets of another log. */
+    public boolean hasRowsToLower() {
+        return !toLower.isEmpty();
+    }
+
+    /** Lowers those rows, in a transaction without events. The caller must commit it, and then call {@link #lowered}. */
+    public void lower(PartitionStarts.Rows rows) throws SQLException {
+        for (Map.Entry<PartitionAssignment, Long> each : toLower.entrySet()) {
+            TopicPartition partition = each.getKey().partition();
+            StoredMark found = storedMark(partition);
+            rows.lower(partition, found.offset().next(), Math.min(found.offset().next(), each.getValue()));
+            rows.lower(
+                    StoredMark.row(partition, StoredMark.UNTIL), found.until().next(), 0);
+        }
+    }
+
+    public void lowered() {
+        store.lowered(toLower.keySet());
+    }
+
+    /** Returns updates without any rows, with which the transaction of {@link #lower} begins. */
+    public OffsetUpdates withoutRows() {
+        return new OffsetUpdates(store, List.of(), Map.of(), generation);
     }
 
     /**
@@ -92,6 +140,11 @@ public final class OffsetUpdates {
             TopicPartition row = records.get(i).assignment().partition();
             if (commits[i] > 0 && rows.getOrDefault(row, OptionalLong.empty()).isPresent()) {
                 bounds.add(new Bound(row, records.get(i).offset(), commits[i]));
+            }
+            if (commits[i] > 0 && positions.containsKey(row)) {
+                int needed = commits[i];
+                StoredMark.values(row, records.get(i).readBefore())
+                        .forEach((name, value) -> bounds.add(new Bound(name, value, needed)));
             }
         }
         return bounds;
@@ -149,11 +202,22 @@ public final class OffsetUpdates {
         return begins;
     }
 
-    /** Returns the time of the previously stored offset if that offset was already past this record, and otherwise nothing. */
-    public Optional<Instant> passedBy(PendingRecord<?> record) {
-        Row row = previous.get(record.assignment().partition());
-        return row != null && row.updated() > 0 && record.offset() < row.next()
-                ? Optional.of(Instant.ofEpochSecond(row.updated()))
-                : Optional.empty();
+    int generation() {
+        return generation;
+    }
+
+    List<PartitionAssignment> assignments() {
+        return updates.stream().map(OffsetUpdate::assignment).distinct().toList();
+    }
+
+    StoredMark storedMark(TopicPartition partition) {
+        return StoredMark.in(previous, partition);
+    }
+
+    /** Returns the marks that the record's partition had before the transaction. */
+    public List<OffsetMark> marksOf(PendingRecord<?> record) {
+        return marks.computeIfAbsent(
+                record.assignment().partition(),
+                partition -> storedMark(partition).marks());
     }
 }

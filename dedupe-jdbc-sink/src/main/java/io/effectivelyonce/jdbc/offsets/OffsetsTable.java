@@ -100,7 +100,7 @@ public abstract class OffsetsTable extends OwnTable {
      * Stores the offsets that an operator has requested, which may be lower than before. A null value removes an offset. All changes are
      * made in one transaction, which the caller ends. Does nothing if the table doesn't exist.
      */
-    public void alter(Connection connection, Map<TopicPartition, Long> offsets) throws SQLException {
+    public void alter(Connection connection, Map<TopicPartition, Long> offsets, MarkPolicy policy) throws SQLException {
         if (!exists(connection)) {
             return;
         }
@@ -122,6 +122,12 @@ public abstract class OffsetsTable extends OwnTable {
                         partition.topic(),
                         partition.partition(),
                         entry.getValue());
+            }
+            // A sink that reads again must not go back past the operator's choice. A sink that stops keeps its mark,
+            // because its ids or versions remain.
+            if (policy.readsAgain()) {
+                starts(connection).lower(StoredMark.row(partition, StoredMark.NEWEST), 0, 0);
+                starts(connection).lower(StoredMark.row(partition, StoredMark.UNTIL), 0, 0);
             }
         }
     }
@@ -153,6 +159,19 @@ public abstract class OffsetsTable extends OwnTable {
             @Override
             public Map<TopicPartition, Start> read(String kind) throws SQLException {
                 return OffsetsTable.this.read(connection, "%" + kind);
+            }
+
+            @Override
+            public void lower(TopicPartition row, long found, long value) throws SQLException {
+                Sql.execute(
+                        connection,
+                        "UPDATE " + name.sql() + " AS held SET next_offset = ?"
+                                + " WHERE consumer = ? AND topic = ? AND held.partition = ? AND next_offset >= ?",
+                        value,
+                        config.consumer(),
+                        row.topic(),
+                        row.partition(),
+                        found);
             }
         };
     }

@@ -3,6 +3,9 @@ package io.effectivelyonce.jdbc.offsets;
 import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PartitionProgress;
 import io.effectivelyonce.sink.PendingRecord;
+import io.effectivelyonce.sink.ReadPosition;
+import io.effectivelyonce.sink.replay.OffsetMark;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -10,6 +13,7 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
@@ -56,11 +60,25 @@ final class PartitionOffsetState<E> {
 
     private boolean rewinding;
 
+    private PartitionProgress progress;
+
+    /** This is the partition's mark as the last transaction has found it. */
+    private Optional<StoredMark> stored = Optional.empty();
+
+    private boolean storedOffsetChanged;
+
+    /** The task stores no position up to this offset, so that a mark which it has contradicted remains as evidence. */
+    private long keepsMarkUpTo = -1;
+
+    /** This is the time of the first empty poll since the partition's last record, in nanoseconds. */
+    private OptionalLong idleSince = OptionalLong.empty();
+
     PartitionOffsetState(PartitionAssignment assignment, long begin, InstantSource clock) {
         this.clock = clock;
         this.assignment = assignment;
         this.begin = begin;
         this.bound = begin;
+        this.progress = new PartitionProgress(begin, begin, begin, begin);
     }
 
     void add(PendingRecord<E> record) {
@@ -68,6 +86,8 @@ final class PartitionOffsetState<E> {
     }
 
     void update(PartitionProgress progress) {
+        this.progress = progress;
+        idleSince = OptionalLong.empty();
         begin = progress.begin();
         bound = Math.min(progress.held(), progress.next());
         while (!pending.isEmpty() && pending.getFirst().offset() < progress.safe()) {
@@ -77,13 +97,75 @@ final class PartitionOffsetState<E> {
 
     /** Returns the offset below which all records are processed once the given records are committed. The list must be in offset order. */
     long safeAfter(List<PendingRecord<E>> records) {
+        return firstOpenAfter(records).map(PendingRecord::offset).orElse(bound);
+    }
+
+    private Optional<PendingRecord<E>> firstOpenAfter(List<PendingRecord<E>> records) {
         Iterator<PendingRecord<E>> done = records.iterator();
         for (PendingRecord<E> record : pending) {
             if (!done.hasNext() || done.next() != record) {
-                return Math.min(bound, record.offset());
+                return record.offset() < bound ? Optional.of(record) : Optional.empty();
             }
         }
-        return bound;
+        return Optional.empty();
+    }
+
+    /** Returns the position to store together with the offset {@link #safeAfter}, if there is one. */
+    Optional<ReadPosition> positionAfter(List<PendingRecord<E>> records) {
+        return Optional.of(
+                        firstOpenAfter(records).map(PendingRecord::readBefore).orElse(progress.read()))
+                .filter(position -> position.offset() > keepsMarkUpTo);
+    }
+
+    /** Returns whether the task has read a record below the given offset that contradicts the mark. */
+    boolean contradicts(OffsetMark mark, long below) {
+        long last = Math.min(mark.to(), below - 1);
+        ReadPosition known = progress.read();
+        if (known.offset() > last) {
+            known = ReadPosition.NONE;
+            for (PendingRecord<E> record : pending) {
+                if (record.offset() > last) {
+                    known = record.readBefore().offset() > last ? known : record.readBefore();
+                    break;
+                }
+                known = record.readBefore().after(record.record());
+            }
+        }
+        return mark.isContradictedBy(known.offset(), known.newest());
+    }
+
+    /** Makes later transactions leave the mark alone until they pass it. Returns false if they already do. */
+    boolean keepMark(OffsetMark mark) {
+        boolean changed = mark.to() > keepsMarkUpTo;
+        keepsMarkUpTo = Math.max(keepsMarkUpTo, mark.to());
+        return changed;
+    }
+
+    /** Notes the mark that a transaction has found. */
+    void found(StoredMark now) {
+        storedOffsetChanged |= stored.isPresent() && !stored.get().offset().equals(now.offset());
+        stored = Optional.of(now);
+    }
+
+    /** Returns whether the task has read the partition from its beginning, and no restore has come in between. */
+    boolean hasReadAll() {
+        return begin == 0 && assignment.rewoundTo().isEmpty() && !storedOffsetChanged;
+    }
+
+    /** Returns the stored mark if the stored offset is ahead of the records that Kafka has delivered. */
+    Optional<StoredMark> storedAhead() {
+        return stored.filter(mark -> !rewinding && mark.offset().next() > progress.next());
+    }
+
+    /** Notes an empty poll, and returns the time since the first one after the partition's last record. */
+    Duration idleFor(long nanoTime) {
+        idleSince = OptionalLong.of(idleSince.orElse(nanoTime));
+        return Duration.ofNanos(nanoTime - idleSince.getAsLong());
+    }
+
+    /** Returns the offset below which every record has its outcome, including a confirmed dead letter. */
+    long watermark() {
+        return progress.safe();
     }
 
     /** Returns whether a transaction with these records has to raise the offset or a marker. */

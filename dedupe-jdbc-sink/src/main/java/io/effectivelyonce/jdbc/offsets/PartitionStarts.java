@@ -3,7 +3,7 @@ package io.effectivelyonce.jdbc.offsets;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable.Start;
 import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PendingRecord;
-import io.effectivelyonce.sink.replay.ReusedOffsetDetector;
+import io.effectivelyonce.sink.replay.OffsetMark;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -55,6 +55,9 @@ public final class PartitionStarts {
         void store(TopicPartition partition, String kind, Start start) throws SQLException;
 
         Map<TopicPartition, Start> read(String kind) throws SQLException;
+
+        /** Sets the number of any row of the table, unless another writer has already lowered it below {@code found}. */
+        void lower(TopicPartition row, long found, long value) throws SQLException;
     }
 
     public PartitionStarts(boolean storesFirstRecords) {
@@ -146,20 +149,13 @@ public final class PartitionStarts {
         return before ? OptionalLong.of(begin.offset()) : OptionalLong.empty();
     }
 
-    /**
-     * Fails the task if the record has the offset of its partition's stored first record but another timestamp, which means that the topic
-     * was recreated.
-     */
-    public void checkFirstRecord(PendingRecord<?> record, ReusedOffsetDetector reused) {
+    /** Returns the mark of the partition's stored first record, if the given record has the same offset. */
+    public List<OffsetMark> marksAt(PendingRecord<?> record) {
         Start first = firstRecords.get(record.assignment().partition());
-        Long timestamp = record.record().timestamp();
         // Half a second is tolerated, because a table that was created by hand may round times to seconds.
-        if (first != null
-                && first.offset() == record.offset()
-                && timestamp != null
-                && Math.abs(timestamp - first.millis()) > 500) {
-            reused.checkSameRecord(record.record(), first.millis());
-        }
+        return first != null && first.offset() == record.offset()
+                ? List.of(OffsetMark.ofRecord(first.offset(), first.millis(), 500))
+                : List.of();
     }
 
     private static void storeFirstRecords(Rows rows, Collection<PendingRecord<?>> firsts) throws SQLException {

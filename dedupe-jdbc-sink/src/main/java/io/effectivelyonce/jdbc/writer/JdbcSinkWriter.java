@@ -9,6 +9,7 @@ import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.dialect.SessionSource;
 import io.effectivelyonce.jdbc.offsets.JdbcOffsetStore;
+import io.effectivelyonce.jdbc.offsets.MarkPolicy;
 import io.effectivelyonce.jdbc.statement.ExplanationLog;
 import io.effectivelyonce.sink.ErrorTolerance;
 import io.effectivelyonce.sink.Limits;
@@ -71,7 +72,8 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
         for (int i = 0; i < config.writers(); i++) {
             queues.add(new BatchQueue(config.batchSize(), config.linger(), scheduler));
         }
-        this.offsets = config.offsets().map(table -> new JdbcOffsetStore<>(scheduler, queues.get(0)::wakeUp));
+        this.offsets = config.offsets()
+                .map(table -> new JdbcOffsetStore<>(scheduler, MarkPolicy.of(config), queues.get(0)::wakeUp));
         WriterMetrics metrics = new WriterMetrics(shown);
         metrics.showDays(
                 () -> cleaner.flatMap(ClaimsCleanerThread::cutoff),
@@ -88,7 +90,7 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
         ExplanationLog explanations = new ExplanationLog();
         AtomicBoolean connectedBefore = new AtomicBoolean();
         TooOldRecordHandler tooOld = new TooOldRecordHandler(config.tooOld(), shown);
-        RecreatedTopicCheck recreatedTopics = new RecreatedTopicCheck(config, shown);
+        RecreatedTopicCheck recreatedTopics = new RecreatedTopicCheck(config, shown, scheduler());
         for (int i = 0; i < queues.size(); i++) {
             boolean first = i == 0;
             BatchQueue queue = queues.get(i);
@@ -172,6 +174,8 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
     @Override
     public void close(Duration atMost) {
         queues.forEach(BatchQueue::close);
+        // An update makes the store drop the records of ended assignments, which a failed task would otherwise keep.
+        offsets.ifPresent(store -> store.progress(Map.of(), List.of()));
         cleaner.ifPresent(ClaimsCleanerThread::close);
         stillRunningAfter(atMost.dividedBy(2)).forEach(writer -> writer.fence().close());
         stillRunningAfter(atMost.dividedBy(2));

@@ -23,6 +23,7 @@ import java.sql.SQLException;
 import java.time.InstantSource;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -84,6 +85,9 @@ final class NewEventFilter {
         Map<EventId, Long> beforeClaims = beforeClaims(records);
         ClaimResult claimed = claim(start, records, offsets, beforeClaims.keySet());
         if (offsets.isPresent() && !offsets.get().verify()) {
+            if (offsets.get().hasRowsToLower()) {
+                lowerOffsets(session, offsets.get());
+            }
             throw DatabaseException.conflict("a partition has to be read again");
         }
         if (starts.isPresent()) {
@@ -94,6 +98,24 @@ final class NewEventFilter {
             recreatedTopics.beforeWriting(records, starts.get());
         }
         return claimer.isEmpty() ? records : newEvents(records, claimed, beforeClaims, results);
+    }
+
+    /** Rolls the claims back, and lowers the stored offsets of another log in a transaction of their own. */
+    private void lowerOffsets(WriteSession session, OffsetUpdates offsets) throws DatabaseException {
+        try {
+            session.start().rollback();
+            session.start().begin(Optional.of(offsets.withoutRows()), true);
+            offsets.lower(session.starts());
+        } catch (SQLException e) {
+            throw SqlStateClassifier.beforeAnyRecord(kind, "lowering the stored offsets", e);
+        }
+        session.commit();
+        offsets.lowered();
+    }
+
+    /** Throws the error that stops the task if one of these results would drop an event of another log. */
+    void checkDropped(Collection<WriteResult<JdbcEvent>> results, OffsetUpdates offsets) {
+        recreatedTopics.beforeCommit(results, offsets);
     }
 
     /** Stores and reads the offsets at which this consumer began to read each partition. Returns whether any of those offsets was read. */

@@ -1,9 +1,9 @@
 package io.effectivelyonce.jdbc.writer;
 
 import io.effectivelyonce.core.metrics.TaskMetrics;
-import io.effectivelyonce.jdbc.config.DedupeOptions;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.offsets.MarkPolicy;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
 import io.effectivelyonce.jdbc.offsets.PartitionStarts;
 import io.effectivelyonce.jdbc.row.ColumnValue;
@@ -11,16 +11,18 @@ import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.WriteResult;
+import io.effectivelyonce.sink.replay.OffsetMark;
 import io.effectivelyonce.sink.replay.ReusedOffsetDetector;
-import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Detects a topic that was deleted and created again. That matters if event ids or versions are made of offsets, because the new topic uses
- * the same offsets again. This class is thread-safe.
+ * Passes the records and the stored marks to the {@link ReusedOffsetDetector}, if event ids or versions are made of
+ * offsets. This class is thread-safe.
  */
 final class RecreatedTopicCheck {
     private final boolean needed;
@@ -29,20 +31,13 @@ final class RecreatedTopicCheck {
     private final ReusedOffsetDetector reused;
     private final Set<String> checkedTopics = ConcurrentHashMap.newKeySet();
 
-    RecreatedTopicCheck(JdbcSinkConfig config, TaskMetrics metrics) {
-        Optional<String> clearVersions = config.table()
-                .filter(TableConfig::offsetsAreVersions)
-                .flatMap(TableConfig::guard)
-                .map(guard -> ", set the column " + guard.column()
-                        + " to null in all rows, remove the rows of their table from " + guard.table());
-        boolean idsAreOffsets = config.claims().isPresent() && config.eventId().isOfCoordinates();
-        // A re-drive needs no check, because the offsets of the dead letter queue are not part of any id or version.
-        this.needed = (idsAreOffsets || clearVersions.isPresent()) && !config.redrives();
-        this.offsetsAreVersions = clearVersions.isPresent();
+    RecreatedTopicCheck(JdbcSinkConfig config, TaskMetrics metrics, InstantSource clock) {
+        this.needed = MarkPolicy.of(config).stops();
+        this.offsetsAreVersions =
+                config.table().filter(TableConfig::offsetsAreVersions).isPresent();
         this.hasOneTable =
                 config.table().filter(table -> table.tables().constant()).isPresent();
-        this.reused =
-                new ReusedOffsetDetector("set another " + DedupeOptions.CONSUMER + clearVersions.orElse(""), metrics);
+        this.reused = new ReusedOffsetDetector(metrics, clock);
     }
 
     boolean isNeeded() {
@@ -53,7 +48,7 @@ final class RecreatedTopicCheck {
     void beforeWriting(List<PendingRecord<JdbcEvent>> records, PartitionStarts starts) {
         if (needed) {
             for (PendingRecord<JdbcEvent> record : records) {
-                starts.checkFirstRecord(record, reused);
+                stopAtEvidence(record, starts.marksAt(record));
                 if (offsetsAreVersions && checkedTopics.add(record.record().originalTopic())) {
                     warnOfOtherTopics(record, starts);
                 }
@@ -81,17 +76,37 @@ final class RecreatedTopicCheck {
         return topic.substring(topic.lastIndexOf('.') + 1);
     }
 
+    /** Stops the task before it drops a record of another log as a duplicate or as stale. */
+    void beforeCommit(Collection<WriteResult<JdbcEvent>> results, OffsetUpdates offsets) {
+        if (needed) {
+            results.stream()
+                    .filter(RecreatedTopicCheck::isDropped)
+                    .forEach(result -> stopAtEvidence(result.entry(), offsets.marksOf(result.entry())));
+        }
+    }
+
+    private void stopAtEvidence(PendingRecord<JdbcEvent> record, List<OffsetMark> marks) {
+        Optional<String> evidence = reused.evidence(record.record(), marks);
+        if (evidence.isPresent()) {
+            throw ReusedOffsetDetector.error(evidence.get());
+        }
+    }
+
+    private static boolean isDropped(WriteResult<JdbcEvent> result) {
+        return result instanceof WriteResult.Done<JdbcEvent> done
+                && (done.outcome() == Outcome.DUPLICATE || done.outcome() == Outcome.STALE);
+    }
+
     /** Warns if a record that was skipped as a duplicate or as stale looks like a new event of a recreated topic. */
     void afterCommit(List<WriteResult<JdbcEvent>> results, OffsetUpdates offsets, PartitionStarts starts) {
         if (!needed) {
             return;
         }
         for (WriteResult<JdbcEvent> result : results) {
-            if (result instanceof WriteResult.Done<JdbcEvent> done
-                    && (done.outcome() == Outcome.DUPLICATE || done.outcome() == Outcome.STALE)) {
-                Optional<Instant> passed = offsets.passedBy(done.entry());
-                if (passed.isPresent()) {
-                    reused.checkMadeBefore(done.entry().record(), passed.get());
+            if (result instanceof WriteResult.Done<JdbcEvent> done && isDropped(done)) {
+                List<OffsetMark> marks = offsets.marksOf(done.entry());
+                if (marks.stream().anyMatch(mark -> done.entry().offset() <= mark.to())) {
+                    reused.warnIfDoubtful(done.entry().record(), marks);
                 } else if (offsetsAreVersions && done.outcome() == Outcome.STALE) {
                     reused.checkStale(
                             done.entry().record(),

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -34,7 +35,8 @@ abstract class AbstractOffsetsIT extends SuitePart {
 
     private List<String> kept() {
         return db.rows(
-                "SELECT consumer, topic, o.partition, next_offset FROM processed_offsets o WHERE topic NOT LIKE '% (writer %' ORDER BY 1, 2, 3");
+                "SELECT consumer, topic, o.partition, next_offset FROM processed_offsets o WHERE topic NOT LIKE '% (writer %'"
+                        + " AND topic NOT IN ('orders (read until)', 'orders (newest)') ORDER BY 1, 2, 3");
     }
 
     private void eachAppliedOnce(int events) {
@@ -53,7 +55,9 @@ abstract class AbstractOffsetsIT extends SuitePart {
                     .append(";");
         }
         sql.append("UPDATE accounts SET balance = ").append(from).append(" WHERE id = 1;");
-        sql.append("UPDATE processed_offsets SET next_offset = ").append(from).append("; COMMIT");
+        sql.append("UPDATE processed_offsets SET next_offset = ")
+                .append(from)
+                .append(" WHERE topic <> 'orders (newest)'; COMMIT");
         db.run(sql.toString());
     }
 
@@ -118,6 +122,37 @@ abstract class AbstractOffsetsIT extends SuitePart {
             assertThat(said.split("has lost commits", -1)).hasSize(2);
         }
         eachAppliedOnce(10);
+    }
+
+    @Test
+    void writesWhatTheDatabaseLacksAfterMoveToLowerOffsets() {
+        FakeCluster old = new FakeCluster();
+        IntStream.range(0, 4).forEach(n -> old.append(timedPayment(n == 0 ? 0 : 100 + n, n)));
+        runFrom(0, old);
+        FakeCluster mirror = new FakeCluster();
+        IntStream.range(0, 10).forEach(n -> mirror.append(timedPayment(n, n)));
+
+        assertThat(runFrom(8, mirror)).containsOnlyOnce("the stored offset 104 may belong to another Kafka cluster");
+
+        eachAppliedOnce(10);
+        assertThat(kept()).containsExactly("payments orders 0 10");
+        assertThat(runFrom(8, mirror)).doesNotContain("another Kafka cluster");
+    }
+
+    @Test
+    void clearsTheMarkWhenAnOperatorSetsTheOffset() {
+        runFrom(0, new FakeCluster().append(timedPayment(0, 0), timedPayment(1, 1)));
+        String mark =
+                "SELECT next_offset FROM processed_offsets WHERE topic IN ('orders (read until)', 'orders (newest)') ORDER BY 1";
+        assertThat(db.rows(mark)).containsExactly("2", "1700000000001");
+
+        new DedupeJdbcSinkConnector().alterOffsets(server.payments().config(), Map.of(SinkRecords.PARTITION, 5L));
+
+        assertThat(db.rows(mark)).containsExactly("0", "0");
+    }
+
+    private static SinkRecord timedPayment(long offset, int n) {
+        return SinkRecords.timestamped(1_700_000_000_000L + n, payment(offset, id(n), 1));
     }
 
     @Test

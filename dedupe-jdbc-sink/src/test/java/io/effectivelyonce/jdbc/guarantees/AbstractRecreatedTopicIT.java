@@ -14,6 +14,7 @@ import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A topic whose offsets begin at 0 again, while ids or versions consist of offsets. */
 abstract class AbstractRecreatedTopicIT extends SuitePart {
+    private static final String PAGE = "runbook/another-cluster.md";
     private static final long EARLIER =
             Instant.parse("2024-01-01T00:00:00.123Z").toEpochMilli();
 
@@ -68,8 +70,8 @@ abstract class AbstractRecreatedTopicIT extends SuitePart {
     }
 
     @ParameterizedTest
-    @CsvSource({"ids,set another dedupe.consumer", "versions,set the column kafka_offset to null"})
-    void anotherFirstRecordStopsTheTaskUntilTheRemedyIsApplied(String use, String remedy) {
+    @CsvSource({"ids", "versions"})
+    void anotherFirstRecordStopsTheTaskUntilTheRemedyIsApplied(String use) {
         JdbcSinkProperties setup = offsetsAs(use);
         write(setup, madeAt(EARLIER, 0, 5), 5, 0);
         write(setup, madeAt(EARLIER, 0, 5), 0, 0);
@@ -78,8 +80,7 @@ abstract class AbstractRecreatedTopicIT extends SuitePart {
 
         List<SinkRecord> recreated = madeAt(EARLIER + 1_000, 0, 3);
         try (SinkTaskHarness task = setup.start()) {
-            assertThatThrownBy(() -> task.write(recreated))
-                    .hasMessageContainingAll("offset 0", "has been recreated", remedy);
+            assertThatThrownBy(() -> task.write(recreated)).hasMessageContainingAll("offset 0", "recreated", PAGE);
             assertThat(task.committable()).isZero();
         }
 
@@ -88,13 +89,32 @@ abstract class AbstractRecreatedTopicIT extends SuitePart {
     }
 
     @ParameterizedTest
-    @CsvSource({"ids,set another dedupe.consumer", "versions,set the column kafka_offset to null"})
-    void withoutProofRecordsThatAreNewerThanTheirOffsetsAreCountedAndLogged(String use, String remedy) {
+    @CsvSource({"ids", "versions"})
+    void stopsAtNewEventsBelowTheMark(String use) {
+        JdbcSinkProperties setup = offsetsAs(use);
+        write(setup, madeAt(EARLIER, 0, 5), 5, 0);
+        db.run(
+                "UPDATE processed_offsets SET updated_at = updated_at - interval '10' second WHERE topic = 'orders (read until)'");
+        // This record may have been in the topic when the sink passed its offset, so it is no evidence.
+        write(setup, madeAt(EARLIER + 1_000, 1, 2), 0, 1);
+        new DedupeJdbcSinkConnector().alterOffsets(setup.config(), Map.of(SinkRecords.PARTITION, 2L));
+
+        try (SinkTaskHarness task = setup.start()) {
+            assertThat(task.awaitFailureAt(madeAt(System.currentTimeMillis(), 2, 8)))
+                    .hasMessageContainingAll("offset 2", "2024-01-01T00:00:00.123Z", PAGE);
+            assertThat(task.committable()).isLessThanOrEqualTo(2);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ids", "versions"})
+    void warnsOfNewEventsIfTheTableHasNoMark(String use) {
         write(offsetsAs(use), madeAt(EARLIER, 0, 5), 5, 0);
+        db.run("DELETE FROM processed_offsets WHERE topic IN ('orders (read until)', 'orders (newest)')");
         db.run("UPDATE processed_offsets SET updated_at = now() - interval '10' second WHERE topic = 'orders'");
 
         assertThat(LogCapture.during(() -> write(offsetsAs(use), madeAt(System.currentTimeMillis(), 1, 3), 0, 2)))
-                .contains("partition 0, offset 1", "probably been recreated", remedy);
+                .contains("partition 0, offset 1", "recreated", PAGE);
     }
 
     @Test
@@ -107,8 +127,7 @@ abstract class AbstractRecreatedTopicIT extends SuitePart {
                 .toList();
 
         assertThat(LogCapture.during(() -> write(setup, renamed, 0, 3)))
-                .containsSubsequence(
-                        "records of the topics", "renamed", "another topic", "set the column kafka_offset to null");
+                .containsSubsequence("records of the topics", "renamed", "another topic", PAGE);
         write(setup, madeAt(EARLIER, 0, 5), 0, 0);
     }
 

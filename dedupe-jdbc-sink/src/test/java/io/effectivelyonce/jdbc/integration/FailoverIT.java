@@ -128,8 +128,10 @@ class FailoverIT {
             assertThat(worker.deadLetters()).isEmpty();
             assertThat(worker.count(Outcome.APPLIED)).isEqualTo(45);
         }
-        assertThat(onStandby("SELECT balance || ' ' || (SELECT count(*) FROM payments) || ' '"
-                        + " || (SELECT next_offset FROM processed_offsets) FROM accounts WHERE id = 1"))
+        assertThat(
+                        onStandby(
+                                "SELECT balance || ' ' || (SELECT count(*) FROM payments) || ' '"
+                                        + " || (SELECT next_offset FROM processed_offsets WHERE topic = 'orders') FROM accounts WHERE id = 1"))
                 .isEqualTo("35 35 35");
     }
 

@@ -28,7 +28,8 @@ class OffsetsIT {
 
     private static List<String> kept() {
         return postgres.rows(
-                "SELECT consumer, topic, partition, next_offset FROM processed_offsets WHERE topic NOT LIKE '% (writer %' ORDER BY 1, 2, 3");
+                "SELECT consumer, topic, partition, next_offset FROM processed_offsets WHERE topic NOT LIKE '% (writer %'"
+                        + " AND topic NOT IN ('orders (read until)', 'orders (newest)') ORDER BY 1, 2, 3");
     }
 
     @Test

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** Three records from offset 10, and their offsets in the offsets table. */
 class JdbcOffsetStoreTest {
-    private final JdbcOffsetStore<String> store = new JdbcOffsetStore<>(Scheduler.system(), () -> {});
+    private final JdbcOffsetStore<String> store = new JdbcOffsetStore<>(Scheduler.system(), MarkPolicy.NONE, () -> {});
     private final PendingRecords<String> records = new PendingRecords<>("event");
     private List<PendingRecord<String>> delivered;
     private PartitionAssignment assignment;

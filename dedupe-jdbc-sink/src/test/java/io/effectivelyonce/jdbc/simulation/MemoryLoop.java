@@ -92,7 +92,7 @@ final class MemoryLoop implements CommitLoop {
     }
 
     private void store(Client session, TopicPartition row, long value) throws SQLException {
-        session.write(row, new OffsetUpdates.Row(value, scheduler.millis() / 1_000));
+        session.write(row, new OffsetUpdates.Row(value, scheduler.millis()));
     }
 
     @Override

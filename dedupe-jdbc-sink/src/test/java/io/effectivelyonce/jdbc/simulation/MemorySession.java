@@ -95,6 +95,17 @@ final class MemorySession implements WriteSession {
     public PartitionStarts.Rows starts() {
         return new PartitionStarts.Rows() {
             @Override
+            public void lower(TopicPartition row, long found, long value) throws SQLException {
+                client.send("lowers a row", row, () -> {
+                    client.lock(row, true);
+                    if (client.read(row) instanceof OffsetUpdates.Row held && held.next() >= found) {
+                        client.write(row, new OffsetUpdates.Row(value, held.updated()));
+                    }
+                    return null;
+                });
+            }
+
+            @Override
             public void store(TopicPartition partition, String kind, OffsetsTable.Start start) throws SQLException {
                 client.send("stores where a partition begins", start, () -> {
                     Begin key = new Begin(partition, kind);
@@ -220,7 +231,7 @@ final class MemorySession implements WriteSession {
                     long next = row.getValue().getAsLong();
                     client.lock(row.getKey(), true);
                     if (!(client.read(row.getKey()) instanceof OffsetUpdates.Row held) || held.next() < next) {
-                        client.write(row.getKey(), new OffsetUpdates.Row(next, clock.millis() / 1_000));
+                        client.write(row.getKey(), new OffsetUpdates.Row(next, clock.millis()));
                     }
                 }
             }

@@ -35,7 +35,9 @@ final class Run {
     final Checks checks;
     final MemoryDatabase database;
     final MemoryTable table;
-    final SimulatedConnect connect;
+
+    /** A {@link LogHistory} replaces the connector at each start. */
+    SimulatedConnect connect;
 
     private final Scenario scenario;
     private final FakeCluster cluster = new FakeCluster();

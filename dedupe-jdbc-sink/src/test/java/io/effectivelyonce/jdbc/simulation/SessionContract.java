@@ -11,6 +11,7 @@ import io.effectivelyonce.jdbc.config.BatchOrder;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.dialect.WriteSession;
 import io.effectivelyonce.jdbc.offsets.JdbcOffsetStore;
+import io.effectivelyonce.jdbc.offsets.MarkPolicy;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.jdbc.row.RowChange;
@@ -98,7 +99,7 @@ public abstract class SessionContract {
     }
 
     private JdbcOffsetStore<String> newStore() {
-        return new JdbcOffsetStore<>(scheduler(), () -> {});
+        return new JdbcOffsetStore<>(scheduler(), MarkPolicy.NONE, () -> {});
     }
 
     private Optional<OffsetUpdates> noOffsets() {

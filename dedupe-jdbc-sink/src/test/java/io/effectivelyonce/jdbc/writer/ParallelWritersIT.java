@@ -116,7 +116,10 @@ class ParallelWritersIT {
                 .alterOffsets(
                         JdbcSinkProperties.payments(postgres).config(),
                         Collections.singletonMap(SinkRecords.PARTITION, null));
-        assertThat(postgres.rows("SELECT topic FROM processed_offsets")).containsExactly("orders (claims begin)");
+        assertThat(
+                        postgres.rows(
+                                "SELECT topic FROM processed_offsets WHERE topic NOT IN ('orders (read until)', 'orders (newest)')"))
+                .containsExactly("orders (claims begin)");
     }
 
     @Test

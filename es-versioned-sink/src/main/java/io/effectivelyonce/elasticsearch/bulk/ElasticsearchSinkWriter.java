@@ -9,6 +9,7 @@ import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkConfig;
 import io.effectivelyonce.elasticsearch.document.BulkOperation;
 import io.effectivelyonce.elasticsearch.document.DocumentAdapter;
 import io.effectivelyonce.elasticsearch.index.IndexRegistry;
+import io.effectivelyonce.elasticsearch.index.ProgressMarks;
 import io.effectivelyonce.elasticsearch.queue.OperationQueue;
 import io.effectivelyonce.elasticsearch.queue.VersionPrecedence;
 import io.effectivelyonce.sink.ErrorTolerance;
@@ -19,7 +20,9 @@ import io.effectivelyonce.sink.WriteResult;
 import io.effectivelyonce.sink.limit.InFlightLimit;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -36,7 +39,8 @@ public final class ElasticsearchSinkWriter extends QueuedSinkWriter<BulkOperatio
     private final BulkMetrics metrics;
     private final OperationQueue queue;
     private final InFlightRequests inFlight = new InFlightRequests();
-    private final List<TaskThread> threads;
+    private final List<TaskThread> threads = new ArrayList<>();
+    private final Optional<ProgressMarks> marks;
 
     /** Starts the workers. The server isn't contacted before there is a record. */
     public ElasticsearchSinkWriter(
@@ -61,8 +65,8 @@ public final class ElasticsearchSinkWriter extends QueuedSinkWriter<BulkOperatio
                 inFlight,
                 metrics);
         ShardClient shards = new ShardClient(transport, config.readTimeout());
-        RecreatedTopics recreatedTopics = new RecreatedTopics(
-                indices.offsets(), metrics.ofTask(), config.onTooOld(), config.hasOffsetsAsVersions());
+        RecreatedTopics recreatedTopics =
+                new RecreatedTopics(indices, metrics.ofTask(), config.onTooOld(), config.hasOffsetsAsVersions());
         BulkResultHandler resultHandler = new BulkResultHandler(results, queue, tolerance, metrics, recreatedTopics);
         LastProgress progress = new LastProgress();
         RepeatedWarning warning = new RepeatedWarning(InstantSource.system());
@@ -70,7 +74,7 @@ public final class ElasticsearchSinkWriter extends QueuedSinkWriter<BulkOperatio
                 queue, resultHandler, config.retry(), warning, progress, config.unavailableIndexTimeout());
         InFlightLimit limit = new InFlightLimit(
                 config.bulksInFlight(), config.batching().operations(), metrics.ofTask(), System::nanoTime);
-        this.threads = IntStream.range(0, config.bulksInFlight())
+        IntStream.range(0, config.bulksInFlight())
                 .mapToObj(number -> new TaskThread(
                         config.name() + "-bulks-" + number,
                         new BulkWorker(
@@ -84,7 +88,10 @@ public final class ElasticsearchSinkWriter extends QueuedSinkWriter<BulkOperatio
                                 unavailableIndices,
                                 limit)::run,
                         this::fail))
-                .toList();
+                .forEach(threads::add);
+        this.marks = config.dependsOnOffsets() ? Optional.of(indices.progress()) : Optional.empty();
+        marks.ifPresent(read -> threads.add(
+                new TaskThread(config.name() + "-marks", () -> read.storeUntilClosed(indices), this::fail)));
         threads.forEach(TaskThread::start);
     }
 
@@ -96,6 +103,8 @@ public final class ElasticsearchSinkWriter extends QueuedSinkWriter<BulkOperatio
 
     @Override
     public void write(List<PendingRecord<BulkOperation>> records) {
+        marks.ifPresent(read ->
+                records.forEach(record -> read.writes(record.event().key().index(), record)));
         List<WriteResult<BulkOperation>> superseded = queue.add(records);
         if (!superseded.isEmpty()) {
             metrics.superseded(superseded.size());
@@ -124,6 +133,7 @@ public final class ElasticsearchSinkWriter extends QueuedSinkWriter<BulkOperatio
 
     @Override
     public void close(Duration atMost) {
+        marks.ifPresent(ProgressMarks::close);
         queue.close();
         long until = System.nanoTime() + atMost.toNanos();
         threads.forEach(thread -> thread.join(Duration.ofNanos(until - System.nanoTime())));

@@ -1,35 +1,41 @@
 package io.effectivelyonce.elasticsearch.bulk;
 
 import io.effectivelyonce.core.metrics.TaskMetrics;
-import io.effectivelyonce.elasticsearch.config.DocumentOptions;
 import io.effectivelyonce.elasticsearch.document.BulkOperation;
-import io.effectivelyonce.elasticsearch.index.OffsetMark;
+import io.effectivelyonce.elasticsearch.index.FirstRange;
+import io.effectivelyonce.elasticsearch.index.IndexRegistry;
 import io.effectivelyonce.elasticsearch.index.OffsetMarks;
+import io.effectivelyonce.elasticsearch.index.ProgressMarks;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.RecordException.Reaction;
+import io.effectivelyonce.sink.replay.OffsetMark;
 import io.effectivelyonce.sink.replay.ReusedOffsetDetector;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
 import io.effectivelyonce.sink.replay.TooOldRecordHandler;
-import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
 import org.apache.kafka.connect.sink.SinkRecord;
 
-/** Keeps a version conflict from counting as success if the record has the offset of another one, from before its topic was recreated. */
+/** Passes version conflicts and the marks of their indices to the {@link ReusedOffsetDetector}. */
 final class RecreatedTopics {
 
     private final OffsetMarks marks;
+    private final ProgressMarks progress;
     private final ReusedOffsetDetector reused;
     private final TooOldBehavior behavior;
     private final boolean offsetsAreVersions;
     private final LongAdder tooOld = new LongAdder();
 
-    RecreatedTopics(OffsetMarks marks, TaskMetrics metrics, TooOldBehavior behavior, boolean offsetsAreVersions) {
+    RecreatedTopics(IndexRegistry indices, TaskMetrics metrics, TooOldBehavior behavior, boolean offsetsAreVersions) {
         this.offsetsAreVersions = offsetsAreVersions;
-        this.marks = marks;
-        this.reused = new ReusedOffsetDetector("name a new index in " + DocumentOptions.INDEX, metrics);
+        this.marks = indices.offsets();
+        this.progress = indices.progress();
+        this.reused = new ReusedOffsetDetector(metrics, InstantSource.system());
         this.behavior = behavior;
         metrics.show(TooOldRecordHandler.METRIC, tooOld::sum);
     }
@@ -38,17 +44,26 @@ final class RecreatedTopics {
     Optional<RecordException> check(PendingRecord<BulkOperation> conflict, Outcome outcome) {
         SinkRecord record = conflict.record();
         String index = conflict.event().key().index();
-        Optional<OffsetMark> mark = marks.of(index, record);
-        if (mark.isEmpty() || record.timestamp() == null) {
+        Optional<FirstRange> first = marks.of(index, record);
+        if (first.isEmpty() || record.timestamp() == null) {
             return Optional.empty();
         }
-        if (mark.get().comparedWith(conflict.offset(), record.timestamp()).recreated()) {
-            return decide(record, "index " + index + " was written from older records at the same offsets");
+        List<OffsetMark> known = Stream.concat(
+                        progress.of(index, conflict.assignment().partition()).stream(),
+                        Stream.of(first.get().mark()))
+                .toList();
+        Optional<String> evidence = reused.evidence(record, known)
+                .or(() -> first.filter(FirstRange::recreated)
+                        .map(range -> "index " + index + " was written from older records at the same offsets"));
+        if (evidence.isPresent()) {
+            return decide(record, evidence.get());
         }
-        if (offsetsAreVersions && outcome == Outcome.STALE && marks.hasOtherTopic(index, record)) {
+        // The first mark has the newest timestamp, so it causes the fewest needless warnings.
+        if (!reused.warnIfDoubtful(record, known.subList(0, 1))
+                && offsetsAreVersions
+                && outcome == Outcome.STALE
+                && marks.hasOtherTopic(index, record)) {
             reused.checkStale(record, marks.isNewPartition(index, record));
-        } else if (conflict.offset() < mark.get().from()) {
-            reused.checkMadeBefore(record, Instant.ofEpochMilli(mark.get().newest()));
         }
         return Optional.empty();
     }
@@ -61,8 +76,7 @@ final class RecreatedTopics {
         }
         return Optional.of(new RecordException(
                         behavior == TooOldBehavior.FAIL ? Reaction.FAIL : Reaction.REJECT,
-                        reused.error(proof).getMessage() + ". To continue without such records set "
-                                + TooOldBehavior.OPTION + " to reject or skip")
+                        ReusedOffsetDetector.error(proof).getMessage())
                 .withReason("too-old"));
     }
 }

@@ -31,13 +31,14 @@ public final class IndexRegistry {
     /** A write of {@code _meta} replaces all of it. After this time, one that another task began at the same moment has usually ended. */
     private static final Duration CONCURRENT_WRITE = Duration.ofMillis(200);
 
-    private static final int MARKING_ATTEMPTS = 3;
+    static final int MARKING_ATTEMPTS = 3;
 
     private final ClusterClient server;
     private final IndexRequirements rules;
     private final IndexInitializer initializer;
     private final boolean compactMaps;
     private final OffsetMarks offsets = new OffsetMarks();
+    private final ProgressMarks progress = new ProgressMarks();
 
     private final Map<String, Checked> checked = new ConcurrentHashMap<>();
 
@@ -112,6 +113,30 @@ public final class IndexRegistry {
         return offsets;
     }
 
+    public ProgressMarks progress() {
+        return progress;
+    }
+
+    /** Writes the {@link ProgressMarks} of an index. This never creates the index, and no failure affects the task. */
+    void storeProgress(String index) throws InterruptedException {
+        NodeResponse reply = server.ask("GET", IndexState.path(index), "");
+        if (reply instanceof Response found && found.status() == 200) {
+            Optional<IndexState.Concrete> target =
+                    IndexState.of(index, found.json()).writeIndex();
+            Optional<Map<String, Object>> meta = target.flatMap(concrete -> progress.addTo(index, concrete.meta()));
+            if (meta.isPresent()) {
+                reply = server.ask(
+                        "PUT",
+                        "/" + IndexState.encoded(target.get().name()) + "/_mapping",
+                        JsonObjects.text(Map.of("_meta", meta.get())));
+            }
+        }
+        // The task has already warned of a missing privilege, when it tried to store its first range.
+        if (reply instanceof Response refusal && refusal.status() != 200 && !refusal.isOutage()) {
+            progress.giveUp(index);
+        }
+    }
+
     /** Whether a name is that of a data stream, or may become one with its first write. Known once it is ready. */
     public boolean mayBeDataStream(String index) {
         return writesOnce()
@@ -140,6 +165,7 @@ public final class IndexRegistry {
             return Optional.of(notReady);
         }
         if (result instanceof IndexInitializer.Ready ready) {
+            ready.state().writeIndex().ifPresent(concrete -> progress.read(index, concrete.meta()));
             long until = System.nanoTime() + (ready.marked() ? RECHECK_AFTER_MARKING : RECHECK_AFTER).toNanos();
             checked.merge(
                     index,

@@ -12,7 +12,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Keeps an {@link OffsetMark} for each partition in the {@code _meta} of the indices whose ids or versions are made of its offsets. A mark is
+ * Keeps a {@link FirstRange} for each partition in the {@code _meta} of the indices whose ids or versions are made of its offsets. A mark is
  * written before the partition's first document, and changes only if the topic is recreated. Thread-safe.
  */
 public final class OffsetMarks {
@@ -21,7 +21,7 @@ public final class OffsetMarks {
     private final Map<TopicPartition, Run> runs = new HashMap<>();
 
     /** For each index the partitions that this task writes to it. Their marks are kept here too, in case the index doesn't store them. */
-    private final Map<String, Map<TopicPartition, Optional<OffsetMark>>> marks = new HashMap<>();
+    private final Map<String, Map<TopicPartition, Optional<FirstRange>>> marks = new HashMap<>();
 
     /** For each index the topics that it has marks of. */
     private final Map<String, Set<String>> topics = new HashMap<>();
@@ -32,10 +32,19 @@ public final class OffsetMarks {
     /** The indices that get a warning once they have marks of several topics. */
     private final Set<String> toWarnOf = new HashSet<>();
 
-    /** What the task has read of a partition since its offset last went back. */
-    private record Run(long from, long firstTimestamp, long to, long newest) {
+    /**
+     * What the task has read of a partition since its offset last went back. The range ends at the first gap, which may
+     * hide a record that a filter has dropped.
+     */
+    private record Run(long from, long firstTimestamp, long to, long newest, long last) {
+
         Run then(Run next) {
-            return next.from <= to ? next : new Run(from, firstTimestamp, next.to, Math.max(newest, next.newest));
+            if (next.from <= last) {
+                return next;
+            }
+            return next.from == to + 1
+                    ? new Run(from, firstTimestamp, next.to, Math.max(newest, next.newest), next.last)
+                    : new Run(from, firstTimestamp, to, newest, next.last);
         }
     }
 
@@ -44,7 +53,7 @@ public final class OffsetMarks {
         Long timestamp = record.timestamp();
         if (timestamp != null) {
             long offset = record.originalKafkaOffset();
-            runs.merge(partition(record), new Run(offset, timestamp, offset, timestamp), Run::then);
+            runs.merge(partition(record), new Run(offset, timestamp, offset, timestamp, offset), Run::then);
         }
     }
 
@@ -63,7 +72,7 @@ public final class OffsetMarks {
     }
 
     /** The mark of a record's partition. Known once the index is ready. */
-    public synchronized Optional<OffsetMark> of(String index, SinkRecord record) {
+    public synchronized Optional<FirstRange> of(String index, SinkRecord record) {
         return marks.getOrDefault(index, Map.of()).getOrDefault(partition(record), Optional.empty());
     }
 
@@ -81,16 +90,16 @@ public final class OffsetMarks {
     synchronized Optional<Map<String, Object>> compare(String index, Map<String, Object> meta) {
         Map<?, ?> stored = VersionSourceMarker.entries(meta).get(ENTRY) instanceof Map<?, ?> all ? all : Map.of();
         Map<Object, Object> wanted = new LinkedHashMap<>(stored);
-        for (Map.Entry<TopicPartition, Optional<OffsetMark>> own :
+        for (Map.Entry<TopicPartition, Optional<FirstRange>> own :
                 marks.getOrDefault(index, Map.of()).entrySet()) {
             String name = own.getKey().toString();
             if (own.getValue().isEmpty() && !stored.containsKey(name)) {
                 newPartitions.computeIfAbsent(index, absent -> new HashSet<>()).add(own.getKey());
             }
             Run run = runs.get(own.getKey());
-            OffsetMark mark = OffsetMark.parse(stored.get(name))
+            FirstRange mark = FirstRange.parse(stored.get(name))
                     .or(own::getValue)
-                    .orElseGet(() -> new OffsetMark(run.from(), run.to(), run.newest(), false))
+                    .orElseGet(() -> new FirstRange(run.from(), run.to(), run.newest(), false))
                     .comparedWith(run.from(), run.firstTimestamp());
             own.setValue(Optional.of(mark));
             wanted.put(name, mark.json());

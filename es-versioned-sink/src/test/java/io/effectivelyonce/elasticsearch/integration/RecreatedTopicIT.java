@@ -2,12 +2,15 @@ package io.effectivelyonce.elasticsearch.integration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import io.effectivelyonce.sink.testing.Waiting;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Ids and versions that are made of offsets, when the offsets begin at 0 again. */
 class RecreatedTopicIT {
-    private static final long OLD = Instant.parse("2026-11-30T10:00:00Z").toEpochMilli();
+    private static final long OLD = Instant.parse("2024-11-30T10:00:00Z").toEpochMilli();
     private static final long NEW = OLD + Duration.ofHours(1).toMillis();
 
     @RegisterExtension
@@ -42,7 +45,7 @@ class RecreatedTopicIT {
         for (int first : List.of(0, 100)) {
             try (SinkTaskHarness task = start()) {
                 assertThat(task.awaitFailureAt(records(first, 200, NEW)))
-                        .hasMessageContainingAll("recreated", "index.name.format", "behavior.on.too.old");
+                        .hasMessageContainingAll("recreated", "another-cluster.md");
                 assertThat(task.committable(new TopicPartition(topic, 0))).isEqualTo(first);
             }
         }
@@ -72,7 +75,43 @@ class RecreatedTopicIT {
                 SinkTaskHarness task = start()) {
             task.write(records(300, 301, OLD)).write(records(0, 1, NEW));
             assertThat(task.count("reused-offsets-total", "")).isEqualTo(1);
-            assertThat(log.text()).contains("probably been recreated", "index.name.format");
+            assertThat(log.text()).contains("recreated", "another-cluster.md");
+        }
+    }
+
+    @Test
+    void stopsAtNewEventsBeyondTheFirstRange() {
+        config.put("key.ignore", "false");
+        try (SinkTaskHarness task = start()) {
+            task.write(records(0, 1, OLD)).write(records(1, 300, OLD));
+            Waiting.await().until(() -> storedProgress().path("to").asLong() == 299);
+        }
+        long later = storedProgress().path("at").asLong();
+        for (int restart = 0; restart < 2; restart++) {
+            try (SinkTaskHarness task = start()) {
+                task.write(records(90, 100, OLD));
+                assertThat(task.awaitFailureAt(records(100, 105, later)))
+                        .hasMessageContainingAll("up to offset 299", "another-cluster.md");
+                assertThat(task.committable()).isEqualTo(100);
+            }
+        }
+    }
+
+    private JsonNode storedProgress() {
+        return server.ask("GET", "/" + topic, "")
+                .at("/" + topic + "/mappings/_meta/effectively-once/read/" + topic + "-0");
+    }
+
+    @Test
+    void replaysNewerRecordThatAFilterHadDropped() {
+        config.put("key.ignore", "false");
+        List<SinkRecord> filtered = new ArrayList<>(records(0, 20, OLD));
+        filtered.remove(3);
+        try (SinkTaskHarness task = start()) {
+            task.write(filtered).write(records(3, 4, NEW));
+
+            assertThat(task.count(Outcome.REJECTED)).isZero();
+            assertThat(task.committable()).isEqualTo(4);
         }
     }
 
@@ -102,7 +141,7 @@ class RecreatedTopicIT {
                     .toList());
             assertThat(task.count("reused-offsets-total", "")).isEqualTo(7);
             assertThat(log.text())
-                    .containsSubsequence("records of the topics", "renamed", "another topic", "index.name.format");
+                    .containsSubsequence("records of the topics", "renamed", "another topic", "another-cluster.md");
 
             task.write(records(0, 7, OLD));
             assertThat(task.count("reused-offsets-total", "")).isEqualTo(7);

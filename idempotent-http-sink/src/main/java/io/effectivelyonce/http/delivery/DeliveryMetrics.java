@@ -10,6 +10,7 @@ import io.effectivelyonce.sink.replay.ReusedOffsetDetector;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
 import io.effectivelyonce.sink.replay.TooOldRecordHandler;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.LongAdder;
@@ -68,9 +69,7 @@ public final class DeliveryMetrics {
         metrics.show(IN_FLIGHT, inFlight::sum);
         metrics.show(BYTES, bytes::sum);
         this.tooOld = new TooOldRecordHandler(TooOldBehavior.FAIL, metrics);
-        this.reusedOffsets = new ReusedOffsetDetector(
-                "delete the rows of the old topic's events from the delivery table, set another idempotency.key.prefix if keys are sent",
-                metrics);
+        this.reusedOffsets = new ReusedOffsetDetector(metrics, InstantSource.system());
         metrics.waiting().add(() -> waitingSince, () -> waitCause);
     }
 

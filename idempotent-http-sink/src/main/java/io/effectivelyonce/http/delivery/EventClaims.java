@@ -6,12 +6,14 @@ import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.http.table.Claim;
 import io.effectivelyonce.http.table.ClaimResponse;
 import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.replay.OffsetMark;
 import io.effectivelyonce.sink.replay.ReusedOffsetDetector;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
 import io.effectivelyonce.sink.replay.TooOldRecordHandler;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.connect.header.Header;
@@ -90,16 +92,15 @@ final class EventClaims {
     /** Only a later timestamp is proof: the stored one may be that of a dead letter, which the broker has stamped anew. */
     private Optional<RecordException> reusedOffset(SinkRecord record, Instant time, ClaimResponse.Sent sent) {
         ReusedOffsetDetector offsets = metrics.reusedOffsets();
-        if (sent.recordTime().isEmpty()) {
-            offsets.checkMadeBefore(record, sent.at());
-        } else if (!time.equals(sent.recordTime().get())) {
-            String evidence = "the record has the timestamp " + time + ", and the earlier record at this offset had "
-                    + sent.recordTime().get();
-            if (time.isAfter(sent.recordTime().get())) {
-                return Optional.of(offsets.error(evidence));
-            }
-            offsets.suspect(record, evidence);
+        long offset = record.originalKafkaOffset();
+        List<OffsetMark> marks = List.of(sent.recordTime()
+                .map(stored -> OffsetMark.ofRecord(offset, stored.toEpochMilli(), 0))
+                .orElseGet(() -> OffsetMark.withoutTimestamps(offset, sent.at().toEpochMilli())));
+        Optional<String> evidence = offsets.evidence(record, marks);
+        if (sent.recordTime().filter(time::isAfter).isPresent()) {
+            return evidence.map(ReusedOffsetDetector::error);
         }
+        evidence.ifPresentOrElse(found -> offsets.suspect(record, found), () -> offsets.warnIfDoubtful(record, marks));
         return Optional.empty();
     }
 }

@@ -150,7 +150,7 @@ abstract class AbstractTooOldIT {
         send(options, first);
         SinkRecord second = SinkRecords.timestamped(first.timestamp() + 1, first);
         try (SinkTaskHarness task = withTable(options)) {
-            assertThat(task.awaitFailureAt(second)).hasMessageContainingAll("recreated", "delete the rows");
+            assertThat(task.awaitFailureAt(second)).hasMessageContainingAll("recreated", "another-cluster.md");
         }
 
         // rows of the first format have no timestamp of the record

@@ -5,10 +5,10 @@ import io.effectivelyonce.core.metrics.Metric;
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.sink.Coordinates;
 import io.effectivelyonce.sink.RecordException;
-import java.time.Duration;
-import java.time.Instant;
+import io.effectivelyonce.sink.replay.OffsetMark.Verdict;
 import java.time.InstantSource;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.LongAdder;
@@ -18,12 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notices a recreated topic, for a sink whose ids or versions consist of offsets. The offsets begin at 0 again, so new
- * events would be mistaken for old ones.
- *
- * <p>A Kafka record never changes. So a different timestamp at a known offset proves that the topic was recreated, and the
- * task stops. A record that was produced after its offset had been processed causes only a warning, because that check
- * compares two clocks. Each task has one detector, which is thread-safe.
+ * Applies the rule of {@link OffsetMark} for a sink whose ids or versions consist of offsets, and that would mistake
+ * the events of another log for old ones. Evidence stops the task, and doubt causes a warning. Each task has one
+ * detector, which is thread-safe.
  */
 public final class ReusedOffsetDetector {
     public static final Metric METRIC = Metric.of(
@@ -33,50 +30,49 @@ public final class ReusedOffsetDetector {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReusedOffsetDetector.class);
 
-    /** How far a producer's clock may be ahead without causing a warning. */
-    private static final Duration CLOCK_SKEW = Duration.ofSeconds(5);
+    /** No short remedy is right both for an empty topic and for a mirror. The CLI recognises the name of the page. */
+    private static final String REMEDY =
+            "Do not skip the record or reset the offsets; follow \"Reused offsets\" in docs/runbook/another-cluster.md";
 
-    private final long startedAt = System.currentTimeMillis();
-    private final String remedy;
+    private static final String CONSEQUENCE =
+            "The topic was probably recreated or is on another cluster, so new events would be mistaken for old ones";
+
+    private final InstantSource clock;
+    private final long startedAt;
     private final LongAdder count = new LongAdder();
     private final RepeatedWarning warning = new RepeatedWarning(InstantSource.system());
 
-    /**
-     * @param remedy the step that gives the events new ids or versions in this sink, such as "set another dedupe.consumer"
-     */
-    public ReusedOffsetDetector(String remedy, TaskMetrics metrics) {
-        this.remedy = "Stop the connector, " + remedy
-                + ", delete the connector's offsets, and resume it. It then reads the topic from the beginning";
+    public ReusedOffsetDetector(TaskMetrics metrics, InstantSource clock) {
+        this.clock = clock;
+        this.startedAt = clock.millis();
         metrics.show(METRIC, count::sum);
     }
 
-    /**
-     * Compares a record with the one that the sink has seen at the same offset.
-     *
-     * @param storedTimestamp the timestamp of that record, in milliseconds since 1970
-     * @throws RecordException that stops the task, if they differ
-     */
-    public void checkSameRecord(SinkRecord record, long storedTimestamp) {
-        Long timestamp = record.timestamp();
-        if (timestamp != null && timestamp != storedTimestamp) {
-            throw error("the record has the timestamp " + Instant.ofEpochMilli(timestamp)
-                    + ", but the one at this offset had " + Instant.ofEpochMilli(storedTimestamp));
-        }
+    /** Returns the evidence that the record is from another log, if one of the marks has any. */
+    public Optional<String> evidence(SinkRecord record, List<OffsetMark> marks) {
+        return find(Verdict.ANOTHER_LOG, record, marks);
     }
 
-    /** Returns the error that stops the task when the sink has proof that the topic was recreated. */
-    public RecordException error(String proof) {
-        return new RecordException(
-                RecordException.Reaction.FAIL,
-                proof + ": its topic has been recreated, and new events would be mistaken for old ones. " + remedy);
+    /** Warns about a duplicate or stale record if one of the marks makes it doubtful. Returns whether one does. */
+    public boolean warnIfDoubtful(SinkRecord record, List<OffsetMark> marks) {
+        Optional<String> doubt = find(Verdict.DOUBTFUL, record, marks);
+        doubt.ifPresent(found -> suspect(record, found));
+        return doubt.isPresent();
     }
 
-    /** Warns about a duplicate or stale record if it was produced after the time by which its offset had been processed. */
-    public void checkMadeBefore(SinkRecord record, Instant processed) {
+    private Optional<String> find(Verdict verdict, SinkRecord record, List<OffsetMark> marks) {
         Long timestamp = record.timestamp();
-        if (timestamp != null && timestamp > processed.plus(CLOCK_SKEW).toEpochMilli()) {
-            suspect(record, "the record is newer");
+        for (OffsetMark mark : marks) {
+            if (timestamp != null && mark.judge(record.originalKafkaOffset(), timestamp, clock.millis()) == verdict) {
+                return Optional.of(mark.describe(timestamp));
+            }
         }
+        return Optional.empty();
+    }
+
+    /** Returns the error that stops the task when the sink has evidence of another log. */
+    public static RecordException error(String evidence) {
+        return new RecordException(RecordException.Reaction.FAIL, evidence + ". " + CONSEQUENCE + ". " + REMEDY);
     }
 
     /** Counts a duplicate or stale record that seems to be a new event, and warns once a minute. */
@@ -84,11 +80,12 @@ public final class ReusedOffsetDetector {
         count.increment();
         if (warning.isDue("")) {
             LOG.warn(
-                    "{}: the event was not applied, because an event with this offset was applied before. But {}:"
-                            + " its topic has probably been recreated, and new events are mistaken for old ones. {}.",
+                    "{}: the event was not applied, because its offset makes it a duplicate or stale. But {}. {}. {}."
+                            + " If the topic is still the same, the producer's clock was wrong, and there is nothing to repair.",
                     Coordinates.of(record),
                     evidence,
-                    remedy);
+                    CONSEQUENCE,
+                    REMEDY);
         }
     }
 
@@ -100,7 +97,7 @@ public final class ReusedOffsetDetector {
         LOG.warn(
                 "Offsets are the versions in {}, which may have records of the topics {}. Offsets of different topics can't be compared: if"
                         + " the topics have a key in common, as after a change of topic.prefix, newer records can be ignored as older"
-                        + " ones. Then stop the connector, and repair it as for a recreated topic.",
+                        + " ones. Then stop the connector, and follow \"Reused offsets\" in docs/runbook/another-cluster.md.",
                 target,
                 new TreeSet<>(topics));
     }
@@ -122,7 +119,8 @@ public final class ReusedOffsetDetector {
      * @param textKey names the columns of the record's key that hold text, if it has any
      */
     public void checkStale(SinkRecord record, boolean newPartition, Supplier<Optional<String>> textKey) {
-        if (newPartition || (record.timestamp() != null && record.timestamp() > startedAt + CLOCK_SKEW.toMillis())) {
+        if (newPartition
+                || (record.timestamp() != null && record.timestamp() > startedAt + OffsetMark.CLOCK_SKEW_MILLIS)) {
             count.increment();
             if (warning.isDue("")) {
                 LOG.warn(
@@ -134,7 +132,7 @@ public final class ReusedOffsetDetector {
                                 .orElse(
                                         "That offset is probably of another topic or partition, as after a change of topic.prefix,"
                                                 + " and can't be compared"),
-                        remedy);
+                        REMEDY);
             }
         }
     }

@@ -56,7 +56,7 @@ public final class MySqlOffsetsTable extends OffsetsTable {
         try (PreparedStatement query = Sql.prepare(
                 connection,
                 "SELECT " + TOPIC + ", `partition`, next_offset, round(" + EpochMicrosSql.of("updated_at")
-                        + " / 1000000) FROM " + name.sql() + " WHERE consumer = ? AND (topic, `partition`) IN ("
+                        + " / 1000) FROM " + name.sql() + " WHERE consumer = ? AND (topic, `partition`) IN ("
                         + Sql.repeated(rows.size(), "(?, ?)") + ")",
                 keys.toArray())) {
             offsets.read(query.executeQuery());

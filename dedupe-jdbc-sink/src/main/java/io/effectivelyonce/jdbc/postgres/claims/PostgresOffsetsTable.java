@@ -39,7 +39,8 @@ public final class PostgresOffsetsTable extends OffsetsTable {
     public String update() {
         return "WITH moved AS (SELECT * FROM unnest(?::text[], ?::int[], ?::bigint[]) AS one(topic, partition, next_offset)), kept AS ("
                 + raise("SELECT ?::text, topic, partition, next_offset FROM moved WHERE next_offset IS NOT NULL")
-                + ") SELECT before.topic, before.partition, before.next_offset, extract(epoch FROM before.updated_at)::bigint"
+                + ") SELECT before.topic, before.partition, before.next_offset,"
+                + " (extract(epoch FROM before.updated_at) * 1000)::bigint"
                 + " FROM moved JOIN " + config.table().sql() + " AS before"
                 + " ON before.topic = moved.topic AND before.partition = moved.partition AND before.consumer = ?";
     }

@@ -118,7 +118,7 @@ final class Scenarios {
         deliver(trial);
         trial.sink.recreateTopic();
         trial.publish(EVENTS + 5);
-        if (trial.sink.stopsWith("has been recreated")) {
+        if (trial.sink.stopsWith("runbook/another-cluster.md")) {
             trial.sink.restartWith(
                     trial.sample == Sample.BUSINESS
                             ? Map.of("dedupe.consumer", "second")

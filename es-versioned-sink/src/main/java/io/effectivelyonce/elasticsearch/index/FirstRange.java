@@ -1,22 +1,23 @@
 package io.effectivelyonce.elasticsearch.index;
 
+import io.effectivelyonce.sink.replay.OffsetMark;
 import java.math.BigInteger;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * A range of offsets that a task has read from a partition. A record never changes, so a newer one in this range is from a recreated topic.
+ * The first offsets that a task has read from a partition, without a gap, as an index stores them.
  *
  * @param newest the highest timestamp of the records in the range
- * @param recreated whether such a record has been seen
+ * @param recreated whether a task has begun with a newer record in the range
  */
-public record OffsetMark(long from, long to, long newest, boolean recreated) {
-    static Optional<OffsetMark> parse(Object json) {
+public record FirstRange(long from, long to, long newest, boolean recreated) {
+    static Optional<FirstRange> parse(Object json) {
         return json instanceof Map<?, ?> mark
                         && mark.get("from") instanceof Number first
                         && mark.get("to") instanceof Number last
                         && mark.get("newest") instanceof Number time
-                ? Optional.of(new OffsetMark(
+                ? Optional.of(new FirstRange(
                         first.longValue(),
                         last.longValue(),
                         time.longValue(),
@@ -36,8 +37,14 @@ public record OffsetMark(long from, long to, long newest, boolean recreated) {
                 recreated);
     }
 
-    /** The mark after it was compared with a record of its partition. */
-    public OffsetMark comparedWith(long offset, long timestamp) {
-        return offset >= from && offset <= to && timestamp > newest ? new OffsetMark(from, to, newest, true) : this;
+    /** Returns the range after it was compared with a record of its partition. */
+    FirstRange comparedWith(long offset, long timestamp) {
+        return offset >= from && mark().isContradictedBy(offset, timestamp)
+                ? new FirstRange(from, to, newest, true)
+                : this;
+    }
+
+    public OffsetMark mark() {
+        return OffsetMark.ofRange(from, to, newest);
     }
 }

@@ -1,0 +1,89 @@
+package io.effectivelyonce.sink.replay;
+
+import io.effectivelyonce.sink.ReadPosition;
+import java.time.Instant;
+
+/**
+ * What a sink remembers of a partition, and the one rule by which all sinks recognise another log: a recreated topic,
+ * or the topic of the same name on another cluster. A Kafka record never changes, so <b>a record at an offset that the
+ * sink has passed can't be newer than the newest record that the sink had read by then.</b>
+ *
+ * <p>The exception is a record that the sink never saw, because it began later, an operator skipped the record, or a
+ * transform dropped it. Its producer's clock may have been ahead. So where the sink may have missed records, a newer
+ * record is evidence only if it was also made after the sink had passed its offset.
+ *
+ * <p>All times are milliseconds since 1970.
+ *
+ * @param from the offset from which the sink has seen every record; higher than {@code to} if that is unknown
+ * @param to the offset of the last record that the mark covers
+ * @param oldest no record from the offset {@code from} on had a lower timestamp
+ * @param newest the highest timestamp that the sink has seen up to the offset {@code to}
+ * @param passedAt a time by which the sink had passed the offset {@code to}
+ */
+public record OffsetMark(long from, long to, long oldest, long newest, long passedAt) {
+
+    /** How far two clocks may differ without consequences. */
+    static final long CLOCK_SKEW_MILLIS = 5_000;
+
+    private static final long UNKNOWN = Long.MAX_VALUE;
+
+    /** What a record shows about its log, in the order of increasing certainty. */
+    public enum Verdict {
+        /** Nothing speaks against the log that the sink has read. */
+        CONSISTENT,
+        /** The record is from another log, unless its producer's clock was ahead. */
+        DOUBTFUL,
+        ANOTHER_LOG
+    }
+
+    /** Returns the mark of one record, whose stored timestamp may have been rounded by up to {@code tolerance}. */
+    public static OffsetMark ofRecord(long offset, long timestamp, long tolerance) {
+        return new OffsetMark(offset, offset, timestamp - tolerance, timestamp + tolerance, UNKNOWN);
+    }
+
+    /** Returns the mark of a range in which the sink has seen every record. */
+    public static OffsetMark ofRange(long from, long to, long newest) {
+        return new OffsetMark(from, to, Long.MIN_VALUE, newest, UNKNOWN);
+    }
+
+    /** Returns the mark of a sink that had read up to this position at the given time. */
+    public static OffsetMark upTo(ReadPosition position, long passedAt) {
+        return new OffsetMark(UNKNOWN, position.offset(), Long.MIN_VALUE, position.newest(), passedAt);
+    }
+
+    /**
+     * Returns the mark of an offset that was stored without the records' timestamps. The time at which it was stored
+     * takes their place. That time is from another clock, so this mark can only cause doubt.
+     */
+    public static OffsetMark withoutTimestamps(long to, long passedAt) {
+        return new OffsetMark(UNKNOWN, to, Long.MIN_VALUE, passedAt + CLOCK_SKEW_MILLIS, UNKNOWN);
+    }
+
+    /** Returns whether a record, or a task's position, is at least {@linkplain Verdict#DOUBTFUL doubtful}. */
+    public boolean isContradictedBy(long offset, long timestamp) {
+        return offset <= to && (timestamp > newest || (offset >= from && timestamp < oldest));
+    }
+
+    /** Judges a record of the mark's partition. */
+    public Verdict judge(long offset, long timestamp, long now) {
+        if (!isContradictedBy(offset, timestamp)) {
+            return Verdict.CONSISTENT;
+        }
+        return offset >= from || wasMadeSince(timestamp, now) ? Verdict.ANOTHER_LOG : Verdict.DOUBTFUL;
+    }
+
+    /** A timestamp in the future doesn't say when its record was made, unless earlier records were as far ahead. */
+    private boolean wasMadeSince(long timestamp, long now) {
+        return timestamp > passedAt && timestamp - Math.max(0, newest - passedAt) <= now + CLOCK_SKEW_MILLIS;
+    }
+
+    /** Says how a record with this timestamp contradicts the mark. */
+    public String describe(long timestamp) {
+        return "the record has the timestamp " + Instant.ofEpochMilli(timestamp)
+                + ", but the records that the sink has read "
+                + (from == to ? "at" : "up to") + " offset " + to + " were no "
+                + (timestamp > newest
+                        ? "newer than " + Instant.ofEpochMilli(newest)
+                        : "older than " + Instant.ofEpochMilli(oldest));
+    }
+}

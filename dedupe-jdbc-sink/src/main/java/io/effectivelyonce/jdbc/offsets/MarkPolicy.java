@@ -1,0 +1,53 @@
+package io.effectivelyonce.jdbc.offsets;
+
+import io.effectivelyonce.jdbc.config.ClaimsConfig;
+import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import io.effectivelyonce.jdbc.config.RetentionConfig;
+import io.effectivelyonce.jdbc.config.TableConfig;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * What a sink does if its stored offsets may belong to another log. That follows from what protects its writes.
+ *
+ * @param seeksBeginning whether the consumer continues at the oldest record if it seeks to an offset that has expired
+ * @param retention how long claims are kept; empty if they don't expire
+ */
+public record MarkPolicy(Response response, boolean seeksBeginning, Optional<Duration> retention) {
+
+    /** The policy of a sink that stores no marks. */
+    public static final MarkPolicy NONE = new MarkPolicy(Response.NONE, false, Optional.empty());
+
+    public enum Response {
+        /** The sink has the producer's ids or versions, so it may read records again. */
+        READ_AGAIN,
+        /** The sink's ids or versions are offsets, so it would drop new events. */
+        STOP,
+        /** The sink neither drops records because of their offsets, nor may it read them again on a suspicion. */
+        NONE
+    }
+
+    public static MarkPolicy of(JdbcSinkConfig config) {
+        boolean claims = config.claims().isPresent();
+        boolean versions = config.table().flatMap(TableConfig::guard).isPresent();
+        // The offsets of a dead letter queue are not part of any id or version, and an operator chooses what to
+        // re-drive.
+        if (config.offsets().isEmpty() || config.redrives() || !(claims || versions)) {
+            return NONE;
+        }
+        boolean ofOffsets = (claims && config.eventId().isOfCoordinates())
+                || config.table().filter(TableConfig::offsetsAreVersions).isPresent();
+        return new MarkPolicy(
+                ofOffsets ? Response.STOP : Response.READ_AGAIN,
+                config.offsets().get().resetsToEarliest(),
+                config.claims().flatMap(ClaimsConfig::retention).flatMap(RetentionConfig::keep));
+    }
+
+    public boolean stops() {
+        return response == Response.STOP;
+    }
+
+    public boolean readsAgain() {
+        return response == Response.READ_AGAIN;
+    }
+}

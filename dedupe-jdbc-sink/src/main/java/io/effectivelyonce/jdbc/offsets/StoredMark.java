@@ -1,0 +1,75 @@
+package io.effectivelyonce.jdbc.offsets;
+
+import io.effectivelyonce.jdbc.offsets.OffsetUpdates.Row;
+import io.effectivelyonce.sink.ReadPosition;
+import io.effectivelyonce.sink.replay.OffsetMark;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * The rows of the offsets table that make up a partition's {@link OffsetMark}, as a transaction has found them. Two
+ * rows are raised together with the partition's offset: {@code TOPIC (read until)} has the offset after the last record
+ * that was read, and {@code TOPIC (newest)} has the highest timestamp up to there.
+ *
+ * <p>Earlier versions and operators move the partition's offset without these rows, so the mark has its own offset.
+ */
+record StoredMark(Row offset, Row until, Row newest, Row marker) {
+
+    static final String UNTIL = " (read until)";
+    static final String NEWEST = " (newest)";
+
+    /** A transaction reads these rows besides that of the offset. */
+    static final List<String> SUFFIXES = List.of(UNTIL, NEWEST, OffsetUpdate.MARKER);
+
+    private static final Row MISSING = new Row(0, 0);
+
+    /** Without timestamps, the sink is assumed to have been at most this far behind at its last transaction. */
+    private static final Duration ASSUMED_LAG = Duration.ofHours(1);
+
+    static StoredMark in(Map<TopicPartition, Row> rows, TopicPartition partition) {
+        Function<String, Row> find = suffix -> rows.getOrDefault(row(partition, suffix), MISSING);
+        return new StoredMark(find.apply(""), find.apply(UNTIL), find.apply(NEWEST), find.apply(OffsetUpdate.MARKER));
+    }
+
+    static TopicPartition row(TopicPartition partition, String suffix) {
+        return new TopicPartition(partition.topic() + suffix, partition.partition());
+    }
+
+    /** Returns the numbers that store a position, by their rows. */
+    static Map<TopicPartition, Long> values(TopicPartition partition, ReadPosition position) {
+        return Map.of(row(partition, UNTIL), position.offset() + 1, row(partition, NEWEST), position.newest());
+    }
+
+    /** Returns the stored mark. If there is none, the result covers no offset. */
+    OffsetMark mark() {
+        return OffsetMark.upTo(new ReadPosition(until.next() - 1, newest.next()), until.updated());
+    }
+
+    /** Returns the stored mark, and a weaker one if the partition's offset was raised beyond the stored mark. */
+    List<OffsetMark> marks() {
+        return offset.next() > until.next() && offset.updated() > 0
+                ? List.of(
+                        mark(),
+                        OffsetMark.withoutTimestamps(offset.next() - 1, Math.max(offset.updated(), newest.next())))
+                : List.of(mark());
+    }
+
+    /**
+     * Returns the timestamp at whose first occurrence in another log the sink must resume. A mirror keeps the order of
+     * the records, so those before the newest one that the database has seen have had their outcome, whatever their
+     * clocks said. A timestamp in the future is not trusted, because its record may be missing from the other log.
+     *
+     * @param claimsSince the claims of older records may have expired, so such records are not written a second time
+     */
+    long resumeAt(long claimsSince) {
+        boolean storedWithOffset = until.next() > 0 && until.updated() <= offset.updated();
+        long last = storedWithOffset
+                ? Math.min(newest.next(), until.updated())
+                : Math.max(offset.updated(), marker.updated());
+        long first = storedWithOffset ? last : last - ASSUMED_LAG.toMillis();
+        return Math.max(first, Math.min(claimsSince, last + 1));
+    }
+}

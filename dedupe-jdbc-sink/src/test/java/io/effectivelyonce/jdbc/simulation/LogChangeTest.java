@@ -1,0 +1,239 @@
+package io.effectivelyonce.jdbc.simulation;
+
+import static io.effectivelyonce.jdbc.simulation.LogHistory.FIRST;
+import static io.effectivelyonce.jdbc.simulation.LogHistory.PARTITION;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.effectivelyonce.jdbc.simulation.LogHistory.Protection;
+import io.effectivelyonce.sink.simulation.WithoutLog;
+import io.effectivelyonce.sink.testing.FakeCluster;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A change of log, and the histories of one log that look like it, under Kafka's task runtime. */
+@ExtendWith(WithoutLog.class)
+class LogChangeTest {
+
+    private static final Duration HOUR = Duration.ofHours(1);
+
+    @ParameterizedTest
+    @EnumSource(names = {"PRODUCER_IDS", "PRODUCER_VERSIONS"})
+    void recoversFromFailoverOfKafkaAndDatabase(Protection protection) {
+        LogHistory.check(protection, log -> {
+            log.produce(10);
+            log.drain();
+            Map<Object, Object> backup = log.backUp();
+            log.produce(log.random.nextInt(3), HOUR.negated());
+            log.produce(10);
+            log.drain();
+            log.restore(backup);
+            log.mirror(List.of(0, 0, 30, 55, 200).get(log.random.nextInt(5)), log.random.nextInt(4) > 0);
+            log.produce(log.random.nextInt(2));
+            log.start();
+            log.disturb();
+            log.stop();
+            log.assertComplete();
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PRODUCER_IDS", "PRODUCER_VERSIONS"})
+    void recoversFromRestoreAfterMove(Protection protection) {
+        LogHistory.check(protection, log -> {
+            log.produce(10);
+            log.drain();
+            Map<Object, Object> backup = log.backUp();
+            log.mirror(log.random.nextInt(4) == 0 ? 200 : 0, log.random.nextBoolean());
+            log.produce(log.random.nextInt(2));
+            log.drain();
+            if (log.random.nextInt(3) == 0) {
+                backup = log.backUp();
+            }
+            // With 70 events, the new log grows past the offset of the old one.
+            log.produce(log.random.nextBoolean() ? 5 : 70);
+            log.drain();
+            if (log.random.nextBoolean()) {
+                log.restore(backup);
+                log.start();
+            } else {
+                log.start();
+                log.settle();
+                log.restore(backup);
+            }
+            log.disturb();
+            log.stop();
+            log.assertComplete();
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PRODUCER_IDS", "PRODUCER_VERSIONS"})
+    void recoversWithTableThatHasNoMark(Protection protection) {
+        LogHistory.check(protection, log -> {
+            log.produce(10);
+            log.drain();
+            log.removeMark();
+            Map<Object, Object> backup = log.backUp();
+            log.produce(10);
+            log.drain();
+            log.restore(backup);
+            log.mirror(0, true);
+            log.produce(log.random.nextInt(2));
+            log.drain();
+            log.assertComplete();
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PRODUCER_IDS", "PRODUCER_VERSIONS"})
+    void scansOnceAndLeavesSkippedRecordsAlone(Protection protection) {
+        LogHistory.check(protection, log -> {
+            log.produce(5);
+            log.alterOffset(FIRST + 1);
+            log.drain();
+            log.mirror(0, true);
+            log.produce(3);
+            log.drain();
+            log.drain();
+            assertThat(log.rewinds()).isEqualTo(1);
+            assertThat(log.isApplied(FIRST)).isFalse();
+            assertThat(log.isApplied(FIRST + 7)).isTrue();
+        });
+    }
+
+    @Test
+    void stopsAtNewEventsOfMirror() {
+        LogHistory.check(Protection.OFFSET_VERSIONS, log -> {
+            Duration clock = HOUR.multipliedBy(log.random.nextInt(2));
+            log.produce(10, clock);
+            log.drain();
+            log.mirror(0, log.random.nextBoolean());
+            if (log.random.nextBoolean()) {
+                log.alterOffset(10);
+            }
+            log.produce(5, clock);
+            for (int start = 0; start < 2; start++) {
+                log.failures.clear();
+                log.drain();
+                assertThat(log.failures)
+                        .isNotEmpty()
+                        .allSatisfy(error -> assertThat(error).hasMessageContaining("another-cluster.md"));
+                assertThat(log.cluster.committed(PARTITION)).isLessThanOrEqualTo(10);
+            }
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void replaysRecordsOfDifferingClocks(Protection protection) {
+        LogHistory.check(protection, log -> {
+            for (int i = 0; i < 12; i++) {
+                log.produce(1, Duration.ofSeconds(log.random.nextInt(-60, 60)));
+            }
+            log.drain();
+            log.cluster.commit(PARTITION, FIRST + log.random.nextInt(12));
+            log.drain();
+            log.assertComplete();
+            assertThat(log.rewinds()).isZero();
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void replaysSkippedRecord(Protection protection) {
+        LogHistory.check(protection, log -> {
+            log.produce(3);
+            log.drain();
+            log.produce(1, HOUR);
+            log.alterOffset(FIRST + 4);
+            log.produce(4);
+            log.drain();
+            replay(log);
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void replaysAfterChangeOfFilter(Protection protection) {
+        LogHistory.check(protection, log -> {
+            log.produce(3);
+            log.produce(1, log.random.nextBoolean() ? HOUR : Duration.ofSeconds(1));
+            log.produce(4);
+            SinkRecord dropped = log.cluster.log(PARTITION).set(FIRST + 3, null);
+            log.settle();
+            log.drain();
+            log.cluster.log(PARTITION).set(FIRST + 3, dropped);
+            replay(log);
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void recoversLostCommitsOfCompactedTopic(Protection protection) {
+        LogHistory.check(protection, log -> {
+            log.produce(6);
+            log.drain();
+            Map<Object, Object> backup = log.backUp();
+            log.produce(6);
+            log.drain();
+            log.cluster = new FakeCluster()
+                    .append(log.sent.stream()
+                            .filter(record -> record.kafkaOffset() > FIRST + 5 || log.random.nextBoolean())
+                            .toList());
+            log.cluster.commit(PARTITION, FIRST + 12);
+            log.restore(backup);
+            log.drain();
+            log.assertComplete();
+            assertThat(log.rewinds()).isBetween(1L, 2L);
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PRODUCER_IDS", "PRODUCER_VERSIONS"})
+    void acceptsOldRecordsThatAreSentAgain(Protection protection) {
+        LogHistory.check(protection, log -> {
+            log.produce(6);
+            log.drain();
+            log.append(log.sent.get(1));
+            log.drain();
+            replay(log);
+            assertThat(log.rewinds()).isZero();
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void replaysWhatAnEarlierVersionHasWritten(Protection protection) {
+        LogHistory.check(protection, log -> {
+            log.produce(6);
+            log.drain();
+            Map<Object, Object> backup = log.backUp();
+            log.produce(6);
+            log.drain();
+            // An earlier version raises the offset, and leaves the mark as it was.
+            Map<Object, Object> afterRollback = log.backUp();
+            afterRollback.replaceAll((key, row) -> LogHistory.isMark(key) ? backup.get(key) : row);
+            log.restore(afterRollback);
+            replay(log);
+            assertThat(log.rewinds()).isZero();
+        });
+    }
+
+    /** Replays through the REST API, or with Kafka's own tool, which leaves the table alone. */
+    private static void replay(LogHistory log) {
+        if (log.random.nextBoolean()) {
+            log.alterOffset(FIRST);
+        } else {
+            log.cluster.commit(PARTITION, FIRST);
+        }
+        log.drain();
+        log.assertComplete();
+        assertThat(log.rewinds()).isLessThanOrEqualTo(1);
+    }
+}
