@@ -56,6 +56,7 @@ public final class StartedSinkTask<E> {
     private final CommittableOffsets<E> committable;
     private Optional<ConnectException> failure = Optional.empty();
     private int stoppedAt;
+    private Map<TopicPartition, OffsetAndMetadata> lastCommit = Map.of();
 
     public StartedSinkTask(
             SinkTaskContext context,
@@ -143,7 +144,11 @@ public final class StartedSinkTask<E> {
                                 most -> safe.put(partition, most < next.offset() ? new OffsetAndMetadata(most) : next));
             }
         });
-        committable.logCommit(safe, delivered);
+        // Connect also asks an idle task, and then commits nothing.
+        if (!safe.equals(lastCommit) || !safe.equals(delivered)) {
+            committable.logCommit(safe, delivered);
+        }
+        lastCommit = safe;
         return safe;
     }
 
@@ -194,6 +199,12 @@ public final class StartedSinkTask<E> {
 
     private void convert(PartitionAssignment assignment, SinkRecord record, List<PendingRecord<E>> entries) {
         if (committable.passesOver(assignment, record)) {
+            if (LOG.isTraceEnabled()) {
+                LOG.trace(
+                        "Record {}@{}: passed over after a rewind",
+                        assignment.partition(),
+                        record.originalKafkaOffset());
+            }
             tracker.skip(assignment, record);
             return;
         }
@@ -213,11 +224,11 @@ public final class StartedSinkTask<E> {
             reject(tracker.add(assignment, record, null, memory.of(record)), MemoryErrorClassifier.exception(e));
         } catch (RuntimeException e) {
             tracker.add(assignment, record, null, 0);
-            stopAt(new ConnectException(
+            stopAt(RedactedException.taskFailure(
                     Coordinates.of(record) + ": reading the record failed unexpectedly ("
                             + e.getClass().getName()
                             + "); please report this. Its message is left out because it may contain values",
-                    RedactedException.of(e)));
+                    e));
         }
     }
 
