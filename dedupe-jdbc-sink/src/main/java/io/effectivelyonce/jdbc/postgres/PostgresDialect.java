@@ -61,7 +61,8 @@ public final class PostgresDialect implements Dialect {
 
     @Override
     public TableModeContext tables(Connection connection, ConnectionFactory others) {
-        return PostgresTableMode.on(connection, others, config);
+        return PostgresTableMode.on(
+                connection, others, config, config.table().orElseThrow().replica());
     }
 
     @Override

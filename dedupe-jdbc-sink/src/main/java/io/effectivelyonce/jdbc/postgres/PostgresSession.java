@@ -78,13 +78,13 @@ final class PostgresSession extends JdbcSession {
         this.statements = PostgresStatements.describe(connection, config);
         this.commitIfCurrent = statements.commitIfCurrent();
         this.tableConfig = config.table();
-        this.tables = config.table().map(rows -> new TableWriter(PostgresTableMode.on(connection, others, config)));
+        this.copyRules =
+                tableConfig.isPresent() ? Optional.of(copyRules(connection, tableConfig.get())) : Optional.empty();
+        this.tables = copyRules.map(rules -> new TableWriter(PostgresTableMode.on(
+                connection, others, config, !rules.settings().isEmpty())));
         if (tables.isPresent()) {
             tables.get().prepareGuardTable(connection, connectedBefore, OffsetsTable.traces(connection, offsets));
         }
-        this.copyRules = tables.isPresent()
-                ? Optional.of(copyRules(connection, config.table().orElseThrow()))
-                : Optional.empty();
         Map<String, String> settings = new LinkedHashMap<>();
         copyRules.ifPresent(rules -> {
             settings.putAll(BY_INDEX);

@@ -84,6 +84,20 @@ class InspectorIT {
     }
 
     @Test
+    void previewsWhyTableIsWrittenRowByRow() {
+        postgres.run("CREATE TABLE tree (id int PRIMARY KEY, parent int REFERENCES tree)");
+        try (SinkInspector<?> inspector =
+                inspect(JdbcSinkProperties.rows(postgres).set("table.name.format", "tree"))) {
+            assertThat(inspector
+                            .preview(SinkRecords.row(0, null, Map.of("id", 1)))
+                            .orElseThrow()
+                            .get(0)
+                            .note())
+                    .contains("the table is written row by row, because it has a foreign key to itself.");
+        }
+    }
+
+    @Test
     void thePreviewedStatementsGiveTheRowsOfTheTask() throws SQLException {
         JdbcSinkProperties sink = JdbcSinkProperties.payments(postgres);
         String rows = "SELECT payments::text FROM payments UNION SELECT accounts::text FROM accounts ORDER BY 1";

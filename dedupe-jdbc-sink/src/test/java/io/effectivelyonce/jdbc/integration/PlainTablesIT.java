@@ -117,6 +117,38 @@ class PlainTablesIT {
     }
 
     @Test
+    void keepsOrderOfTablesThatShareSequence() {
+        postgres.run(
+                "CREATE SEQUENCE numbers MINVALUE 0; CREATE TABLE t0 (id int PRIMARY KEY, n int, number int DEFAULT nextval('numbers'));"
+                        + "CREATE TABLE t1 (LIKE t0 INCLUDING ALL)");
+
+        try (SinkTaskHarness task = sink(true, "upsert").start()) {
+            task.write(batch(0).stream()
+                    .map(record -> SinkRecords.renamed("t" + record.kafkaOffset() % 2, record))
+                    .toList());
+        }
+
+        assertThat(postgres.count("(TABLE t0 UNION TABLE t1) AS rows WHERE number = id"))
+                .isEqualTo(BATCH);
+    }
+
+    /** The session goes on firing triggers, although the role could now switch them off. */
+    @Test
+    void countsTriggersAfterLateGrant() {
+        postgres.run("DROP TABLE lines; " + JdbcSinkProperties.triggerOn("orders"));
+
+        try (SinkTaskHarness task = withNewRole(sink(true, "upsert"), "copier")
+                .set("session.replication.role", "replica")
+                .start()) {
+            task.write(batch(0));
+            postgres.run("ALTER ROLE copier SUPERUSER; ALTER TABLE orders ADD note text");
+            task.write(batch(1));
+        }
+
+        assertThat(transactions()).isEqualTo(2 * BATCH);
+    }
+
+    @Test
     void checksOmittedColumnAgainstItsDomain() {
         postgres.run("CREATE DOMAIN given AS int CHECK (VALUE IS NOT NULL); ALTER TABLE orders ADD other given");
 

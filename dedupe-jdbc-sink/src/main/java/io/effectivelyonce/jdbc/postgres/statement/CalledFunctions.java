@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  * its extensions, the functions behind built-in operators and casts, and the functions that this class lists. Functions are matched by
  * name, so all overloads must be harmless.
  */
-final class CalledFunctions {
+public final class CalledFunctions {
     /** Names the clock as a source of values that reveal the order of executions, like a sequence. */
     private static final String CLOCK = "the clock";
 
@@ -89,12 +89,22 @@ final class CalledFunctions {
         Set<String> sources = new TreeSet<>();
         Set<String> functions = mayCall(statement, table.columns().keySet());
         for (String sql : defaults) {
-            NEXTVAL.matcher(sql).results().forEach(call -> sources.add("sequence " + call.group(1)));
+            sources.addAll(sources(sql));
             addCalls(NEXTVAL.matcher(sql).replaceAll(""), functions);
         }
         table.checks().forEach(check -> addCalls(check.definition(), functions));
         refuseUnlisted(connection, statement, table, functions, SAME_IN_TRANSACTION);
         if (!Collections.disjoint(functions, RISING) || table.reached().triggerReadsClock()) {
+            sources.add(CLOCK);
+        }
+        return sources;
+    }
+
+    /** Returns the sequences from which a default takes values, and the clock if the default reads it. */
+    public static Set<String> sources(String sql) {
+        Set<String> sources = new TreeSet<>();
+        NEXTVAL.matcher(sql).results().forEach(call -> sources.add("sequence " + call.group(1)));
+        if (CALL.matcher(sql).results().anyMatch(call -> RISING.contains(call.group(1)))) {
             sources.add(CLOCK);
         }
         return sources;

@@ -28,7 +28,7 @@ final class PostgresSchemaEvolver extends SchemaEvolver {
 
     @Override
     protected TableCatalog catalog(Connection connection) {
-        return new PostgresTableCatalog(connection, false);
+        return new PostgresTableCatalog(connection, false, false);
     }
 
     @Override

@@ -62,9 +62,11 @@ final class PostgresTableCatalog implements TableCatalog {
     private final Database database = new PostgresDatabase();
     private final Connection connection;
     private final boolean storesOffsets;
+    private final boolean switchesOffTriggers;
     private final Map<String, RowBatching> batching = new HashMap<>();
 
-    PostgresTableCatalog(Connection connection, boolean storesOffsets) {
+    PostgresTableCatalog(Connection connection, boolean storesOffsets, boolean switchesOffTriggers) {
+        this.switchesOffTriggers = switchesOffTriggers;
         this.storesOffsets = storesOffsets;
         this.connection = connection;
     }
@@ -100,7 +102,7 @@ final class PostgresTableCatalog implements TableCatalog {
         if (config.transactionPerEvent() == TransactionPerEvent.ALWAYS) {
             return List.of();
         }
-        if (config.replica()) {
+        if (switchesOffTriggers) {
             PostgresTriggersAndCascades.trySwitchingOff(connection);
         }
         TableWrite write = write(table, config, columns);

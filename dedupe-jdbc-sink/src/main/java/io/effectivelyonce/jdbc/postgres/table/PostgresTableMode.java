@@ -14,11 +14,18 @@ import java.util.Optional;
 public final class PostgresTableMode {
     private PostgresTableMode() {}
 
-    /** Returns the parts for one connection. The factory opens the separate connections on which tables are created and altered. */
-    public static TableModeContext on(Connection connection, ConnectionFactory others, JdbcSinkConfig sink) {
+    /**
+     * Returns the parts for one connection.
+     *
+     * @param others opens the separate connections on which tables are created and altered
+     * @param switchesOffTriggers whether the writes try to switch triggers off. A session decides that when it begins,
+     *     so a privilege that is granted later doesn't count.
+     */
+    public static TableModeContext on(
+            Connection connection, ConnectionFactory others, JdbcSinkConfig sink, boolean switchesOffTriggers) {
         TableConfig config = sink.table().orElseThrow();
         PostgresTableCatalog catalog =
-                new PostgresTableCatalog(connection, sink.offsets().isPresent());
+                new PostgresTableCatalog(connection, sink.offsets().isPresent(), switchesOffTriggers);
         ColumnTypeRules columns = new PostgresColumnTypeRules();
         Optional<DeletedRowsTable> deletedRows = config.guard()
                 .filter(guard -> config.remembersDeleted())

@@ -1,13 +1,18 @@
 package io.effectivelyonce.jdbc.postgres.table;
 
 import io.effectivelyonce.database.Sql;
+import io.effectivelyonce.jdbc.postgres.statement.CalledFunctions;
 import io.effectivelyonce.jdbc.postgres.statement.ReachedTables;
 import io.effectivelyonce.jdbc.postgres.statement.RowOrder;
 import io.effectivelyonce.jdbc.postgres.statement.TableWrite;
+import io.effectivelyonce.postgres.PostgresTableDescription;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Says how table mode may write the rows of one table within a shared transaction.
@@ -17,8 +22,9 @@ import java.util.Optional;
  *
  * @param keepsOrder whether even different rows have to be written in the order of their events
  * @param rowByRow a clause that says why each row needs a statement of its own; empty if rows may share a statement
+ * @param sources the sequences and the clock from which the defaults of new rows take values
  */
-record RowBatching(boolean keepsOrder, Optional<String> rowByRow) {
+record RowBatching(boolean keepsOrder, Optional<String> rowByRow, Set<String> sources) {
 
     static final RowBatching UNKNOWN = rowByRow("nothing is known about it");
 
@@ -29,14 +35,24 @@ record RowBatching(boolean keepsOrder, Optional<String> rowByRow) {
 
     static RowBatching read(Connection connection, TableWrite write, ReachedTables reached) throws SQLException {
         if (reached.obstacleToCombining().isPresent()) {
-            return new RowBatching(true, reached.obstacleToCombining());
+            return rowByRow(reached.obstacleToCombining().get());
         }
-        return Sql.query(connection, KEYS, keys -> of(keys, write, reached), write.table()).stream()
+        Set<String> sources = new HashSet<>();
+        for (PostgresTableDescription.Column column :
+                new PostgresTableDescription(connection, write.table()).columns()) {
+            if (write.supplied()
+                    .filter(supplied -> !supplied.contains(column.name()))
+                    .isPresent()) {
+                sources.addAll(CalledFunctions.sources(column.effectiveDefault()));
+            }
+        }
+        return Sql.query(connection, KEYS, keys -> of(keys, write, reached, sources), write.table()).stream()
                 .findFirst()
                 .orElse(UNKNOWN);
     }
 
-    private static RowBatching of(ResultSet keys, TableWrite write, ReachedTables reached) throws SQLException {
+    private static RowBatching of(ResultSet keys, TableWrite write, ReachedTables reached, Set<String> sources)
+            throws SQLException {
         boolean furtherKeys = keys.getBoolean("further_keys") && (write.inserts() || reached.changesKey());
         if (keys.getBoolean("refers_to_itself")) {
             // The server checks a foreign key only at the end of a statement.
@@ -56,10 +72,18 @@ record RowBatching(boolean keepsOrder, Optional<String> rowByRow) {
             return rowByRow((furtherKeys ? "the records may change a unique key" : "a trigger stores clock_timestamp()")
                     + ", and an UPDATE of many rows keeps no order");
         }
-        return new RowBatching(keepsOrder, Optional.empty());
+        return new RowBatching(keepsOrder, Optional.empty(), sources);
     }
 
     private static RowBatching rowByRow(String reason) {
-        return new RowBatching(true, Optional.of(reason));
+        return new RowBatching(true, Optional.of(reason), Set.of());
+    }
+
+    /** Returns whether the rows of these tables have to keep the order of their events, also from table to table. */
+    static boolean keepOrderBetween(List<RowBatching> tables) {
+        List<String> sources =
+                tables.stream().flatMap(table -> table.sources().stream()).toList();
+        return tables.stream().anyMatch(RowBatching::keepsOrder)
+                || Set.copyOf(sources).size() < sources.size();
     }
 }

@@ -52,8 +52,11 @@ final class RowWriter {
      * @throws DatabaseException a conflict, if a write of a locked row affected no row
      */
     void write(List<WritePlanner.Step> steps, boolean locked) throws SQLException, DatabaseException {
-        boolean keepOrder =
-                steps.stream().anyMatch(step -> keepsOrder(step.write().definition()));
+        boolean keepOrder = RowBatching.keepOrderBetween(steps.stream()
+                .map(step -> step.write().definition())
+                .distinct()
+                .map(batching)
+                .toList());
         Map<String, List<WritePlanner.Step>> anyOrder = new LinkedHashMap<>();
         List<WritePlanner.Step> inEventOrder = new ArrayList<>();
         for (WritePlanner.Step step : steps) {
