@@ -92,8 +92,7 @@ public final class SizeCounter {
     /** Classes come before interfaces here, because a failing test for an interface is many times slower. */
     private void addValue(Object value, int depth) {
         if (value instanceof String text) {
-            long bytes = isLatin1(text) ? text.length() : 2L * text.length();
-            count(OBJECT + ofArray(bytes), bytes + 3);
+            addString(text);
         } else if (value == null || value instanceof Boolean || depth > MAX_DEPTH) {
             count(0, SCALAR_JSON);
         } else if (value instanceof Number number) {
@@ -115,7 +114,16 @@ public final class SizeCounter {
         }
     }
 
-    /** The JVM stores such a string with one byte for each character, and any other string with two. */
+    /** A string outside Latin-1 takes two bytes for each character on the heap, and up to three in UTF-8. */
+    private void addString(String text) {
+        long length = text.length();
+        if (isLatin1(text)) {
+            count(OBJECT + ofArray(length), length + 3);
+        } else {
+            count(ofString(text), 3 * length + 3);
+        }
+    }
+
     private static boolean isLatin1(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (text.charAt(i) > 0xFF) {

@@ -2,6 +2,7 @@ package io.effectivelyonce.sink.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import org.apache.kafka.connect.storage.Converter;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -37,14 +38,18 @@ public abstract class AbstractMemoryCountTest {
             unblock();
         }
         // A worker keeps a task that has failed, so the memory must become free although the task is still reachable.
-        Waiting.await().untilAsserted(() -> {
-            double ratio = (double) (whileBlocked - LiveHeap.exactBytes()) / counted;
-            System.out.printf(
-                    "%s, %s: the heap is %.2f times the %,d counted bytes%n",
-                    getClass().getSimpleName(), shape, ratio, counted);
-            assertThat(ratio)
-                    .as("heap that %s frees, for each counted byte", task.task())
-                    .isBetween(0.4, 1.5);
-        });
+        Waiting.await()
+                .atMost(Duration.ofSeconds(30))
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(() -> {
+                    double ratio = (double) (whileBlocked - LiveHeap.exactBytes()) / counted;
+                    System.out.printf(
+                            "%s, %s: the heap is %.2f times the %,d counted bytes%n",
+                            getClass().getSimpleName(), shape, ratio, counted);
+                    assertThat(ratio)
+                            .as("heap that %s frees, for each counted byte", task.task())
+                            .isBetween(0.5, 1.5);
+                });
     }
 }
