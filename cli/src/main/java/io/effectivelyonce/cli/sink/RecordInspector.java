@@ -2,6 +2,7 @@ package io.effectivelyonce.cli.sink;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.core.data.ConnectValues;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.event.SharedIdWarning;
@@ -83,7 +84,16 @@ public final class RecordInspector {
     public Optional<String> key(ConsumerRecord<byte[], byte[]> raw) {
         return RecordDecoder.unlessInvalid(
                         () -> Optional.ofNullable(decoder.key(raw).value()))
-                .map(key -> parts(key).map(String::valueOf).collect(Collectors.joining(",")));
+                .map(RecordInspector::keyText);
+    }
+
+    /** Bytes get the text that they have as a document id. */
+    static String keyText(Object key) {
+        return parts(key)
+                .map(part -> ConnectValues.isBytes(part)
+                        ? ConnectValues.idText(ConnectValues.bytes(part))
+                        : String.valueOf(part))
+                .collect(Collectors.joining(","));
     }
 
     private static Stream<?> parts(Object key) {
