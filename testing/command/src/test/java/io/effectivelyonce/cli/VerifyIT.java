@@ -121,7 +121,9 @@ class VerifyIT extends AbstractVerifyIT {
 
         inIndex("POST", "/_update/a", "{\"doc\":{\"v\":77}}");
 
-        run("verify NAME").exits(1).prints("1 correct, 1 wrong", name + ":0:1", "the document was edited");
+        run("verify NAME")
+                .exits(1)
+                .prints("1 correct, 1 wrong", name + ":0:1", "the document was edited", "Reused offsets");
     }
 
     @Test

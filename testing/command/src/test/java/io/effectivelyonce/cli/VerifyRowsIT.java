@@ -138,6 +138,7 @@ class VerifyRowsIT extends AbstractVerifyIT {
         sql("alter table NAME add region text default 'eu'");
         assertThat(run("verify").exits(1).out())
                 .contains("why: the copy lacks the column region", "first: add region to " + name + "_copy")
+                .contains("don't go on, but follow \"Reused offsets\"")
                 .containsPattern("(?m)^" + name + " +different");
         sql("alter table NAME_copy add region text default 'eu'");
         verify("NAME --rows", 0, "equal=20");
