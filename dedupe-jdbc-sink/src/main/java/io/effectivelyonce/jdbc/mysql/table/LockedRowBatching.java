@@ -27,8 +27,8 @@ record LockedRowBatching(boolean plain, Set<String> firstKey, boolean cascades) 
 
     static LockedRowBatching of(TableCatalogEntry table) {
         List<String> lines = table.definition();
-        // InnoDB begins an insert with the primary key, but MariaDB checks these two kinds of keys before it calls
-        // InnoDB.
+        // InnoDB begins an insert with the primary key. MariaDB checks these two kinds of keys outside of InnoDB, so
+        // that order is not certain for them.
         boolean primaryFirst =
                 lines.stream().noneMatch(line -> line.contains(" using hash") || line.contains(" without overlaps"));
         Set<String> firstKey = lines.stream()
