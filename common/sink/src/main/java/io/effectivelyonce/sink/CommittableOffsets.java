@@ -167,7 +167,11 @@ final class CommittableOffsets<E> {
 
     /** See {@link OffsetStore#polledNothing}. */
     void polledNothing() {
-        offsetStore.ifPresent(OffsetStore::polledNothing);
+        if (awaitsRecords()) {
+            // A transform may have dropped the awaited records, which only Connect's positions at a commit show.
+            context.requestCommit();
+            offsetStore.orElseThrow().polledNothing();
+        }
     }
 
     /** See {@link OffsetStore#awaitsRecords}. */

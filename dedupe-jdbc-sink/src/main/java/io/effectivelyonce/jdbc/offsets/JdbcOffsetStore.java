@@ -41,7 +41,7 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
 
     private static final Duration NOTHING_TO_DO = Duration.ofHours(1);
 
-    /** If Kafka delivers nothing for this long although the stored offset is ahead, the log seems to end before it. */
+    /** If Kafka delivers nothing for this long although the stored offset is ahead, the log may end before it. */
     private static final Duration WAIT_FOR_RECORDS = Duration.ofSeconds(10);
 
     private final MarkPolicy policy;
@@ -148,7 +148,8 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
 
     private boolean awaitsRecords(PartitionOffsetState<E> partition) {
         return partition.assignment().isActive()
-                && partition.storedAhead().isPresent()
+                && policy.seeksBeginning()
+                && partition.awaitsFirstRecord()
                 && logChanges.mayScan(partition.assignment().partition());
     }
 
@@ -156,11 +157,11 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
     public synchronized void polledNothing() {
         for (PartitionOffsetState<E> partition : partitions.values()) {
             if (awaitsRecords(partition) && partition.idleFor(clock.nanoTime()).compareTo(WAIT_FOR_RECORDS) >= 0) {
-                doubt(
-                        partition,
-                        partition.storedAhead().orElseThrow(),
-                        partition.reached(),
-                        "the partition seems to end before that offset");
+                // Silence is no evidence, because the connector may be paused or a broker down.
+                TopicPartition name = partition.assignment().partition();
+                long from = logChanges.checkLastRecords(name, partition.watermark());
+                lostCommits.rewinding(name, partition.watermark(), from);
+                rewind(partition, from);
             }
         }
     }
@@ -311,7 +312,7 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
     private boolean verifyMark(PartitionOffsetState<E> partition, OffsetUpdates updates) {
         StoredMark stored = updates.storedMark(partition.assignment().partition());
         if (policy.stops()) {
-            return !(partition.contradicts(stored.mark(), Long.MAX_VALUE) && partition.keepMark(stored.mark()));
+            return stored.marks().stream().noneMatch(mark -> partition.contradicts(mark) && partition.keepMark(mark));
         }
         Optional<Scan> scan = logChanges.scanOf(partition.assignment()).filter(Scan::mustLowerRows);
         if (scan.isPresent()) {
@@ -325,8 +326,7 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
             return false;
         }
         partition.found(stored);
-        if (stored.marks().stream()
-                .anyMatch(mark -> partition.contradicts(mark, stored.offset().next()))) {
+        if (stored.marks().stream().anyMatch(partition::contradicts)) {
             doubt(
                     partition,
                     stored,

@@ -27,6 +27,9 @@ final class LogChangeRecovery {
      */
     private static final int MAX_SCANS = 3;
 
+    /** More than one offset is read, because the last ones may be markers of transactions. */
+    private static final int LAST_OFFSETS = 5;
+
     private final MarkPolicy policy;
     private final InstantSource clock;
     private final Map<TopicPartition, Scan> scans = new HashMap<>();
@@ -68,6 +71,17 @@ final class LogChangeRecovery {
                 scan -> scans.put(assignment.partition(), Scan.ofAnotherLog(offset, offset, scan.resumeAt())));
     }
 
+    /** Returns the offset to rewind to, so that the records just before {@code next} are compared with the mark. */
+    long checkLastRecords(TopicPartition partition, long next) {
+        long from = Math.max(0, next - LAST_OFFSETS);
+        LOG.debug(
+                "{}: Kafka delivers nothing below the stored offset; looking at the records from offset {}",
+                partition,
+                from);
+        scans.put(partition, Scan.ofLastRecords(from, next));
+        return from;
+    }
+
     boolean mayScan(TopicPartition partition) {
         return policy.readsAgain() && doubts.getOrDefault(partition, 0) <= MAX_SCANS;
     }
@@ -101,7 +115,7 @@ final class LogChangeRecovery {
                 "{}: the stored offset {} may belong to another Kafka cluster or to an earlier topic, because {}. {}."
                         + " Check the result with effectively-once verify.",
                 partition,
-                stored.offset().next(),
+                stored.highestOffset(),
                 reason,
                 action);
         if (!mayScan(partition)) {

@@ -98,8 +98,8 @@ final class LostCommitDetector {
             // The topic no longer contains the offset, so a consumer with auto.offset.reset=latest has continued at the
             // topic's end.
             LOG.warn(
-                    "{}: offset {} is no longer in the topic, so Kafka continued at {}. Continuing at {} instead. Earlier records"
-                            + " that the database has lost can't be recovered.",
+                    "{}: the task went back to offset {}, but Kafka continued at {}. Continuing at {} instead. If Kafka has"
+                            + " removed records that the database has lost, they can't be recovered.",
                     partition,
                     rewind.to(),
                     begin,

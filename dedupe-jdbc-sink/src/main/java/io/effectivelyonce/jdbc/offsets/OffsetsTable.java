@@ -112,6 +112,7 @@ public abstract class OffsetsTable extends OwnTable {
                 storeClaimsBegin(connection, entry.getKey(), entry.getValue());
             }
             TopicPartition partition = entry.getKey();
+            Start before = read(connection, partition.topic()).get(partition);
             if (removed) {
                 Sql.execute(connection, remove(), config.consumer(), partition.topic(), partition.partition());
             } else {
@@ -123,11 +124,19 @@ public abstract class OffsetsTable extends OwnTable {
                         partition.partition(),
                         entry.getValue());
             }
-            // A sink that reads again must not go back past the operator's choice. A sink that stops keeps its mark,
-            // because its ids or versions remain.
-            if (policy.readsAgain()) {
-                starts(connection).lower(StoredMark.row(partition, StoredMark.NEWEST), 0, 0);
-                starts(connection).lower(StoredMark.row(partition, StoredMark.UNTIL), 0, 0);
+            // A sink that reads again must not go back to skipped records. A lower offset skips nothing, and may be the
+            // translation for another cluster. A sink that stops keeps its mark, because its ids or versions remain.
+            if (policy.readsAgain() && (removed || before == null || entry.getValue() > before.offset())) {
+                clearMark(connection, partition);
+            }
+        }
+    }
+
+    private void clearMark(Connection connection, TopicPartition partition) throws SQLException {
+        for (String suffix : List.of(StoredMark.NEWEST, StoredMark.UNTIL)) {
+            Start found = read(connection, partition.topic() + suffix).get(partition);
+            if (found != null) {
+                starts(connection).lower(StoredMark.row(partition, suffix), found.offset(), 0);
             }
         }
     }
@@ -166,7 +175,7 @@ public abstract class OffsetsTable extends OwnTable {
                 Sql.execute(
                         connection,
                         "UPDATE " + name.sql() + " AS held SET next_offset = ?"
-                                + " WHERE consumer = ? AND topic = ? AND held.partition = ? AND next_offset >= ?",
+                                + " WHERE consumer = ? AND topic = ? AND held.partition = ? AND next_offset = ?",
                         value,
                         config.consumer(),
                         row.topic(),

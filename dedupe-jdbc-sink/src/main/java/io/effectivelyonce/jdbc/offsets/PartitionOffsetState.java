@@ -117,9 +117,9 @@ final class PartitionOffsetState<E> {
                 .filter(position -> position.offset() > keepsMarkUpTo);
     }
 
-    /** Returns whether the task has read a record below the given offset that contradicts the mark. */
-    boolean contradicts(OffsetMark mark, long below) {
-        long last = Math.min(mark.to(), below - 1);
+    /** Returns whether the task has read a record that contradicts the mark. */
+    boolean contradicts(OffsetMark mark) {
+        long last = mark.to();
         ReadPosition known = progress.read();
         if (known.offset() > last) {
             known = ReadPosition.NONE;
@@ -152,9 +152,13 @@ final class PartitionOffsetState<E> {
         return begin == 0 && assignment.rewoundTo().isEmpty() && !storedOffsetChanged;
     }
 
-    /** Returns the stored mark if the stored offset is ahead of the records that Kafka has delivered. */
-    Optional<StoredMark> storedAhead() {
-        return stored.filter(mark -> !rewinding && mark.offset().next() > progress.next());
+    /** Returns whether the task has begun below the stored offset, and has had no record to compare with the mark. */
+    boolean awaitsFirstRecord() {
+        return !rewinding
+                && begin > 0
+                && assignment.rewoundTo().isEmpty()
+                && progress.read().equals(ReadPosition.NONE)
+                && stored.filter(mark -> mark.highestOffset() > progress.next()).isPresent();
     }
 
     /** Notes an empty poll, and returns the time since the first one after the partition's last record. */

@@ -56,7 +56,7 @@ public final class PartitionStarts {
 
         Map<TopicPartition, Start> read(String kind) throws SQLException;
 
-        /** Sets the number of any row of the table, unless another writer has already lowered it below {@code found}. */
+        /** Sets the number of any row of the table, unless another writer has changed it from {@code found}. */
         void lower(TopicPartition row, long found, long value) throws SQLException;
     }
 

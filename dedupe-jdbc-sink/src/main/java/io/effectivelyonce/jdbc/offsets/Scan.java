@@ -20,6 +20,7 @@ final class Scan {
     private boolean begun;
     private boolean ended;
     private boolean rowsLowered;
+    private boolean ofAnotherLog;
 
     private Scan(long from, long until, long resumeAt, Optional<StoredMark> toCheck) {
         this.from = from;
@@ -35,7 +36,14 @@ final class Scan {
 
     /** Returns a scan that ends at the first timestamp of at least {@code resumeAt}, or at the offset {@code until}. */
     static Scan ofAnotherLog(long from, long until, long resumeAt) {
-        return new Scan(from, until, resumeAt, Optional.empty());
+        Scan scan = new Scan(from, until, resumeAt, Optional.empty());
+        scan.ofAnotherLog = true;
+        return scan;
+    }
+
+    /** Returns a scan that only lets the task see the timestamps of the records between two offsets. */
+    static Scan ofLastRecords(long from, long until) {
+        return new Scan(from, until, Long.MAX_VALUE, Optional.empty());
     }
 
     /** Returns whether this is the assignment that the scan's rewind has begun, which is the first such one to ask. */
@@ -62,12 +70,12 @@ final class Scan {
 
     /** Returns whether the scan passes over records that the table no longer covers, after a further loss of commits. */
     boolean reliesOnMoreThan(long storedOffset) {
-        return toCheck.isPresent() && storedOffset < until;
+        return !ofAnotherLog && storedOffset < until;
     }
 
     /** Returns whether the table still has the offsets of the other log. */
     boolean mustLowerRows() {
-        return toCheck.isEmpty() && !rowsLowered;
+        return ofAnotherLog && !rowsLowered;
     }
 
     void rowsLowered() {

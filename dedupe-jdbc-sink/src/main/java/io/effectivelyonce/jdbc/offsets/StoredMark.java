@@ -43,6 +43,11 @@ record StoredMark(Row offset, Row until, Row newest, Row marker) {
         return Map.of(row(partition, UNTIL), position.offset() + 1, row(partition, NEWEST), position.newest());
     }
 
+    /** Returns how far the sink has read. An operator may have set the partition's offset back from there. */
+    long highestOffset() {
+        return Math.max(offset.next(), until.next());
+    }
+
     /** Returns the stored mark. If there is none, the result covers no offset. */
     OffsetMark mark() {
         return OffsetMark.upTo(new ReadPosition(until.next() - 1, newest.next()), until.updated());

@@ -140,8 +140,9 @@ abstract class AbstractOffsetsIT extends SuitePart {
     }
 
     @Test
-    void clearsTheMarkWhenAnOperatorSetsTheOffset() {
+    void clearsTheMarkOnlyAtASkip() {
         runFrom(0, new FakeCluster().append(timedPayment(0, 0), timedPayment(1, 1)));
+        new DedupeJdbcSinkConnector().alterOffsets(server.payments().config(), Map.of(SinkRecords.PARTITION, 1L));
         String mark =
                 "SELECT next_offset FROM processed_offsets WHERE topic IN ('orders (read until)', 'orders (newest)') ORDER BY 1";
         assertThat(db.rows(mark)).containsExactly("2", "1700000000001");

@@ -115,6 +115,7 @@ abstract class AbstractRecreatedTopicIT extends SuitePart {
 
         assertThat(LogCapture.during(() -> write(offsetsAs(use), madeAt(System.currentTimeMillis(), 1, 3), 0, 2)))
                 .contains("partition 0, offset 1", "recreated", PAGE);
+        write(offsetsAs(use), madeAt(System.currentTimeMillis(), 3, 5), 0, 2);
     }
 
     @Test

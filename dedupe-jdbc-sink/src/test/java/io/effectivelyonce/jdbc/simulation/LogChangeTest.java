@@ -34,6 +34,9 @@ class LogChangeTest {
             log.drain();
             log.restore(backup);
             log.mirror(List.of(0, 0, 30, 55, 200).get(log.random.nextInt(5)), log.random.nextInt(4) > 0);
+            if (log.cluster.committed(PARTITION) < FIRST && log.random.nextBoolean()) {
+                log.alterOffset(log.cluster.committed(PARTITION));
+            }
             log.produce(log.random.nextInt(2));
             log.start();
             log.disturb();
@@ -190,7 +193,7 @@ class LogChangeTest {
             log.restore(backup);
             log.drain();
             log.assertComplete();
-            assertThat(log.rewinds()).isBetween(1L, 2L);
+            assertThat(log.rewinds()).isBetween(1L, 3L);
         });
     }
 
@@ -222,6 +225,23 @@ class LogChangeTest {
             log.restore(afterRollback);
             replay(log);
             assertThat(log.rewinds()).isZero();
+        });
+    }
+
+    @Test
+    void staysNearItsOffsetWhileKafkaIsSilent() {
+        LogHistory.check(Protection.PRODUCER_IDS, log -> {
+            log.produce(1);
+            log.alterOffset(FIRST + 1);
+            log.produce(19);
+            log.drain();
+            // After a crash the group's offset is behind, and Kafka doesn't deliver the records that follow it.
+            log.cluster = new FakeCluster().append(log.sent.subList(0, 10));
+            log.cluster.commit(PARTITION, FIRST + 10);
+            log.drain();
+            assertThat(log.lowestDelivered).isEqualTo(FIRST + 5);
+            assertThat(log.rewinds()).isEqualTo(1);
+            assertThat(log.cluster.committed(PARTITION)).isEqualTo(FIRST + 10);
         });
     }
 

@@ -46,6 +46,9 @@ final class LogHistory implements SimulatedSink {
 
     FakeCluster cluster = new FakeCluster();
 
+    /** The lowest offset that a task has got since the last start. */
+    long lowestDelivered;
+
     private final Map<String, Long> seen = new HashMap<>();
     private final Protection protection;
     private final Setup setup;
@@ -127,8 +130,9 @@ final class LogHistory implements SimulatedSink {
 
     /** Sets the offset as the REST API does. */
     void alterOffset(long offset) {
+        boolean skips = offset > ((OffsetUpdates.Row) run.database.get(PARTITION)).next();
         run.database.rows().put(PARTITION, new OffsetUpdates.Row(offset, run.scheduler.millis()));
-        if (protection != Protection.OFFSET_VERSIONS) {
+        if (skips && protection != Protection.OFFSET_VERSIONS) {
             removeMark();
         }
         cluster.commit(PARTITION, offset);
@@ -154,6 +158,7 @@ final class LogHistory implements SimulatedSink {
     }
 
     void start() {
+        lowestDelivered = Long.MAX_VALUE;
         connect = new SimulatedConnect(
                 run.scheduler, run.history, cluster, List.of(PARTITION), setup.ofConnect(), 1, this);
         run.connect = connect;
@@ -231,5 +236,10 @@ final class LogHistory implements SimulatedSink {
     @Override
     public void disconnected(SimulatedScheduler.Jvm jvm) {
         run.database.disconnect(jvm);
+    }
+
+    @Override
+    public void delivered(SinkRecord record) {
+        lowestDelivered = Math.min(lowestDelivered, record.kafkaOffset());
     }
 }

@@ -98,7 +98,7 @@ final class MemorySession implements WriteSession {
             public void lower(TopicPartition row, long found, long value) throws SQLException {
                 client.send("lowers a row", row, () -> {
                     client.lock(row, true);
-                    if (client.read(row) instanceof OffsetUpdates.Row held && held.next() >= found) {
+                    if (client.read(row) instanceof OffsetUpdates.Row held && held.next() == found) {
                         client.write(row, new OffsetUpdates.Row(value, held.updated()));
                     }
                     return null;

@@ -58,8 +58,12 @@ final class RecreatedTopics {
         if (evidence.isPresent()) {
             return decide(record, evidence.get());
         }
-        // The first mark has the newest timestamp, so it causes the fewest needless warnings.
-        if (!reused.warnIfDoubtful(record, known.subList(0, 1))
+        // Of the marks that cover the record, the first has the newest timestamp, and so the fewest needless warnings.
+        List<OffsetMark> covering = known.stream()
+                .filter(mark -> conflict.offset() <= mark.to())
+                .limit(1)
+                .toList();
+        if (!reused.warnIfDoubtful(record, covering)
                 && offsetsAreVersions
                 && outcome == Outcome.STALE
                 && marks.hasOtherTopic(index, record)) {

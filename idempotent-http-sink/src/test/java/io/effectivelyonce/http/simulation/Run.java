@@ -30,9 +30,9 @@ final class Run implements SimulatedSink {
     private final Checks checks;
     private final Receiver receiver;
     private final SimulatedDatabase database;
-    private final SimulatedConnect connect;
+    private SimulatedConnect connect;
     private final Map<String, String> config;
-    private final FakeCluster cluster = new FakeCluster();
+    private FakeCluster cluster;
     private final List<TopicPartition> partitions =
             List.of(new TopicPartition(Event.TOPIC, 0), new TopicPartition(Event.TOPIC, 1));
     private final List<SimulatedScheduler.Jvm> workers = new ArrayList<>();
@@ -50,13 +50,23 @@ final class Run implements SimulatedSink {
         this.database = new SimulatedDatabase(scheduler, history, checks);
         this.config = setup.properties();
         database.decide(Checks.EARLIER_EVENT, RequestStatus.SENT);
-        for (TopicPartition partition : partitions) {
-            cluster.beginAt(partition, setup.first());
-            cluster.commit(partition, setup.first());
-        }
+        useNewCluster(setup.first());
+    }
+
+    /** Puts all events into a cluster whose partitions begin at this offset. The sink will read them from there. */
+    private void useNewCluster(long first) {
+        cluster = new FakeCluster();
+        partitions.forEach(partition -> cluster.beginAt(partition, first));
         scenario.events()
                 .forEach(event -> cluster.append(event.record(cluster.end(partitions.get(event.partition())))));
-        this.connect = new SimulatedConnect(scheduler, history, cluster, partitions, config, setup.tasks(), this);
+        connect = new SimulatedConnect(
+                scheduler,
+                history,
+                cluster,
+                partitions,
+                config,
+                scenario.setup().tasks(),
+                this);
     }
 
     /** Returns the guarantee that was broken; empty if all have held. */
@@ -98,8 +108,12 @@ final class Run implements SimulatedSink {
             }
             case REPLAY -> {
                 connect.stop();
-                partitions.forEach(
-                        partition -> cluster.commit(partition, scenario.setup().first()));
+                if (choice % 2 == 0) {
+                    partitions.forEach(partition -> cluster.commit(partition, cluster.nextRecord(partition, 0)));
+                } else {
+                    history.note("operator", "moves to a mirror", choice);
+                    useNewCluster(choice);
+                }
                 connect.start();
             }
             case NEW_TEMPLATE -> {
