@@ -127,7 +127,7 @@ class ExistingEventsIT {
     @Test
     void printsWhatThePageShows(@TempDir Path folder) throws Exception {
         CommandLineTools.require("psql", "curl");
-        List<String> blocks = PageConfig.blocks(PAGE, "sh").stream()
+        List<String> blocks = PageConfig.blocks(PAGE + "#Try it", "sh").stream()
                 .map(block -> "PGDATABASE=" + DATABASE + "\n" + block)
                 .toList();
 
