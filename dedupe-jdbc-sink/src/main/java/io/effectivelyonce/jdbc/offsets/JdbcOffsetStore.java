@@ -387,10 +387,9 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
             return to;
         }
         logChanges.forgetScan(name);
-        // A starting task is often one offset ahead, because of the marker that ends a Kafka transaction.
-        boolean mayBeRestored =
-                check == RowCheck.BELOW_CONFIRMED || (check == RowCheck.FIRST_READ && partition.begin() > to + 1);
-        return mayBeRestored ? logChanges.checkMarkBefore(name, stored, to) : to;
+        // A record that still waits for its dead letter must not be passed over.
+        boolean mayBeRestored = check != RowCheck.RAISED_BY_OTHER_TASK && to == lostFrom;
+        return mayBeRestored ? logChanges.checkMarkBefore(name, stored, to) : lostFrom;
     }
 
     /**

@@ -245,6 +245,21 @@ class LogChangeTest {
         });
     }
 
+    @Test
+    void recoversIfTheMirrorEndsOneOffsetAboveTheStoredOne() {
+        LogHistory.check(Protection.PRODUCER_IDS, log -> {
+            log.produce(10);
+            log.drain();
+            Map<Object, Object> backup = log.backUp();
+            log.produce(10);
+            log.drain();
+            log.restore(backup);
+            log.mirror(FIRST - 9, true);
+            log.drain();
+            log.assertComplete();
+        });
+    }
+
     /** Replays through the REST API, or with Kafka's own tool, which leaves the table alone. */
     private static void replay(LogHistory log) {
         if (log.random.nextBoolean()) {
