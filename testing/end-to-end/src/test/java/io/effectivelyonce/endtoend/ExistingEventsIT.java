@@ -126,13 +126,27 @@ class ExistingEventsIT {
 
     @Test
     void printsWhatThePageShows(@TempDir Path folder) throws Exception {
-        CommandLineTools.require("psql", "curl");
+        CommandLineTools.require("psql", "curl", "jq");
         List<String> blocks = PageConfig.blocks(PAGE + "#Try it", "sh").stream()
                 .map(block -> "PGDATABASE=" + DATABASE + "\n" + block)
                 .toList();
 
         CommandLineTools.paste(blocks.get(0), pipeline, folder);
         registered.add("fares");
+        awaitRead("rides", "fares");
+
+        assertThat(CommandLineTools.paste(blocks.get(1), pipeline, folder))
+                .isEqualToIgnoringWhitespace(PageConfig.output(PAGE));
+
+        // Without its offsets and claims the sink is like a new one, which would write the fare again.
+        pipeline.rest().stop("fares");
+        pipeline.rest().resetOffsets("fares");
+        database.run("delete from processed_events where consumer = 'fares'");
+        CommandLineTools.paste(
+                PageConfig.blocks(PAGE + "#Choose where a new sink begins", "sh")
+                        .get(0),
+                pipeline,
+                folder);
         awaitRead("rides", "fares");
 
         assertThat(CommandLineTools.paste(blocks.get(1), pipeline, folder))
