@@ -117,7 +117,7 @@ final class OutboxPoller {
             disconnect();
             throw RedactedException.taskFailure(
                     "Polling table " + config.table()
-                            + " failed unexpectedly; please report this, and restart the task: nothing is lost",
+                            + " failed unexpectedly; please report this, and restart the task, which skips no row",
                     e);
         }
     }

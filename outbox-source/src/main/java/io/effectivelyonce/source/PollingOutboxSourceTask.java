@@ -154,7 +154,7 @@ public final class PollingOutboxSourceTask extends SourceTask {
     private void warnOfUnconfirmed() {
         batch.describeUnconfirmed()
                 .ifPresent(rows -> LOG.warn(
-                        "After {} s, Kafka has not confirmed {}. They stay unmarked; nothing is lost. If"
+                        "After {} s, Kafka has not confirmed {}. They stay unmarked in the outbox. If"
                                 + " this happens repeatedly, create the topic if it is missing, or check the brokers,"
                                 + " a schema registry, and the size limits of the producer and the topic.",
                         (System.currentTimeMillis() - sentAt) / 1000,

@@ -41,7 +41,7 @@ final class FailingRecords {
         show();
         if (warning.isDue(result.cause())) {
             LOG.warn(
-                    "A request will be tried again ({}; {} failing in all): {}. {}; the record stays pending{}.",
+                    "A request will be tried again ({}; {} failing in all): {}. {}; the task skips no record{}.",
                     delivery,
                     since.size(),
                     result.message(),

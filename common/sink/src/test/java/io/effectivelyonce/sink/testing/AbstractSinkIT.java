@@ -302,7 +302,7 @@ public abstract class AbstractSinkIT {
         try (ContextLogCapture log = new ContextLogCapture("[orders|task-0]");
                 SinkTaskHarness running = start()) {
             running.put(event(1, "Placed")).awaitWaiting();
-            Waiting.await().until(() -> !log.linesWith("it skips no record").isEmpty());
+            Waiting.await().until(() -> !log.linesWith("skips no record").isEmpty());
             assertThat(running.metric("waiting-since-ms").longValue()).isPositive();
             assertThat(running.committable()).isZero();
 
