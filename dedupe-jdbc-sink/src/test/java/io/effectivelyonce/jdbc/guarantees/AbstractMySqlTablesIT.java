@@ -74,7 +74,7 @@ abstract class AbstractMySqlTablesIT extends SuitePart {
             events  | dedupe  | MODIFY consumer varchar(255) COLLATE utf8mb4_bin         | consumer varbinary(255)
             events  | dedupe  | DROP PRIMARY KEY, ADD PRIMARY KEY (event_id(8), consumer) | whole columns
             events  | dedupe  | ENGINE=MyISAM                                            | not an InnoDB table
-            offsets | offsets | ADD UNIQUE (next_offset)                                 | no other unique key
+            offsets | offsets | ADD UNIQUE (topic, next_offset)                          | no other unique key
             """)
     void aTableThatMayMergeOrKeepRowsIsRefused(String table, String option, String change, String reason) {
         createOwnTables(server.counting());
