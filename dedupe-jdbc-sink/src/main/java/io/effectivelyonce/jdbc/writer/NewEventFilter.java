@@ -214,7 +214,8 @@ final class NewEventFilter {
     private Optional<String> whyTooOld(JdbcEvent event, Map<EventId, Long> beforeClaims) {
         return Optional.ofNullable(beforeClaims.get(event.id().orElseThrow()))
                 .map(offset -> "the claims of this dedupe.consumer begin at offset " + offset
-                        + " of the event's partition, and another sink or consumer may have read what lies below")
+                        + " of the event's partition, and another sink or consumer may have read what lies below"
+                        + " (after a move, see \"Where the claims begin\" in the runbook \"Another Kafka cluster\")")
                 .or(() -> event.day().flatMap(claimer.orElseThrow()::whyTooOld));
     }
 

@@ -119,6 +119,25 @@ abstract class AbstractClaimsBeginIT extends SuitePart {
     }
 
     @Test
+    void protectsOnlyRecordsBelowALoweredBeginning() {
+        try (SinkTaskHarness task = setup.start(new FakeCluster().append(payments(600, 601)), 600)) {
+            task.awaitOutcomes();
+        }
+        setOffset(null);
+        try (SinkTaskHarness task = setup.start()) {
+            assertThat(task.awaitFailureAt(payments(2, 4))).hasMessageContainingAll("offset 600", "Kafka cluster");
+        }
+
+        db.run("update processed_offsets as o set next_offset = 2"
+                + " where consumer = 'payments' and topic = 'orders (claims begin)' and o.partition = 0");
+
+        try (SinkTaskHarness task = setup.start()) {
+            assertThat(task.write(payments(2, 4)).count(Outcome.APPLIED)).isEqualTo(2);
+        }
+        assertStopsAt(payments(0, 4));
+    }
+
+    @Test
     void aConsumerWhoseOffsetsAnEarlierVersionStoredReplaysEverything() {
         takeOverAndReset(4);
         db.run("TRUNCATE processed_offsets; INSERT INTO processed_offsets VALUES ('payments', 'orders', 0, 4, now())");
