@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The database table that stores an offset for each consumer, topic and partition. All records below a row's {@code next_offset} were
@@ -22,6 +24,8 @@ import org.apache.kafka.common.TopicPartition;
 public abstract class OffsetsTable extends OwnTable {
     /** This regular expression matches the suffix that follows the topic's name in a marker row. */
     protected static final String ANY_MARKER = OffsetUpdate.ANY_MARKER;
+
+    private static final Logger LOG = LoggerFactory.getLogger(OffsetsTable.class);
 
     protected final OffsetsConfig config;
 
@@ -128,8 +132,25 @@ public abstract class OffsetsTable extends OwnTable {
             // translation for another cluster. A sink that stops keeps its mark, because its ids or versions remain.
             if (policy.readsAgain() && (removed || before == null || entry.getValue() > before.offset())) {
                 clearMark(connection, partition);
+                if (!removed && before != null) {
+                    warnOfSkip(partition, before, entry.getValue());
+                }
             }
         }
+    }
+
+    /**
+     * The task can't go back to check whether this is a skip or a translation. The worker's converter would read the
+     * skipped records again, and might stop at them.
+     */
+    private static void warnOfSkip(TopicPartition partition, Start before, long offset) {
+        LOG.warn(
+                "{}: the stored offset is set forward from {} to {}, so the sink skips the records in between. If the new"
+                        + " offset was translated for another Kafka cluster, the sink won't notice commits that the database"
+                        + " has lost. In that case run effectively-once verify, and replay the missing events.",
+                partition,
+                before.offset(),
+                offset);
     }
 
     private void clearMark(Connection connection, TopicPartition partition) throws SQLException {

@@ -142,14 +142,19 @@ abstract class AbstractOffsetsIT extends SuitePart {
     @Test
     void clearsTheMarkOnlyAtASkip() {
         runFrom(0, new FakeCluster().append(timedPayment(0, 0), timedPayment(1, 1)));
-        new DedupeJdbcSinkConnector().alterOffsets(server.payments().config(), Map.of(SinkRecords.PARTITION, 1L));
+        assertThat(logOfSettingOffset(1)).doesNotContain("set forward");
         String mark =
                 "SELECT next_offset FROM processed_offsets WHERE topic IN ('orders (read until)', 'orders (newest)') ORDER BY 1";
         assertThat(db.rows(mark)).containsExactly("2", "1700000000001");
 
-        new DedupeJdbcSinkConnector().alterOffsets(server.payments().config(), Map.of(SinkRecords.PARTITION, 5L));
+        assertThat(logOfSettingOffset(5)).contains("WARN", "set forward from 1 to 5", "translated");
 
         assertThat(db.rows(mark)).containsExactly("0", "0");
+    }
+
+    private String logOfSettingOffset(long offset) {
+        return LogCapture.during(() -> new DedupeJdbcSinkConnector()
+                .alterOffsets(server.payments().config(), Map.of(SinkRecords.PARTITION, offset)));
     }
 
     private static SinkRecord timedPayment(long offset, int n) {
