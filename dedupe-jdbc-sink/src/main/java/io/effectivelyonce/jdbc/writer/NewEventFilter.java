@@ -23,7 +23,6 @@ import java.sql.SQLException;
 import java.time.InstantSource;
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -95,7 +94,7 @@ final class NewEventFilter {
                     && !beforeClaims(records).equals(beforeClaims)) {
                 throw DatabaseException.conflict("records lie before the claims of their partition");
             }
-            recreatedTopics.beforeWriting(records, starts.get());
+            recreatedTopics.beforeWriting(records, offsets.orElseThrow(), starts.get());
         }
         return claimer.isEmpty() ? records : newEvents(records, claimed, beforeClaims, results);
     }
@@ -111,11 +110,6 @@ final class NewEventFilter {
         }
         session.commit();
         offsets.lowered();
-    }
-
-    /** Throws the error that stops the task if one of these results would drop an event of another log. */
-    void checkDropped(Collection<WriteResult<JdbcEvent>> results, OffsetUpdates offsets) {
-        recreatedTopics.beforeCommit(results, offsets);
     }
 
     /** Stores and reads the offsets at which this consumer began to read each partition. Returns whether any of those offsets was read. */

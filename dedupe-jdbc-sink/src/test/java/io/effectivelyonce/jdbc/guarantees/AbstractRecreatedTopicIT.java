@@ -108,6 +108,26 @@ abstract class AbstractRecreatedTopicIT extends SuitePart {
 
     @ParameterizedTest
     @CsvSource({"ids", "versions"})
+    void stopsAtNewEventsThatItCouldApply(String use) {
+        JdbcSinkProperties setup = offsetsAs(use);
+        write(setup, madeAt(EARLIER, 600, 605), 5, 0);
+        db.run("UPDATE processed_offsets SET updated_at = updated_at - interval '1' hour");
+        db.run("DELETE FROM orders");
+        List<SinkRecord> moved = madeAt(System.currentTimeMillis(), 60, 63);
+
+        for (int start = 0; start < 2; start++) {
+            try (SinkTaskHarness task = setup.start()) {
+                assertThat(task.awaitFailureAt(moved)).hasMessageContainingAll("up to offset 604", PAGE);
+                assertThat(task.count(Outcome.APPLIED)).isZero();
+            }
+        }
+
+        new DedupeJdbcSinkConnector().alterOffsets(setup.config(), Map.of(SinkRecords.PARTITION, 60L));
+        write(setup.set("dedupe.consumer", "second"), moved, 3, 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ids", "versions"})
     void warnsOfNewEventsIfTheTableHasNoMark(String use) {
         write(offsetsAs(use), madeAt(EARLIER, 0, 5), 5, 0);
         db.run("DELETE FROM processed_offsets WHERE topic IN ('orders (read until)', 'orders (newest)')");
