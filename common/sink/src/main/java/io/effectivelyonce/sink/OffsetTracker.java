@@ -110,7 +110,7 @@ final class OffsetTracker<E> {
     /** Records the delivery of a record that has no outcome to wait for. */
     void skip(PartitionAssignment assignment, SinkRecord record) {
         states.get(assignment.partition()).skip(record.originalKafkaOffset());
-        assignment.delivered = assignment.delivered.after(record);
+        assignment.noteDelivered(record);
     }
 
     /** Tells each assignment up to which position its records have their outcome. */

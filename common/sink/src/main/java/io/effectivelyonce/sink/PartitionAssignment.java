@@ -2,6 +2,7 @@ package io.effectivelyonce.sink;
 
 import java.util.OptionalLong;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
  * One assignment of a partition to this task. It ends when the partition is revoked, rewound or delivered again from an
@@ -14,6 +15,7 @@ public final class PartitionAssignment {
     private final OptionalLong rewoundTo;
     private volatile boolean active = true;
     private volatile boolean heldUp;
+    private volatile ReadPosition first = ReadPosition.NONE;
     private volatile ReadPosition completed = ReadPosition.NONE;
 
     /** The position after the last delivered record. Only the task thread uses this field. */
@@ -55,6 +57,19 @@ public final class PartitionAssignment {
 
     void setHeldUp(boolean heldUp) {
         this.heldUp = heldUp;
+    }
+
+    /** Returns the position after the first delivered record, even if that record was filtered. */
+    public ReadPosition first() {
+        return first;
+    }
+
+    void noteDelivered(SinkRecord record) {
+        boolean isFirst = delivered.offset() < 0;
+        delivered = delivered.after(record);
+        if (isFirst) {
+            first = delivered;
+        }
     }
 
     /** Returns a position up to which all records have their outcome. */

@@ -170,17 +170,11 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
     private void doubt(PartitionOffsetState<E> partition, StoredMark stored, long reached, String reason) {
         TopicPartition name = partition.assignment().partition();
         long until = Math.min(reached, partition.watermark());
-        if (logChanges.mayScan(name)) {
-            logChanges
-                    .doubt(name, stored, until, partition.hasReadAll(), reason)
-                    .ifPresent(scan -> {
-                        lostCommits.rewinding(
-                                name,
-                                until,
-                                Math.min(scan.from(), stored.offset().next()));
-                        rewind(partition, scan.from());
-                    });
-        }
+        logChanges.doubt(name, stored, until, partition.hasReadAll(), reason).ifPresent(scan -> {
+            lostCommits.rewinding(
+                    name, until, Math.min(scan.from(), stored.offset().next()));
+            rewind(partition, scan.from());
+        });
     }
 
     private void rewind(PartitionOffsetState<E> partition, long offset) {

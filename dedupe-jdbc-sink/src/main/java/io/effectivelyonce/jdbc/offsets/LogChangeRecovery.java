@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc.offsets;
 
 import io.effectivelyonce.sink.PartitionAssignment;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -27,13 +28,18 @@ final class LogChangeRecovery {
      */
     private static final int MAX_SCANS = 3;
 
+    /** The count of scans begins anew after this long without a doubt. A cause that lasts never allows that. */
+    private static final Duration FORGET_AFTER = Duration.ofDays(1);
+
     /** More than one offset is read, because the last ones may be markers of transactions. */
     private static final int LAST_OFFSETS = 5;
 
     private final MarkPolicy policy;
     private final InstantSource clock;
     private final Map<TopicPartition, Scan> scans = new HashMap<>();
-    private final Map<TopicPartition, Integer> doubts = new HashMap<>();
+    private final Map<TopicPartition, Doubts> doubts = new HashMap<>();
+
+    private record Doubts(int count, Instant last) {}
 
     LogChangeRecovery(MarkPolicy policy, InstantSource clock) {
         this.policy = policy;
@@ -83,7 +89,12 @@ final class LogChangeRecovery {
     }
 
     boolean mayScan(TopicPartition partition) {
-        return policy.readsAgain() && doubts.getOrDefault(partition, 0) <= MAX_SCANS;
+        return policy.readsAgain() && recentDoubts(partition) <= MAX_SCANS;
+    }
+
+    private int recentDoubts(TopicPartition partition) {
+        Doubts known = doubts.get(partition);
+        return known == null || known.last().plus(FORGET_AFTER).isBefore(clock.instant()) ? 0 : known.count();
     }
 
     /**
@@ -93,13 +104,17 @@ final class LogChangeRecovery {
      * @param hasReadAll whether the database already has the outcomes of all records below that offset
      */
     Optional<Scan> doubt(TopicPartition partition, StoredMark stored, long until, boolean hasReadAll, String reason) {
-        doubts.merge(partition, 1, Integer::sum);
+        boolean ignored = !mayScan(partition);
+        doubts.put(partition, new Doubts(recentDoubts(partition) + (ignored ? 0 : 1), clock.instant()));
+        if (ignored) {
+            return Optional.empty();
+        }
         Instant resumeAt = Instant.ofEpochMilli(resumeAt(stored));
         boolean fromBeginning = policy.seeksBeginning() && !hasReadAll;
         String action;
         if (!mayScan(partition)) {
             action = "That has happened " + MAX_SCANS
-                    + " times before, so this task ignores it from now on, and may miss"
+                    + " times before, so this task ignores it until it has not happened for a day, and may miss"
                     + " lost commits. Check that no connector on another cluster has the same dedupe.consumer";
         } else if (fromBeginning) {
             action = "Reading the partition from its beginning, and writing its records again from the time " + resumeAt

@@ -122,7 +122,8 @@ final class PartitionOffsetState<E> {
         long last = mark.to();
         ReadPosition known = progress.read();
         if (known.offset() > last) {
-            known = ReadPosition.NONE;
+            // Filtered records are never pending, so only the first one may be known of those that the mark covers.
+            known = assignment.first();
             for (PendingRecord<E> record : pending) {
                 if (record.offset() > last) {
                     known = record.readBefore().offset() > last ? known : record.readBefore();

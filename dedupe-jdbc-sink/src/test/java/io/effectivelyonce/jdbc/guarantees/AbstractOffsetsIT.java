@@ -140,6 +140,21 @@ abstract class AbstractOffsetsIT extends SuitePart {
     }
 
     @Test
+    void noticesAMoveByFilteredRecords() {
+        runFrom(0, new FakeCluster().append(timedPayment(0, 0), timedPayment(5, 1)));
+        FakeCluster mirror = new FakeCluster();
+        IntStream.range(0, 4).forEach(n -> mirror.append(timedPayment(n, n)));
+        for (int n = 4; n < 8; n++) {
+            mirror.append(
+                    SinkRecords.timestamped(1_700_000_000_000L + n, SinkRecords.event(n, id(n), "Viewed", Map.of())));
+        }
+
+        assertThat(runFrom(4, mirror)).containsOnlyOnce("may belong to another Kafka cluster");
+
+        eachAppliedOnce(4);
+    }
+
+    @Test
     void clearsTheMarkOnlyAtASkip() {
         runFrom(0, new FakeCluster().append(timedPayment(0, 0), timedPayment(1, 1)));
         assertThat(logOfSettingOffset(1)).doesNotContain("set forward");

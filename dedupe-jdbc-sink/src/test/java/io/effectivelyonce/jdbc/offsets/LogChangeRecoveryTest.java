@@ -1,0 +1,30 @@
+package io.effectivelyonce.jdbc.offsets;
+
+import static io.effectivelyonce.sink.testing.SinkRecords.PARTITION;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class LogChangeRecoveryTest {
+    private Instant now = Instant.EPOCH;
+    private final LogChangeRecovery recovery =
+            new LogChangeRecovery(new MarkPolicy(MarkPolicy.Response.READ_AGAIN, true, Optional.empty()), () -> now);
+
+    @Test
+    void scansAgainOnlyAfterADayWithoutDoubt() {
+        assertThat(Stream.of(0, 1, 1).map(this::scansAfterHours)).containsOnly(true);
+        assertThat(Stream.of(1, 23, 23, 23).map(this::scansAfterHours)).containsOnly(false);
+        assertThat(scansAfterHours(25)).isTrue();
+    }
+
+    private boolean scansAfterHours(int hours) {
+        now = now.plus(Duration.ofHours(hours));
+        return recovery.doubt(PARTITION, StoredMark.in(Map.of(), PARTITION), 10, false, "a record is newer")
+                .isPresent();
+    }
+}
