@@ -31,7 +31,8 @@ class LostRecordDetectorTest {
         assertThat(context.commitRequested()).isTrue();
         commit(2);
 
-        assertThat(LogCapture.during(() -> deliver(5, 7, 5))).contains("partition 0: Kafka removed offsets 2 to 4");
+        assertThat(LogCapture.during(() -> deliver(5, 7, 5)))
+                .contains("partition 0: Kafka removed offsets 2 to 4", "another Kafka cluster");
         assertThat(lost.gaps(PARTITION)).containsExactly(new TaskNote.Gap(2, 5));
         assertThat(count()).isEqualTo(3);
     }
