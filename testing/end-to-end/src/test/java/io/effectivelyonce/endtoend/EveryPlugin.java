@@ -34,6 +34,8 @@ final class EveryPlugin implements AutoCloseable {
     /** The idempotency key of each request. */
     private final List<String> requests = new CopyOnWriteArrayList<>();
 
+    private boolean hasSinkRole;
+
     /** @param name of the topic, the database and the index */
     EveryPlugin(Pipeline pipeline, String name) throws IOException, SQLException {
         this.pipeline = pipeline;
@@ -72,7 +74,7 @@ final class EveryPlugin implements AutoCloseable {
     }
 
     List<Deployment> sinks() {
-        Map<String, String> rows = connection("connection.");
+        Map<String, String> rows = sinkConnection("connection.");
         rows.put("connector.class", LineSink.CLASS);
         rows.put("statements", "invoice");
         rows.put("statements.invoice.sql", "insert into invoices values (:number)");
@@ -84,7 +86,7 @@ final class EveryPlugin implements AutoCloseable {
         documents.put("document.id.from", "key");
         documents.put("version.from", "offset");
 
-        Map<String, String> mails = connection("delivery.connection.");
+        Map<String, String> mails = sinkConnection("delivery.connection.");
         mails.put("connector.class", "io.effectivelyonce.http.IdempotentHttpSinkConnector");
         mails.put("http.api.url", "http://127.0.0.1:" + receiver.getAddress().getPort());
         mails.put("idempotency.key.header", "Idempotency-Key");
@@ -102,11 +104,54 @@ final class EveryPlugin implements AutoCloseable {
         return new Deployment(plugin, name + "-" + plugin, config);
     }
 
+    private Map<String, String> sinkConnection(String prefix) {
+        Map<String, String> config = connection(prefix);
+        if (hasSinkRole) {
+            config.putAll(Map.of(prefix + "user", name, prefix + "password", name));
+        }
+        return config;
+    }
+
     private Map<String, String> connection(String prefix) {
         return new HashMap<>(Map.of(
                 prefix + "url", database.jdbcUrl(),
                 prefix + "user", pipeline.stack().postgres().user(),
                 prefix + "password", pipeline.stack().postgres().password()));
+    }
+
+    /** Gives the sinks a role of their own, which may create tables until {@link #forbidAlteringTables} is called. */
+    void createSinkRole() throws SQLException {
+        database.run("""
+                create role "%1$s" login password '%1$s';
+                revoke create on schema public from public;
+                grant create on schema public to "%1$s";
+                grant select, insert on invoices to "%1$s";""".formatted(name));
+        hasSinkRole = true;
+    }
+
+    /** Waits until the sinks have created their tables, and then leaves their role only the privileges on rows. */
+    void forbidAlteringTables() throws SQLException {
+        announce();
+        await().atMost(LIMIT).until(() -> !invoices().isEmpty() && !requests.isEmpty());
+        // The statements are repeated if they lose a deadlock with a sink.
+        await().atMost(LIMIT).ignoreExceptions().untilAsserted(() -> database.run("""
+                do $$ begin
+                    reassign owned by "%1$s" to current_user;
+                    revoke create on schema public from "%1$s";
+                    grant select, insert, update, delete on all tables in schema public to "%1$s";
+                end $$""".formatted(name)));
+    }
+
+    /** Waits until the offsets table and the index have the marks by which the sinks recognise another log. */
+    void awaitMarks() {
+        await().atMost(LIMIT).ignoreExceptions().untilAsserted(() -> {
+            assertThat(database.rows("select topic from processed_offsets where next_offset > 0"))
+                    .contains(name + " (read until)", name + " (newest)");
+            assertThat(pipeline.search()
+                            .request("GET", "/" + name)
+                            .at("/" + name + "/mappings/_meta/effectively-once/read"))
+                    .isNotEmpty();
+        });
     }
 
     /** Writes the next event into the outbox. Only one thread may call this. */

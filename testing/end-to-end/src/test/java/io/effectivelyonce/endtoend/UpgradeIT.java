@@ -8,6 +8,7 @@ import io.effectivelyonce.endtoend.EveryPlugin.Deployment;
 import io.effectivelyonce.endtoend.environment.Pipeline;
 import io.effectivelyonce.localstack.connect.ConnectRest;
 import java.io.IOException;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -93,6 +94,7 @@ class UpgradeIT {
         try (EveryPlugin plugins = new EveryPlugin(pipeline, "rollback")) {
             newer.worker().start();
             deploy(plugins, Release.LAST);
+            plugins.awaitMarks();
             handOver(plugins, newer, today, older, Release.LAST.version());
             replay(plugins);
         }
@@ -104,11 +106,23 @@ class UpgradeIT {
             older.worker().start();
             deploy(plugins, release);
             handOver(plugins, older, release.version(), newer, today);
+            plugins.awaitMarks();
             replay(plugins);
         }
     }
 
-    private void deploy(EveryPlugin plugins, Release release) {
+    /** Between the last release and today's version, the sinks' role may neither create nor alter a table. */
+    private void deploy(EveryPlugin plugins, Release release) throws SQLException {
+        if (release == Release.LAST) {
+            plugins.createSinkRole();
+            createConnectors(plugins, release);
+            plugins.forbidAlteringTables();
+        } else {
+            createConnectors(plugins, release);
+        }
+    }
+
+    private void createConnectors(EveryPlugin plugins, Release release) {
         Stream.concat(Stream.of(plugins.source()), plugins.sinks().stream()).forEach(connector -> {
             boolean released = release.has(connector.plugin());
             (released ? rest() : pipeline.rest()).put(connector.name(), connector.config());
