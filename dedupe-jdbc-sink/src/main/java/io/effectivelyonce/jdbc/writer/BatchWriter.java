@@ -3,7 +3,6 @@ package io.effectivelyonce.jdbc.writer;
 import io.effectivelyonce.core.Outage;
 import io.effectivelyonce.core.metrics.WaitCause;
 import io.effectivelyonce.database.DatabaseException;
-import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.jdbc.config.DatabaseHints;
 import io.effectivelyonce.jdbc.dialect.WriteSession;
 import io.effectivelyonce.jdbc.offsets.JdbcOffsetStore;
@@ -203,9 +202,8 @@ final class BatchWriter {
             putBack(part.subList(size, part.size()));
             NextRecords known =
                     size == 1 && records.get(0) == suspect ? NextRecords.WRITTEN_BEFORE : NextRecords.NOT_TRIED;
-            // Tables are created and altered on a second connection, whose login has already worked for this session.
-            boolean worked = hasWritten
-                    || (result instanceof Refusal refusal && refusal.error().reason() == FailureCause.LOGIN_REFUSED);
+            // Tables are created and altered on a second connection, and the password may have been rotated by then.
+            boolean worked = hasWritten || sessions.usedStaleCredentials();
             recover(records, (Failure) result, new History(size, worked, pauses, List.copyOf(repeats), true, known));
         }
     }
