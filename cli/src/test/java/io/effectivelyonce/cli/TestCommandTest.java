@@ -154,7 +154,7 @@ class TestCommandTest {
     @Test
     void aFileFromWindowsIsReadAndOneInAnotherEncodingIsRefused() throws IOException {
         test("\uFEFF" + PAID.replace("\n", "\r\n")).exits(0);
-        test(PAID.replace("order", "\uFFFD")).exits(0);
+        test(PAID.replace("amount", "\uFFFD")).exits(0);
 
         test(PAID.replace("order", "köln").getBytes(ISO_8859_1)).exits(2).prints("line 1", "not UTF-8");
         test("\n").exits(2).prints("has no records");
