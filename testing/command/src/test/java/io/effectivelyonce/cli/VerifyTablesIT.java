@@ -125,7 +125,7 @@ class VerifyTablesIT {
                 login);
 
         verify().exits(1)
-                .prints("row-level security", "public.orders (all of it)")
+                .prints("row-level security", "public.orders: all of it")
                 .hides("delete", "equals");
     }
 
