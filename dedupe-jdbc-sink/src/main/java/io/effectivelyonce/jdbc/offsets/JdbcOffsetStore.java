@@ -286,7 +286,7 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
 
     /** Returns whether the offsets table still contains all committed offsets. If it doesn't, the transaction must not be committed. */
     synchronized boolean verify(OffsetUpdates updates) {
-        if (updates.generation() != generation) {
+        if (!updates.isCurrent()) {
             return false;
         }
         boolean intact = true;
@@ -328,6 +328,10 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
                     "a record below that offset is newer than those that the sink has read there");
         }
         return !partition.isRewinding();
+    }
+
+    synchronized int generation() {
+        return generation;
     }
 
     /** Notes that the rows of these partitions no longer have the offsets of another log. */

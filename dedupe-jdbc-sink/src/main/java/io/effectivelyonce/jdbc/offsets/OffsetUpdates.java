@@ -105,6 +105,11 @@ public final class OffsetUpdates {
         }
     }
 
+    /** Returns false if another transaction has lowered rows since this one was planned. */
+    public boolean isCurrent() {
+        return generation == store.generation();
+    }
+
     public void lowered() {
         store.lowered(toLower.keySet());
     }
@@ -200,10 +205,6 @@ public final class OffsetUpdates {
             }
         }
         return begins;
-    }
-
-    int generation() {
-        return generation;
     }
 
     List<PartitionAssignment> assignments() {

@@ -132,6 +132,7 @@ final class CommitLoopWriter {
         known.forEach(result -> message.results().put(result.entry(), result));
         if (unconfirmed.isEmpty()) {
             addEvents(session, message);
+            newEvents.checkDropped(message.results().values(), offsets);
             offsets.mayStopEarly();
             TransactionWriter.requireVisibleLoss(message.results().values(), Optional.of(offsets));
         } else {

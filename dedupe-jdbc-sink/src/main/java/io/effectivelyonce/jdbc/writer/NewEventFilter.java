@@ -23,6 +23,7 @@ import java.sql.SQLException;
 import java.time.InstantSource;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -108,8 +109,16 @@ final class NewEventFilter {
         } catch (SQLException e) {
             throw SqlStateClassifier.beforeAnyRecord(kind, "lowering the stored offsets", e);
         }
-        session.commit();
-        offsets.lowered();
+        // If another writer has lowered the rows first, they may since have been raised to the same numbers again.
+        if (offsets.isCurrent()) {
+            session.commit();
+            offsets.lowered();
+        }
+    }
+
+    /** Throws the error that stops the task if one of these results would drop an event of another log. */
+    void checkDropped(Collection<WriteResult<JdbcEvent>> results, OffsetUpdates offsets) {
+        recreatedTopics.beforeCommit(results, offsets);
     }
 
     /** Stores and reads the offsets at which this consumer began to read each partition. Returns whether any of those offsets was read. */

@@ -14,6 +14,7 @@ import io.effectivelyonce.sink.WriteResult;
 import io.effectivelyonce.sink.replay.OffsetMark;
 import io.effectivelyonce.sink.replay.ReusedOffsetDetector;
 import java.time.InstantSource;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -44,14 +45,14 @@ final class RecreatedTopicCheck {
     }
 
     /**
-     * Stops the task if one of the records is from another log. That includes a record that could be applied, because
-     * the stored offset of the old log hides commits that the database has lost.
+     * Stops the task at a record of another log even if it could be applied, because the stored offset of the old log
+     * hides commits that the database has lost.
      */
     void beforeWriting(List<PendingRecord<JdbcEvent>> records, OffsetUpdates offsets, PartitionStarts starts) {
         if (needed) {
             for (PendingRecord<JdbcEvent> record : records) {
                 stopAtEvidence(record, starts.marksAt(record));
-                stopAtEvidence(record, offsets.marksOf(record));
+                reused.checkBeforeApplying(record.record(), offsets.marksOf(record));
                 if (offsetsAreVersions && checkedTopics.add(record.record().originalTopic())) {
                     warnOfOtherTopics(record, starts);
                 }
@@ -77,6 +78,15 @@ final class RecreatedTopicCheck {
 
     private static String lastPart(String topic) {
         return topic.substring(topic.lastIndexOf('.') + 1);
+    }
+
+    /** Stops the task before it drops a record of another log as a duplicate or as stale. */
+    void beforeCommit(Collection<WriteResult<JdbcEvent>> results, OffsetUpdates offsets) {
+        if (needed) {
+            results.stream()
+                    .filter(RecreatedTopicCheck::isDropped)
+                    .forEach(result -> stopAtEvidence(result.entry(), offsets.marksOf(result.entry())));
+        }
     }
 
     private void stopAtEvidence(PendingRecord<JdbcEvent> record, List<OffsetMark> marks) {

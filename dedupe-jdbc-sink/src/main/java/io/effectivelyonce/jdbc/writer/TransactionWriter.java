@@ -63,6 +63,7 @@ final class TransactionWriter {
         boolean committed = false;
         try {
             Committed applied = apply(session, records, offsets);
+            offsets.ifPresent(stored -> newEvents.checkDropped(applied.results(), stored));
             requireVisibleLoss(applied.results(), offsets);
             committing = true;
             commit(session, records, applied);

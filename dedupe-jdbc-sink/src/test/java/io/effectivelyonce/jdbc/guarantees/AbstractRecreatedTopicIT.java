@@ -11,6 +11,7 @@ import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -124,6 +125,25 @@ abstract class AbstractRecreatedTopicIT extends SuitePart {
 
         new DedupeJdbcSinkConnector().alterOffsets(setup.config(), Map.of(SinkRecords.PARTITION, 60L));
         write(setup.set("dedupe.consumer", "second"), moved, 3, 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ids", "versions"})
+    void replaysUnseenRecordOfFastClock(String use) {
+        long beforePassing = System.currentTimeMillis() - Duration.ofHours(1).toMillis();
+        write(
+                offsetsAs(use),
+                madeAt(EARLIER, 0, 3).stream()
+                        .filter(record -> record.kafkaOffset() != 1)
+                        .toList(),
+                2,
+                0);
+        db.run(
+                "UPDATE processed_offsets SET updated_at = updated_at - interval '1' hour WHERE topic NOT LIKE '%first%'");
+        db.run("DELETE FROM orders");
+
+        assertThat(LogCapture.during(() -> write(offsetsAs(use), madeAt(beforePassing + 59_000, 1, 2), 1, 0)))
+                .contains("WARN", "offset 1", "clock was ahead", PAGE);
     }
 
     @ParameterizedTest

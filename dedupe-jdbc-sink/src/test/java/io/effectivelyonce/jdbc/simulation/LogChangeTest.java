@@ -26,12 +26,10 @@ class LogChangeTest {
     @EnumSource(names = {"PRODUCER_IDS", "PRODUCER_VERSIONS"})
     void recoversFromFailoverOfKafkaAndDatabase(Protection protection) {
         LogHistory.check(protection, log -> {
-            log.produce(10);
-            log.drain();
+            log.consume(10);
             Map<Object, Object> backup = log.backUp();
             log.produce(log.random.nextInt(3), HOUR.negated());
-            log.produce(10);
-            log.drain();
+            log.consume(10);
             log.restore(backup);
             log.mirror(List.of(0, 0, 30, 55, 200).get(log.random.nextInt(5)), log.random.nextInt(4) > 0);
             if (log.cluster.committed(PARTITION) < FIRST && log.random.nextBoolean()) {
@@ -49,8 +47,7 @@ class LogChangeTest {
     @EnumSource(names = {"PRODUCER_IDS", "PRODUCER_VERSIONS"})
     void recoversFromRestoreAfterMove(Protection protection) {
         LogHistory.check(protection, log -> {
-            log.produce(10);
-            log.drain();
+            log.consume(10);
             Map<Object, Object> backup = log.backUp();
             log.mirror(log.random.nextInt(4) == 0 ? 200 : 0, log.random.nextBoolean());
             log.produce(log.random.nextInt(2));
@@ -79,12 +76,10 @@ class LogChangeTest {
     @EnumSource(names = {"PRODUCER_IDS", "PRODUCER_VERSIONS"})
     void recoversWithTableThatHasNoMark(Protection protection) {
         LogHistory.check(protection, log -> {
-            log.produce(10);
-            log.drain();
+            log.consume(10);
             log.removeMark();
             Map<Object, Object> backup = log.backUp();
-            log.produce(10);
-            log.drain();
+            log.consume(10);
             log.restore(backup);
             log.mirror(0, true);
             log.produce(log.random.nextInt(2));
@@ -101,8 +96,7 @@ class LogChangeTest {
             log.alterOffset(FIRST + 1);
             log.drain();
             log.mirror(0, true);
-            log.produce(3);
-            log.drain();
+            log.consume(3);
             log.drain();
             assertThat(log.rewinds()).isEqualTo(1);
             assertThat(log.isApplied(FIRST)).isFalse();
@@ -151,12 +145,10 @@ class LogChangeTest {
     @EnumSource
     void replaysSkippedRecord(Protection protection) {
         LogHistory.check(protection, log -> {
-            log.produce(3);
-            log.drain();
+            log.consume(3);
             log.produce(1, HOUR);
             log.alterOffset(FIRST + 4);
-            log.produce(4);
-            log.drain();
+            log.consume(4);
             replay(log);
         });
     }
@@ -176,15 +168,40 @@ class LogChangeTest {
         });
     }
 
+    /** The record's timestamp is later than the sink's last transaction, just like that of a new event on a mirror. */
+    @ParameterizedTest
+    @EnumSource
+    void replaysUnseenRecordOfFastClock(Protection protection) {
+        LogHistory.check(protection, log -> {
+            log.produce(3);
+            log.produce(1, Duration.ofSeconds(log.random.nextInt(5, 60)));
+            log.produce(2);
+            SinkRecord dropped = log.cluster.log(PARTITION).set(FIRST + 3, null);
+            log.drain();
+            log.cluster.log(PARTITION).set(FIRST + 3, dropped);
+            replay(log);
+        });
+    }
+
+    @Test
+    void stopsBeforeDroppingEventsJustAfterMove() {
+        LogHistory.check(Protection.OFFSET_VERSIONS, log -> {
+            log.consume(10);
+            log.mirror(0, true);
+            log.produce(5, Duration.ofSeconds(-40)); // The sink has been idle for 70 seconds.
+            log.drain();
+            assertThat(log.failures).isNotEmpty();
+            assertThat(log.cluster.committed(PARTITION)).isEqualTo(10);
+        });
+    }
+
     @ParameterizedTest
     @EnumSource
     void recoversLostCommitsOfCompactedTopic(Protection protection) {
         LogHistory.check(protection, log -> {
-            log.produce(6);
-            log.drain();
+            log.consume(6);
             Map<Object, Object> backup = log.backUp();
-            log.produce(6);
-            log.drain();
+            log.consume(6);
             log.cluster = new FakeCluster()
                     .append(log.sent.stream()
                             .filter(record -> record.kafkaOffset() > FIRST + 5 || log.random.nextBoolean())
@@ -201,8 +218,7 @@ class LogChangeTest {
     @EnumSource(names = {"PRODUCER_IDS", "PRODUCER_VERSIONS"})
     void acceptsOldRecordsThatAreSentAgain(Protection protection) {
         LogHistory.check(protection, log -> {
-            log.produce(6);
-            log.drain();
+            log.consume(6);
             log.append(log.sent.get(1));
             log.drain();
             replay(log);
@@ -214,11 +230,9 @@ class LogChangeTest {
     @EnumSource
     void replaysWhatAnEarlierVersionHasWritten(Protection protection) {
         LogHistory.check(protection, log -> {
-            log.produce(6);
-            log.drain();
+            log.consume(6);
             Map<Object, Object> backup = log.backUp();
-            log.produce(6);
-            log.drain();
+            log.consume(6);
             // An earlier version raises the offset, and leaves the mark as it was.
             Map<Object, Object> afterRollback = log.backUp();
             afterRollback.replaceAll((key, row) -> LogHistory.isMark(key) ? backup.get(key) : row);
@@ -233,8 +247,7 @@ class LogChangeTest {
         LogHistory.check(Protection.PRODUCER_IDS, log -> {
             log.produce(1);
             log.alterOffset(FIRST + 1);
-            log.produce(19);
-            log.drain();
+            log.consume(19);
             // After a crash the group's offset is behind, and Kafka doesn't deliver the records that follow it.
             log.cluster = new FakeCluster().append(log.sent.subList(0, 10));
             log.cluster.commit(PARTITION, FIRST + 10);
@@ -248,11 +261,9 @@ class LogChangeTest {
     @Test
     void recoversIfTheMirrorEndsOneOffsetAboveTheStoredOne() {
         LogHistory.check(Protection.PRODUCER_IDS, log -> {
-            log.produce(10);
-            log.drain();
+            log.consume(10);
             Map<Object, Object> backup = log.backUp();
-            log.produce(10);
-            log.drain();
+            log.consume(10);
             log.restore(backup);
             log.mirror(FIRST - 9, true);
             log.drain();

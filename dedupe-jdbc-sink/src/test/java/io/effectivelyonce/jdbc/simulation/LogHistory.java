@@ -197,6 +197,12 @@ final class LogHistory implements SimulatedSink {
         stop();
     }
 
+    /** Sends events, and runs the connector until it has read them. */
+    void consume(int count) {
+        produce(count);
+        drain();
+    }
+
     long rewinds() {
         return seen.getOrDefault("rewinds", 0L);
     }

@@ -37,6 +37,9 @@ public final class ReusedOffsetDetector {
     private static final String CONSEQUENCE =
             "The topic was probably recreated or is on another cluster, so new events would be mistaken for old ones";
 
+    /** How far the clock of a record that the sink has never seen may have been ahead, without stopping its replay. */
+    private static final long UNSEEN_CLOCK_SKEW_MILLIS = 60_000;
+
     private final InstantSource clock;
     private final long startedAt;
     private final LongAdder count = new LongAdder();
@@ -51,6 +54,30 @@ public final class ReusedOffsetDetector {
     /** Returns the evidence that the record is from another log, if one of the marks has any. */
     public Optional<String> evidence(SinkRecord record, List<OffsetMark> marks) {
         return find(Verdict.ANOTHER_LOG, record, marks);
+    }
+
+    /**
+     * Checks a record that the sink may be about to apply. A replay applies the records that the sink has never seen,
+     * and their producer's clock may have been ahead. So a record that is only a little too new causes a warning.
+     *
+     * @throws RecordException if the record is from another log, even with that allowance
+     */
+    public void checkBeforeApplying(SinkRecord record, List<OffsetMark> marks) {
+        for (OffsetMark mark : marks) {
+            Optional<String> evidence = evidence(record, List.of(mark));
+            if (evidence.isPresent() && record.timestamp() - mark.passedAt() > UNSEEN_CLOCK_SKEW_MILLIS) {
+                throw error(evidence.get());
+            }
+            if (evidence.isPresent() && warning.isDue("before applying")) {
+                LOG.warn(
+                        "{}: {}. If you are replaying a record that was skipped or filtered, its producer's clock was"
+                                + " ahead, and there is nothing to repair. Otherwise the topic was recreated or is on"
+                                + " another cluster. {}.",
+                        Coordinates.of(record),
+                        evidence.get(),
+                        REMEDY);
+            }
+        }
     }
 
     /** Warns about a duplicate or stale record if one of the marks makes it doubtful. Returns whether one does. */
