@@ -147,7 +147,7 @@ public abstract class OffsetsTable extends OwnTable {
         LOG.warn(
                 "{}: the stored offset is set forward from {} to {}, so the sink skips the records in between. If the new"
                         + " offset was translated for another Kafka cluster, the sink won't notice commits that the database"
-                        + " has lost. In that case run effectively-once verify, and replay the missing events.",
+                        + " has lost. In that case follow \"Translated offsets\" in docs/runbook/another-cluster.md.",
                 partition,
                 before.offset(),
                 offset);

@@ -1,5 +1,7 @@
 package io.effectivelyonce.endtoend;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -44,6 +46,37 @@ abstract class AbstractUnguidedMoveIT {
         move.redeploy(payments.bookings);
         sendAndAssertBookedOnce(5);
         restoreBackups();
+    }
+
+    /** The sink's claims begin above all offsets of the mirror, and its offset is set as for a skip. */
+    @Test
+    void repairsOffsetThatWasSetForward() throws Exception {
+        payments = new Payments(clusters, "late");
+        move = clusters.move("", payments.bookings, payments.topic);
+        payments.abort(move.from(), 200);
+        move.expire(payments.topic, 200);
+        payments.send(move.from(), 10);
+        payments.startBookings("header.id");
+        payments.assertBookedOnce();
+        Path standby = clusters.postgres().dump(payments.database);
+        payments.send(move.from(), 10);
+        move.oldTopic(payments.topic).awaitReadBy(payments.bookings);
+        move.startMirror();
+        move.saveConfigs();
+        move.awaitMirror();
+        move.oldConnect().stop(payments.bookings);
+        clusters.postgres().restore(payments.database, standby);
+        move.follow("An unplanned failover", 0);
+        payments.abort(move.to(), 300);
+        move.paste("begin_at " + payments.bookings + " end");
+        assertThat(payments.database.rows("select topic from processed_offsets where next_offset between 200 and 999"))
+                .containsExactlyInAnyOrder("late", "late (claims begin)");
+
+        payments.database.run(ClusterMove.block("Prepare the new cluster", "sql", 0));
+        move.follow("Translated offsets", 0);
+        move.startConnectors();
+
+        sendAndAssertBookedOnce(5);
     }
 
     private void mirror(String topic, int offsetsBeforeMirror) throws Exception {
