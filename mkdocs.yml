@@ -45,6 +45,7 @@ nav:
   - README.md
   - Get started:
       - getting-started/quickstart.md
+      - getting-started/container.md
       - getting-started/install.md
       - getting-started/concepts.md
       - getting-started/guarantees.md
