@@ -43,6 +43,7 @@ public final class ReplayPlan {
                 .cell("verdict", effect.verdict)
                 .cell("first", examples.get(effect).position())
                 .below("would", effect.text)
+                .field("would", effect.jsonText)
                 .below("why", effect.why(examples.get(effect)));
     }
 
