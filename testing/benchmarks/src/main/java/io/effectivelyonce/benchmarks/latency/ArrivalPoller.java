@@ -64,8 +64,10 @@ interface ArrivalPoller {
                             "read_committed"),
                     new StringDeserializer(),
                     new StringDeserializer())) {
-                consumer.assign(List.of(new TopicPartition(Pipeline.TOPIC, 0)));
-                consumer.seekToBeginning(consumer.assignment());
+                TopicPartition partition = new TopicPartition(Pipeline.TOPIC, 0);
+                consumer.assign(List.of(partition));
+                // Reading the earlier runs again would count as delay. Each of their events has taken an offset.
+                consumer.seek(partition, run.first());
                 while (!stopped.getAsBoolean()) {
                     for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofMillis(100))) {
                         run.consumed().note(Integer.parseInt(record.key()) - run.first());
@@ -82,7 +84,8 @@ interface ArrivalPoller {
             try (Connection connection = pipeline.business();
                     PreparedStatement query = connection.prepareStatement(
                             "select place, n from arrived where place > ? order by place")) {
-                long place = 0;
+                // Each event of the earlier runs has taken a place.
+                long place = run.first();
                 while (!stopped.getAsBoolean()) {
                     query.setLong(1, place);
                     try (ResultSet rows = query.executeQuery()) {

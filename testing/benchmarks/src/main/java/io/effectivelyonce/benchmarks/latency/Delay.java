@@ -8,7 +8,12 @@ record Delay(double median, double ninetyNine, int events) {
 
     /** The delay of the events that arrived at both points. */
     static Delay between(ArrivalTimes there, ArrivalTimes here) {
-        double[] sorted = IntStream.range(0, here.events())
+        return between(there, here, 0, here.events());
+    }
+
+    /** The same for the events from {@code first} up to, but not including, {@code end}. */
+    static Delay between(ArrivalTimes there, ArrivalTimes here, int first, int end) {
+        double[] sorted = IntStream.range(first, end)
                 .filter(event -> there.has(event) && here.has(event))
                 .mapToDouble(event -> here.millisAfter(there, event))
                 .sorted()

@@ -22,6 +22,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 public final class LatencyBench {
     private static final int USUAL = 200;
+    private static final int HIGHEST = 1_000;
     private static final int DOCUMENTS_PER_SECOND = 20;
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -33,9 +34,13 @@ public final class LatencyBench {
         this.pipeline = pipeline;
     }
 
-    /** The duration of each rate, and of the warm-up at the usual rate before. */
+    /**
+     * The duration of the warm-up, and of each rate. The warm-up has the highest rate, because a JVM optimises a method
+     * only after 5,000 to 15,000 calls. After fewer events, the compilers of all servers would take the processors just
+     * while the highest rate is measured.
+     */
     record Length(String name, int warmUpSeconds, int seconds) {
-        static final Length FULL = new Length("full", 20, 15);
+        static final Length FULL = new Length("full", 32, 10);
         static final Length QUICK = new Length("quick", 10, 10);
     }
 
@@ -57,10 +62,10 @@ public final class LatencyBench {
         report.put("at", Instant.now().toString());
         report.put("processors", Runtime.getRuntime().availableProcessors());
         System.out.println("warm-up");
-        flow(USUAL, length.warmUpSeconds());
+        flow(HIGHEST, length.warmUpSeconds());
         ObjectNode rates = report.putObject("eventsPerSecond");
         System.out.printf("%n%-10s %-34s %10s %10s%n", "events/s", "milliseconds", "p50", "p99");
-        for (int rate : new int[] {20, USUAL, 1_000}) {
+        for (int rate : new int[] {20, USUAL, HIGHEST}) {
             tell(rate, flow(rate, length.seconds()), rates.putObject(Integer.toString(rate)));
         }
         JsonNode usual = rates.path(Integer.toString(USUAL));
@@ -122,6 +127,18 @@ public final class LatencyBench {
 
     private static void tell(int rate, ArrivalPoller.Run run, ObjectNode json) {
         tell(rate, "commit to a bare consumer", Delay.between(run.commits(), run.consumed()), json.putObject("kafka"));
+        // If the halves differ much, the servers weren't warm, or couldn't keep up with the rate.
+        int events = run.commits().events();
+        tell(
+                rate,
+                "  in the first half",
+                Delay.between(run.commits(), run.consumed(), 0, events / 2),
+                json.putObject("kafka_first_half"));
+        tell(
+                rate,
+                "  in the second half",
+                Delay.between(run.commits(), run.consumed(), events / 2, events),
+                json.putObject("kafka_second_half"));
         tell(rate, "commit to row", Delay.between(run.commits(), run.rows()), json.putObject("row"));
         tell(rate, "bare consumer to row", Delay.between(run.consumed(), run.rows()), json.putObject("row_added"));
         tell(rate, "commit to document", Delay.between(run.commits(), run.documents()), json.putObject("document"));
