@@ -12,12 +12,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The parts of pages that hold measured figures. Each stands between {@code <!-- figures: NAME -->} and {@code <!-- end -->}, in its page
- * and in a template. There {@code {jdbc/ratios/vs_peer_tuned}} stands for that value of the report {@code jdbc}.
+ * The parts of pages that hold measured figures. Each stands between {@code <!-- figures: NAME -->} and
+ * {@code <!-- end -->}, in its page and in a template. There {@code {jdbc/claims}} stands for that value of the report
+ * {@code jdbc}, and {@code {jdbc/claims : jdbc/events}} for the quotient of two values.
  */
 final class FigureBlocks {
     private static final Pattern BLOCK = Pattern.compile("<!-- figures: (\\S+) -->\n.*?<!-- end -->\n", Pattern.DOTALL);
-    private static final Pattern FIGURE = Pattern.compile("\\{([a-z-]+)(/[^}]+)}");
+    private static final Pattern FIGURE = Pattern.compile("\\{([a-z-]+/[^}]+?)(?: : ([^}]+))?}");
 
     private final Map<String, String> templates;
     private final Function<String, JsonNode> reports;
@@ -39,18 +40,38 @@ final class FigureBlocks {
     }
 
     private String filled(String template) {
-        return FIGURE.matcher(template).replaceAll(figure -> {
-            JsonNode value = reports.apply(figure.group(1)).at(figure.group(2));
-            if (!value.isValueNode()) {
-                throw new IllegalArgumentException("The recorded run has no " + figure.group());
-            }
-            return Matcher.quoteReplacement(value.isFloatingPointNumber() ? rounded(value.asDouble()) : value.asText());
-        });
+        return FIGURE.matcher(template)
+                .replaceAll(figure -> Matcher.quoteReplacement(
+                        figure.group(2) == null ? text(figure.group(1)) : quotient(figure.group(1), figure.group(2))));
+    }
+
+    private String text(String path) {
+        JsonNode value = value(path);
+        return value.isFloatingPointNumber() ? printed(value.asDouble()) : value.asText();
+    }
+
+    /** Divides the rounded values, so that a reader who divides the printed numbers gets the same result. */
+    private String quotient(String dividend, String divisor) {
+        return printed(rounded(value(dividend).asDouble()).doubleValue()
+                / rounded(value(divisor).asDouble()).doubleValue());
+    }
+
+    private JsonNode value(String path) {
+        int slash = path.indexOf('/');
+        JsonNode value = reports.apply(path.substring(0, slash)).at(path.substring(slash));
+        if (!value.isValueNode()) {
+            throw new IllegalArgumentException("The recorded run has no " + path);
+        }
+        return value;
+    }
+
+    private static String printed(double number) {
+        BigDecimal rounded = rounded(number);
+        return String.format(Locale.ROOT, "%,." + Math.max(0, rounded.scale()) + "f", rounded);
     }
 
     /** No measurement here is good for more digits. */
-    private static String rounded(double number) {
-        BigDecimal rounded = BigDecimal.valueOf(number).round(new MathContext(number < 100 ? 2 : 3));
-        return String.format(Locale.ROOT, "%,." + Math.max(0, rounded.scale()) + "f", rounded);
+    private static BigDecimal rounded(double number) {
+        return BigDecimal.valueOf(number).round(new MathContext(number < 100 ? 2 : 3));
     }
 }

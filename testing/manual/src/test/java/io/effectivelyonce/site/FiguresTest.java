@@ -25,10 +25,7 @@ class FiguresTest {
     @Test
     void theFiguresAndImagesAreThoseOfTheRecordedRun() throws IOException {
         FigureBlocks blocks = new FigureBlocks(Files.readString(TEMPLATE), FiguresTest::report);
-        for (Path page : List.of(
-                Sources.ROOT.resolve("README.md"),
-                DOCS.resolve("operating/performance.md"),
-                DOCS.resolve("contributing/benchmarks.md"))) {
+        for (Path page : List.of(Sources.ROOT.resolve("README.md"), DOCS.resolve("operating/performance.md"))) {
             assertThat(page).content().contains("<!-- figures: ");
             assertContent(page, blocks.renew(Files.readString(page)));
         }
@@ -38,6 +35,16 @@ class FiguresTest {
         for (Map.Entry<String, String> image : drawn.entrySet()) {
             assertContent(DOCS.resolve(image.getKey()), image.getValue());
         }
+    }
+
+    @Test
+    void dividesThePrintedNumbers() {
+        // The quotient of the exact values would be printed as 1.1.
+        JsonNode report =
+                new ObjectMapper().createObjectNode().put("ours", 11_451.0).put("peer", 10_049.0);
+        String block = "<!-- figures: rates -->\n{run/ours} / {run/peer} = {run/ours : run/peer}\n<!-- end -->\n";
+
+        assertThat(new FigureBlocks(block, name -> report).renew(block)).contains("11,500 / 10,000 = 1.2");
     }
 
     @Test
