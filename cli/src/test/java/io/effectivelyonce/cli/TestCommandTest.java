@@ -104,6 +104,16 @@ class TestCommandTest {
     }
 
     @Test
+    void namesFieldForBinaryKey() throws IOException {
+        String longKeys = "--set=key.converter=org.apache.kafka.connect.converters.LongConverter";
+
+        test(PAID.replace("\"order-1\"", "130"), longKeys).exits(1).prints("key-base64");
+        test(PAID.replace("key\": \"order-1", "key-base64\": \"AAAAAAAAAII="), longKeys)
+                .exits(0);
+        assertThat(requests).isNotEmpty().allMatch(request -> request.startsWith("/orders/130 "));
+    }
+
+    @Test
     void failsIfNothingIsAppliedOrExpected() throws IOException {
         String filtered = "{\"key\": \"k\", \"headers\": {\"id\": \"a2\", \"internal\": true}, \"value\": {}}";
 

@@ -1,5 +1,6 @@
 package io.effectivelyonce.cli.command;
 
+import io.effectivelyonce.cli.connect.ReusedOffsets;
 import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
 import io.effectivelyonce.cli.output.Report;
@@ -44,6 +45,10 @@ abstract class AbstractRepairCommand extends AbstractCommand {
     final int run(Cluster cluster, Report report) {
         this.sink = stopsConnector() ? cluster.deployedSink(connector) : cluster.sink(connector);
         this.report = report;
+        if (ReusedOffsets.canAffect(sink::option)) {
+            report.note("This sink recognises records by their offsets, and so does this command"
+                    + ReusedOffsets.PRECAUTION + ".");
+        }
         try (LiveRepairSteps opened = new LiveRepairSteps(sink, report)) {
             this.steps = opened;
             return repair();

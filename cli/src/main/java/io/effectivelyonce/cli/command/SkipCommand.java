@@ -1,7 +1,9 @@
 package io.effectivelyonce.cli.command;
 
+import io.effectivelyonce.cli.connect.ReusedOffsets;
 import io.effectivelyonce.cli.evidence.RecordEvidence;
 import io.effectivelyonce.cli.evidence.RecordState;
+import io.effectivelyonce.cli.evidence.RepairAdvice;
 import io.effectivelyonce.cli.evidence.ReplayEffect;
 import io.effectivelyonce.cli.evidence.ReplayPlan;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
@@ -43,7 +45,9 @@ final class SkipCommand extends AbstractRepairCommand {
                     "TOPIC:PARTITION:OFFSET. Required with --execute, so that a second run skips no second record.")
     Optional<RecordPosition> given = Optional.empty();
 
-    @Option(names = "--force", description = "Skip although reading the other records is not known to be safe.")
+    @Option(
+            names = "--force",
+            description = "Skip although that, or reading the other records, is not known to be safe.")
     boolean force;
 
     @Override
@@ -77,6 +81,9 @@ final class SkipCommand extends AbstractRepairCommand {
                 .orElseThrow();
         if (!passed && offsets.usesOffsetReset(own)) {
             offsets = withoutOffset(offsets, own, position, failedRecords.contains(position));
+        }
+        if (!passed && failedRecords.isEmpty() && !force) {
+            refuseIfOffsetMayBeReused(record);
         }
         boolean keepsRunning = passed && !sink.connector().isStandingStill();
         List<OffsetRange> read = keepsRunning ? List.of() : around(position, offsets, all);
@@ -147,6 +154,19 @@ final class SkipCommand extends AbstractRepairCommand {
             throw CommandException.refused(
                     "nothing was changed: a task has stopped at " + failedRecords.get(0) + ", not at " + position
                             + "; correct --record, or stop the connector first to skip another record");
+        }
+    }
+
+    /** Connect forgets why a task has failed when its connector is stopped. */
+    private void refuseIfOffsetMayBeReused(RecordEvidence record) {
+        if (new RepairAdvice(record).mayHaveReusedOffset()
+                && !sink.connector().is("RUNNING")
+                && ReusedOffsets.canAffect(sink::option)) {
+            throw CommandException.refused("nothing was changed: " + connector
+                    + " isn't running, so Connect doesn't show whether a reused offset has stopped it at "
+                    + record.position()
+                    + ". A skip would then lose a new event. Add --force only if the topic is still the same; otherwise "
+                    + ReusedOffsets.REMEDY);
         }
     }
 

@@ -1,11 +1,14 @@
 package io.effectivelyonce.cli.connect;
 
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
 /**
  * The advice for a sink whose ids or versions are offsets, after its topic was recreated or has moved to another cluster.
  * The repair depends on what the new topic contains, which only the operator knows, so the advice leads to the runbook.
  */
 public final class ReusedOffsets {
-    private static final String PAGE = "docs/runbook/another-cluster.md";
+    public static final String PAGE = "docs/runbook/another-cluster.md";
 
     public static final String REMEDY = "follow \"Reused offsets\" in " + PAGE;
 
@@ -15,6 +18,14 @@ public final class ReusedOffsets {
                     + REMEDY;
 
     private ReusedOffsets() {}
+
+    /** Returns whether the ids or versions of a sink are offsets. The function gives "" for an option that isn't set. */
+    public static boolean canAffect(UnaryOperator<String> options) {
+        return options.apply("key.ignore").equalsIgnoreCase("true")
+                || Stream.of("event.id.from", "document.id.from", "version.from")
+                        .map(options)
+                        .anyMatch(selectors -> selectors.matches("(?s)(.*,)?\\s*offset\\s*(,.*)?"));
+    }
 
     /** Returns whether a task has stopped because of reused offsets. No other failure of a sink names the page. */
     public static boolean haveStopped(Connector connector) {

@@ -93,7 +93,10 @@ public record ConnectorTester(Sink sink, Duration timeout, Report report) {
     private Result deliver(DetachedTask task, TestRecord line, ConsumerRecord<byte[], byte[]> raw) {
         try {
             Result result = sink.records().write(task, raw, timeout);
-            return new Result(result.outcome(), readable(result.reason()));
+            String hint = result.reason().startsWith("key.converter fails")
+                    ? "; if the topic's keys aren't text, as with LongConverter, give the key's bytes in key-base64"
+                    : "";
+            return new Result(result.outcome(), readable(result.reason()) + hint);
         } catch (ConnectException e) {
             throw CommandException.refused(
                     "the task has stopped at the record in line " + line.line() + ": " + readable(e.getMessage()));

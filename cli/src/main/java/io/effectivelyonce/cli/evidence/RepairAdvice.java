@@ -80,6 +80,11 @@ public record RepairAdvice(RecordEvidence record) {
                         .map(write -> "it was " + write + ", perhaps with a corrected value, which was not kept"));
     }
 
+    /** No task stops for a reused offset at a record that is invalid, or whose effect is absent or in doubt. */
+    public boolean mayHaveReusedOffset() {
+        return !record.shows(Finding.INVALID) && !record.shows(Finding.ABSENT) && !record.shows(Finding.IN_DOUBT);
+    }
+
     /** Returns what the operator must check before running the {@link #remedy}, if the evidence doesn't show that the remedy is right. */
     public Optional<String> precaution(String connector) {
         if (record.state() == RecordState.FAILED) {

@@ -3,6 +3,7 @@ package io.effectivelyonce.cli.status;
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.ReusedOffsets;
 import io.effectivelyonce.cli.kafka.RecordPosition;
+import io.effectivelyonce.core.config.RawOptions;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,12 +15,17 @@ final class ConnectHealth {
     static Optional<Health> of(Connector connector) {
         if (!connector.failures().isEmpty()) {
             String why = connector.failures().get(0);
-            return Optional.of(new Health(Health.State.FAILED, why, remedy(connector, why)));
+            return Optional.of(new Health(Health.State.FAILED, why, withPrecaution(connector, remedy(connector, why))));
         }
         if (connector.is("PAUSED") || connector.is("STOPPED")) {
             String remedy = "run an interrupted command again, or PUT /connectors/" + connector + "/resume";
-            return Optional.of(
-                    new Health(connector.is("PAUSED") ? Health.State.PAUSED : Health.State.STOPPED, "", remedy));
+            if (ReusedOffsets.canAffect(option -> RawOptions.text(connector.config(), option))) {
+                remedy += ReusedOffsets.PRECAUTION;
+            }
+            return Optional.of(new Health(
+                    connector.is("PAUSED") ? Health.State.PAUSED : Health.State.STOPPED,
+                    "",
+                    withPrecaution(connector, remedy)));
         }
         List<String> tasks = connector.taskStates();
         if (connector.status().isPresent() && (tasks.isEmpty() || tasks.contains("UNASSIGNED"))) {
@@ -27,6 +33,14 @@ final class ConnectHealth {
             return Optional.of(new Health(Health.State.UNASSIGNED, "a task runs on no worker", remedy));
         }
         return Optional.empty();
+    }
+
+    /** A mirror that runs after a move appends old records to new ones, and can form a loop with the mirror back. */
+    private static String withPrecaution(Connector connector, String remedy) {
+        return connector.className().matches("(.*\\.)?Mirror(Source|Checkpoint)(Connector)?")
+                ? "if the pipeline has left the mirror's source cluster, don't start the mirror again, but follow "
+                        + ReusedOffsets.PAGE + ". Otherwise " + remedy
+                : remedy;
     }
 
     private static String remedy(Connector connector, String failure) {

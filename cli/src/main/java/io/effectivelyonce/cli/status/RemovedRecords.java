@@ -1,5 +1,6 @@
 package io.effectivelyonce.cli.status;
 
+import io.effectivelyonce.cli.connect.ReusedOffsets;
 import io.effectivelyonce.cli.decisions.DecisionTopic;
 import io.effectivelyonce.cli.decisions.Decisions;
 import io.effectivelyonce.cli.evidence.LostOffsets;
@@ -22,6 +23,10 @@ public final class RemovedRecords {
     /** The advice begins with a look at the target, because a task may have written a removed record without committing its offset. */
     public static final String REMEDY =
             "look in the target for the effects of these events, and publish those that lack theirs again from their source";
+
+    /** A mirror that begins above the offset that a sink has stored for the old cluster looks like a removal. */
+    public static final String OTHER_CAUSE =
+            ", or the sink's offset is from another Kafka cluster (see " + ReusedOffsets.PAGE + ")";
 
     private static final int MOST_NAMED = 5;
 
@@ -105,8 +110,8 @@ public final class RemovedRecords {
     /** Adds a notice about the losses to the connector's status, and stores new losses in the decisions topic. */
     void report(ConnectorStatus status) {
         if (!lost().isEmpty()) {
-            String text = "Kafka removed " + describe(lost()) + " before the sink had finished them; " + REMEDY
-                    + ", then run: effectively-once acknowledge " + sink.name();
+            String text = "Kafka removed " + describe(lost()) + " before the sink had finished them" + OTHER_CAUSE
+                    + "; " + REMEDY + ", then run: effectively-once acknowledge " + sink.name();
             status.add(Notice.Kind.LOST, text, true);
             keep().ifPresent(warning -> status.add(Notice.Kind.LOST, warning, true));
         } else if (!doubtful.isEmpty()) {

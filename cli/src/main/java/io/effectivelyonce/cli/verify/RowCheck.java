@@ -282,8 +282,8 @@ final class RowCheck {
             why += ", but " + lagging.get() + " hasn't caught up";
             return new Example(copy.toString(), "", why, "", "effectively-once status " + lagging.get(), values);
         }
-        if (followed.sink().option("version.from").equals("offset")) {
-            // The sink would drop a snapshot too, if its records had lower offsets than the copy's versions.
+        if (ReusedOffsets.canAffect(followed.sink()::option)) {
+            // The sink would drop a snapshot too, if its records had offsets that the sink has seen before.
             first += ReusedOffsets.PRECAUTION;
         }
         return new Example(copy.toString(), "", why, first, remedy, values);

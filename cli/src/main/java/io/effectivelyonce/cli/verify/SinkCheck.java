@@ -76,7 +76,9 @@ final class SinkCheck {
             CommandException.valueOr(() -> copiedWithoutClaims(topic), Optional.<FollowedTable>empty())
                     .ifPresent(table -> followed.put(topic, table));
         }
-        new RemovedRecords(sink).lost().forEach(gap -> lost(gap, "before the sink had finished it"));
+        new RemovedRecords(sink)
+                .lost()
+                .forEach(gap -> lost(gap, "before the sink had finished it" + RemovedRecords.OTHER_CAUSE));
         SinkEvidence evidence = new SinkEvidence(sink, original -> original.timestamp() < since.toEpochMilli());
         evidence.queue().requireWhole();
         List<OffsetRange> ranges = sink.reader().ranges(sink.topics(), since).stream()
@@ -157,7 +159,7 @@ final class SinkCheck {
     }
 
     private void lost(OffsetRange gap, String when) {
-        String why = "Kafka removed this " + when + ", and no command can repair this";
+        String why = "Kafka removed this " + when + ". If an event is missing, no command can repair this";
         String remedy = "effectively-once acknowledge " + sink.name();
         Example example = new Example(gap.text(), "", why, RemovedRecords.REMEDY, remedy);
         tally.add(Grade.WRONG, Health.State.LOST, gap.size(), example);

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ConnectHealthTest {
     @Test
@@ -45,6 +47,40 @@ class ConnectHealthTest {
                         .map(Health::remedy))
                 .contains(
                         "repair the cause and POST /connectors/orders/restart and /connectors/orders/tasks/1/restart");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "STOPPED, org.apache.kafka.connect.mirror.MirrorSourceConnector",
+        "PAUSED, MirrorSource",
+        "FAILED, MirrorCheckpointConnector"
+    })
+    void warnsAgainstStartingMirror(String state, String type) {
+        assertThat(remedy(state, "connector.class", type))
+                .containsSubsequence("don't start the mirror", "another-cluster.md", "Otherwise");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "event.id.from, 'topic, partition, offset', true",
+        "document.id.from, 'offset,partition', true",
+        "version.from, offset, true",
+        "key.ignore, true, true",
+        "version.from, value.offset, false",
+        "event.id.from, header.id, false"
+    })
+    void warnsBeforeResumingSinkWithOffsets(String option, String value, boolean warns) {
+        assertThat(remedy("STOPPED", option, value).contains("another-cluster.md"))
+                .isEqualTo(warns);
+    }
+
+    private static String remedy(String state, String option, String value) {
+        Map<String, String> connector =
+                state.equals("FAILED") ? Map.of("state", state, "trace", "Failure") : Map.of("state", state);
+        JsonNode status = new ObjectMapper().valueToTree(Map.of("connector", connector));
+        return ConnectHealth.of(new Connector(Map.of("name", "orders", option, value), Optional.of(status)))
+                .orElseThrow()
+                .remedy();
     }
 
     private static Health failedBy(String cause) {

@@ -36,7 +36,7 @@ class RetentionStatusIT extends AbstractOffsetsIT {
 
         removeBefore(name, 5);
         String lost = "Kafka removed " + name + ":0:2 to 4 before";
-        run("status NAME").exits(1).prints(lost);
+        run("status NAME").exits(1).prints(lost, "or the sink's offset is from another", "another-cluster.md");
 
         pay(6);
         connect().resume(name);

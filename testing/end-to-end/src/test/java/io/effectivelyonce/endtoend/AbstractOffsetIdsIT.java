@@ -38,6 +38,7 @@ abstract class AbstractOffsetIdsIT {
                 .json();
         assertThat(verified.toString()).contains(ClusterMove.PAGE);
         assertThat(verified.at("/summary/correct").asText()).isEqualTo("0");
+        assertRefusesSkipWhenStopped(payments.bookings);
 
         repair(pause.toString());
     }
@@ -46,8 +47,14 @@ abstract class AbstractOffsetIdsIT {
     void repairsSinksOnEmptyTopic() throws Exception {
         fillOldTopic("empty");
         move.to().kafka().createTopic(payments.topic, 1);
+        Instant pause = redeployUntilStopped();
 
-        repair(redeployUntilStopped().toString());
+        assertRefusesSkipWhenStopped(payments.receipts);
+        assertThat(CommandRun.on(move.to().connect(), "replay --from beginning " + payments.receipts)
+                        .output())
+                .contains(ClusterMove.PAGE);
+
+        repair(pause.toString());
     }
 
     @Test
@@ -97,6 +104,15 @@ abstract class AbstractOffsetIdsIT {
         sinks.forEach(move::redeploy);
         sinks.forEach(move::awaitStop);
         return pause;
+    }
+
+    private void assertRefusesSkipWhenStopped(String sink) {
+        String offset = move.newConnect().status(sink).toString().replaceFirst(".*?partition 0, offset (\\d+).*", "$1");
+        move.newConnect().stop(sink);
+        CommandRun run = CommandRun.on(
+                move.to().connect(), "skip " + sink + " --execute --record " + payments.topic + ":0:" + offset);
+        assertThat(run.objects()).as(run.toString()).isTrue();
+        assertThat(run.output()).contains("would then lose a new event", ClusterMove.PAGE);
     }
 
     private void repair(String time) throws Exception {
