@@ -26,9 +26,10 @@ final class RestClient {
 
     /**
      * What a sink says at its validation when its own server gave no answer within the few seconds that it has for that: its advice, or a
-     * statement that ran out of time.
+     * statement or a login that ran out of time.
      */
-    private static final Pattern UNANSWERED = Pattern.compile("connection\\.validate=false|SQLSTATE (57014|55P03)");
+    private static final Pattern UNANSWERED =
+            Pattern.compile("connection\\.validate=false|SQLSTATE (57014|55P03)|Connection attempt timed out");
 
     private final ObjectMapper json = new ObjectMapper();
     private final HttpClient http;

@@ -11,6 +11,7 @@ class RestClientTest {
     @CsvSource(delimiter = '|', textBlock = """
             400 | connection.url: the database did not answer within 10 seconds; connection.validate=false applies a configuration
             400 | dedupe.table.name: looking at claims table processed_events failed with SQLSTATE 57014 (query_canceled)
+            400 | connecting to the delivery table failed with SQLSTATE 08001 (no connection): Connection attempt timed out
             409 | Cannot complete request momentarily due to stale configuration (typically caused by a concurrent config change)
             500 | Cannot produce to config topic without claiming write privileges first
             500 | Failed to perform fencable send to config topic
