@@ -1,7 +1,5 @@
 package io.effectivelyonce.endtoend;
 
-import io.effectivelyonce.endtoend.environment.Pipeline;
-import io.effectivelyonce.localstack.connect.WorkerSettings;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
@@ -24,7 +22,7 @@ import picocli.CommandLine.Spec;
         name = "stack",
         synopsisSubcommandLabel = "(up | down | status | env)",
         description =
-                "Runs PostgreSQL, Kafka, Elasticsearch and a Connect worker with the plugins of this checkout in the background.")
+                "Runs PostgreSQL, MariaDB, Kafka, Elasticsearch and a Connect worker with the plugins of this checkout in the background.")
 public final class StackCommand implements Runnable {
     private static final Limit START = Limit.ofSeconds(300);
     private static final Limit STOP = Limit.ofSeconds(120);
@@ -103,17 +101,13 @@ public final class StackCommand implements Runnable {
 
     @Command(
             description =
-                    "Prints the shell commands that set the manual's variables, and put Kafka's scripts on the PATH.")
-    int env() {
-        Optional<StackState.Running> running = state().running();
-        if (running.isEmpty()) {
+                    "Prints the shell commands that set the manual's variables, and put its programs on the PATH.")
+    int env() throws IOException {
+        if (state().running().isEmpty()) {
             spec.commandLine().getErr().println("Nothing runs. bin/stack up starts it.");
             return 1;
         }
-        running.get()
-                .variables()
-                .forEach((name, value) -> out.println("export " + name + "=" + KafkaScripts.quoted(value)));
-        out.println("export PATH=" + KafkaScripts.quoted(scripts().toString()) + ":\"$PATH\"");
+        out.print(Files.readString(ManualStack.variablesFile(folder)));
         return 0;
     }
 
@@ -121,11 +115,8 @@ public final class StackCommand implements Runnable {
             hidden = true,
             description = "Runs the stack until the process is ended. The command up starts this in the background.")
     void keep() throws IOException, SQLException, InterruptedException {
-        try (Pipeline pipeline =
-                Pipeline.start(Checkout.find(), folder.resolve("servers"), WorkerSettings::log4j, plan -> {})) {
-            pipeline.createQueues();
-            KafkaScripts.write(Checkout.find(), scripts());
-            state().remember(pipeline);
+        try (ManualStack stack = ManualStack.start(Checkout.find(), folder)) {
+            state().remember(stack.pipeline());
             new CountDownLatch(1).await();
         }
     }
@@ -149,10 +140,6 @@ public final class StackCommand implements Runnable {
 
     private StackState state() {
         return new StackState(folder.resolve("state.json"));
-    }
-
-    private Path scripts() {
-        return folder.resolve("bin").toAbsolutePath();
     }
 
     private Path log() {

@@ -76,6 +76,7 @@ class StackIT {
         String useVariables = """
                 set -e
                 kafka-topics.sh --bootstrap-server $KAFKA --list
+                effectively-once --version
                 curl -fsS $MAIL_API_URL/emails -H "Authorization: Bearer $MAIL_API_KEY" -H 'Idempotency-Key: 1' \\
                   -d '{"from": "a@example.com", "to": "b@example.com", "subject": "Hello", "text": "Hello"}'
                 """;
