@@ -183,6 +183,39 @@ class CompatibilityIT {
         sourceRan.add(line);
     }
 
+    /** The manual uses these names. A worker accepts a short name only if no other plugin has a class of that name. */
+    @Order(5)
+    @ParameterizedTest
+    @MethodSource("io.effectivelyonce.compatibility.VersionMatrix#workers")
+    void acceptsShortConverterNames(WorkerVersion line) throws Exception {
+        String name = "short_" + line.suffix();
+        Database business = database(PostgresVersion.V18, name + "_business", "business");
+        Database shop = servers.database(PostgresVersion.V18, name + "_shop");
+        Map<String, String> sink = business(name, PostgresVersion.V18, business);
+        Map<String, String> source = flow.pollingSource(PostgresVersion.V18, shop, name);
+        for (String option : List.of("key.converter", "value.converter", "header.converter")) {
+            source.put(option, "StringConverter");
+            sink.put(option, "StringConverter");
+        }
+        source.put("transforms.outbox.table.expand.json.payload", "false");
+        sink.put("value.converter", "ExactJsonConverter");
+        shop.run("""
+                insert into outbox (aggregatetype, aggregateid, type, version, payload) values ('order', 'short', 'OrderPaid', 1,
+                '{"orderId": "short", "customer": "eve", "totalCents": 7, "lines": []}')""");
+
+        flow.run(rest(line), name + "_source", source);
+        flow.run(rest(line), name + "_sink", sink);
+
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(business.rows("select customer from invoices"))
+                        .containsExactly("eve"));
+        sink.putAll(
+                Map.of("name", name + "_sink", "key.converter", "LongConverter", "value.converter", "JsonConverter"));
+        assertThat(rest(line).validate(sink.get("connector.class"), sink)).isEmpty();
+        rest(line).delete(name + "_source");
+        rest(line).delete(name + "_sink");
+    }
+
     @Order(6)
     @Test
     void thePageListsTheTestedVersions() throws Exception {
