@@ -73,37 +73,23 @@
     <postgresql.version>42.7.15</postgresql.version>
     <mariadb-driver.version>3.5.11</mariadb-driver.version>
     <jackson.version>2.21.10</jackson.version>
+    <zstd-jni.version>1.6.0-1</zstd-jni.version>
+    <lz4-java.version>1.14.1</lz4-java.version>
+    <snappy-java.version>1.1.10.12</snappy-java.version>
+    <httpcore5.version>5.4.3</httpcore5.version>
+    <aws-sdk.version>2.59.7</aws-sdk.version>
+    <jmustache.version>1.16</jmustache.version>
     <!-- only to compile against the driver; the version that its own pom names -->
     <checker-qual.version>3.55.1</checker-qual.version>
 
-    <!-- The real parts that local-stack starts as processes of their own. -->
-    <!-- 4.3.0 to 4.4.0 can lose a committed transaction when a single broker is killed: KAFKA-20734 -->
-    <broker.version>4.2.1</broker.version>
-    <worker.version>4.3.1</worker.version>
+    <!-- Software of others that tests run. testing/local-stack/parts/pom.xml has the servers, and repeats the next two. -->
     <debezium.version>3.8.0.Final</debezium.version>
-    <elasticsearch.version>9.5.3</elasticsearch.version>
-    <elasticsearch-jdk17.version>8.19.0</elasticsearch-jdk17.version>
-    <elasticsearch-7.version>7.17.29</elasticsearch-7.version>
-    <elasticsearch-7-log4j.version>2.17.1</elasticsearch-7-log4j.version>
-    <opensearch-2.version>2.19.6</opensearch-2.version>
-    <opensearch-2-log4j.version>2.25.4</opensearch-2-log4j.version>
-    <opensearch-3.version>3.9.0</opensearch-3.version>
-    <opensearch-3-log4j.version>2.25.5</opensearch-3-log4j.version>
-    <jmx-exporter.version>1.0.1</jmx-exporter.version>
-    <worker-slf4j.version>1.7.36</worker-slf4j.version>
-    <!-- the converter and registry client of the Avro tests -->
     <apicurio.version>2.6.13.Final</apicurio.version>
     <apicurio-registry.version>2.3.1.Final</apicurio-registry.version>
     <!-- Oracle's driver, which is not shipped: tests supply it as a user would -->
     <mysql-driver.version>9.7.0</mysql-driver.version>
     <!-- the peer of bin/bench jdbc -->
     <debezium-jdbc.version>3.6.0.Final</debezium-jdbc.version>
-    <!-- and the other lines that the packaged plugins must run with -->
-    <worker-3.7.version>3.7.2</worker-3.7.version>
-    <worker-3.9.version>3.9.2</worker-3.9.version>
-    <worker-4.1.version>4.1.2</worker-4.1.version>
-    <worker-4.2.version>4.2.1</worker-4.2.version>
-    <worker-4.4.version>4.4.0</worker-4.4.version>
 
     <!-- Tests and tools. -->
     <!-- bin/compatibility runs the tests with this tag -->
@@ -111,16 +97,18 @@
     <!-- bin/compatibility builds and tests the Javadoc jars -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.deploy.skip>false</maven.deploy.skip>
-    <!-- the console has progress and failures, and target/*-reports what tests and plugins log -->
+    <!-- what tests and plugins log goes to target/*-reports -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
-    <!-- read by the extension in .mvn/extensions.xml -->
-    <buildtime.output.csv>true</buildtime.output.csv>
-    <buildtime.output.csv.file>${project.root}/target/build-steps.csv</buildtime.output.csv.file>
-    <short-lived.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+UseTransparentHugePages -XX:MetaspaceSize=256m</short-lived.jvm>
+    <!-- true leaves out Error Prone -->
+    <analysis.skip>false</analysis.skip>
+    <!-- These options save processor time in the tests' own JVMs. Workers still verify the plugins' classes. -->
+    <short-lived.jvm>
+      -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=256m ${os.jvm}
+      -XX:-UseDynamicNumberOfCompilerThreads -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
+    </short-lived.jvm>
+    <!-- set by the profile linux -->
+    <os.jvm/>
     <slf4j.version>2.0.17</slf4j.version>
-    <!-- what the profile mutation changes in a module, and the tests that have to notice it -->
-    <mutation.classes>none</mutation.classes>
-    <mutation.tests>none</mutation.tests>
     <junit.version>5.14.4</junit.version>
     <junit-platform.version>1.14.4</junit-platform.version>
     <jqwik.version>1.9.3</jqwik.version>
@@ -136,14 +124,283 @@
     <picocli.version>4.7.7</picocli.version>
     <progressbar.version>0.10.1</progressbar.version>
     <commons-compress.version>1.28.0</commons-compress.version>
+    <spring-boot.version>3.5.16</spring-boot.version>
+    <spring-modulith.version>1.4.13</spring-modulith.version>
+    <eventuate-tram.version>0.35.0.RELEASE</eventuate-tram.version>
+    <spring-kafka.version>4.0.9</spring-kafka.version>
+    <jackson3.version>3.0.3</jackson3.version>
+    <cloudevents.version>4.0.1</cloudevents.version>
     <error-prone.version>2.42.0</error-prone.version>
-    <!-- its checks are three quarters of a build's work: switch them off to run something quickly -->
-    <error-prone.options>-XepExcludedPaths:.*/generated-sources/.*</error-prone.options>
     <palantir-java-format.version>2.101.0</palantir-java-format.version>
 
     <!-- Where local-stack finds the parts, and tests find the packaged plugins. -->
     <project.root>${maven.multiModuleProjectDirectory}</project.root>
   </properties>
+
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>at.yawk.lz4</groupId>
+        <artifactId>lz4-java</artifactId>
+        <version>${lz4-java.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml.jackson.core</groupId>
+        <artifactId>jackson-core</artifactId>
+        <version>${jackson.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml.jackson.core</groupId>
+        <artifactId>jackson-databind</artifactId>
+        <version>${jackson.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.luben</groupId>
+        <artifactId>zstd-jni</artifactId>
+        <version>${zstd-jni.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.mysql</groupId>
+        <artifactId>mysql-connector-j</artifactId>
+        <version>${mysql-driver.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.networknt</groupId>
+        <artifactId>json-schema-validator</artifactId>
+        <version>${json-schema-validator.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.samskivert</groupId>
+        <artifactId>jmustache</artifactId>
+        <version>${jmustache.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.tngtech.archunit</groupId>
+        <artifactId>archunit</artifactId>
+        <version>${archunit.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>info.picocli</groupId>
+        <artifactId>picocli</artifactId>
+        <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.apicurio</groupId>
+        <artifactId>apicurio-registry-utils-converter</artifactId>
+        <version>${apicurio.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.cloudevents</groupId>
+        <artifactId>cloudevents-json-jackson</artifactId>
+        <version>${cloudevents.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.cloudevents</groupId>
+        <artifactId>cloudevents-kafka</artifactId>
+        <version>${cloudevents.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.debezium</groupId>
+        <artifactId>debezium-connect-plugins</artifactId>
+        <version>${debezium.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.debezium</groupId>
+        <artifactId>debezium-connector-jdbc</artifactId>
+        <version>${debezium-jdbc.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.eventuate.tram.core</groupId>
+        <artifactId>eventuate-tram-spring-producer-jdbc</artifactId>
+        <version>${eventuate-tram.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>me.tongfei</groupId>
+        <artifactId>progressbar</artifactId>
+        <version>${progressbar.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.jqwik</groupId>
+        <artifactId>jqwik</artifactId>
+        <version>${jqwik.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.jqwik</groupId>
+        <artifactId>jqwik-api</artifactId>
+        <version>${jqwik.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-compress</artifactId>
+        <version>${commons-compress.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.httpcomponents.core5</groupId>
+        <artifactId>httpcore5</artifactId>
+        <version>${httpcore5.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.kafka</groupId>
+        <artifactId>connect-api</artifactId>
+        <version>${connect-api.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.kafka</groupId>
+        <artifactId>connect-json</artifactId>
+        <version>${connect-api.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.kafka</groupId>
+        <artifactId>connect-runtime</artifactId>
+        <version>${connect-api.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.kafka</groupId>
+        <artifactId>connect-transforms</artifactId>
+        <version>${connect-api.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.kafka</groupId>
+        <artifactId>kafka-clients</artifactId>
+        <version>${connect-api.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.maven</groupId>
+        <artifactId>maven-artifact</artifactId>
+        <version>${maven-artifact.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.assertj</groupId>
+        <artifactId>assertj-core</artifactId>
+        <version>${assertj.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.awaitility</groupId>
+        <artifactId>awaitility</artifactId>
+        <version>${awaitility.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.checkerframework</groupId>
+        <artifactId>checker-qual</artifactId>
+        <version>${checker-qual.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.commonmark</groupId>
+        <artifactId>commonmark</artifactId>
+        <version>${commonmark.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.commonmark</groupId>
+        <artifactId>commonmark-ext-gfm-tables</artifactId>
+        <version>${commonmark.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.junit.jupiter</groupId>
+        <artifactId>junit-jupiter</artifactId>
+        <version>${junit.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.junit.platform</groupId>
+        <artifactId>junit-platform-launcher</artifactId>
+        <version>${junit-platform.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.mariadb.jdbc</groupId>
+        <artifactId>mariadb-java-client</artifactId>
+        <version>${mariadb-driver.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.openjdk.jmh</groupId>
+        <artifactId>jmh-core</artifactId>
+        <version>${jmh.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ow2.asm</groupId>
+        <artifactId>asm</artifactId>
+        <version>${asm.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.postgresql</groupId>
+        <artifactId>postgresql</artifactId>
+        <version>${postgresql.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.slf4j</groupId>
+        <artifactId>slf4j-api</artifactId>
+        <version>${slf4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.slf4j</groupId>
+        <artifactId>slf4j-nop</artifactId>
+        <version>${slf4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.slf4j</groupId>
+        <artifactId>slf4j-simple</artifactId>
+        <version>${slf4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-starter-jdbc</artifactId>
+        <version>${spring-boot.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.springframework.kafka</groupId>
+        <artifactId>spring-kafka</artifactId>
+        <version>${spring-kafka.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.springframework.modulith</groupId>
+        <artifactId>spring-modulith-events-api</artifactId>
+        <version>${spring-modulith.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.springframework.modulith</groupId>
+        <artifactId>spring-modulith-events-core</artifactId>
+        <version>${spring-modulith.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.springframework.modulith</groupId>
+        <artifactId>spring-modulith-events-jackson</artifactId>
+        <version>${spring-modulith.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.springframework.modulith</groupId>
+        <artifactId>spring-modulith-events-jdbc</artifactId>
+        <version>${spring-modulith.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.xerial.snappy</groupId>
+        <artifactId>snappy-java</artifactId>
+        <version>${snappy-java.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.yaml</groupId>
+        <artifactId>snakeyaml</artifactId>
+        <version>${snakeyaml.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>sts</artifactId>
+        <version>${aws-sdk.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>url-connection-client</artifactId>
+        <version>${aws-sdk.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>tools.jackson.core</groupId>
+        <artifactId>jackson-databind</artifactId>
+        <version>${jackson3.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>tools.profiler</groupId>
+        <artifactId>jfr-converter</artifactId>
+        <version>${jfr-converter.version}</version>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
 
   <build>
     <pluginManagement>
@@ -152,6 +409,24 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-clean-plugin</artifactId>
           <version>3.5.0</version>
+          <executions>
+            <execution>
+              <!-- Removes the jars that an earlier build has copied. Each module that copies ours gives this a phase. -->
+              <id>lib</id>
+              <phase>none</phase>
+              <goals>
+                <goal>clean</goal>
+              </goals>
+              <configuration>
+                <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                <filesets>
+                  <fileset>
+                    <directory>${project.build.directory}/lib</directory>
+                  </fileset>
+                </filesets>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -173,32 +448,12 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.15.0</version>
           <configuration>
-            <!-- Loads Error Prone once. As a plugin of javac it is loaded for each compilation, which takes longer than its checks. -->
-            <compilerId>javac-with-errorprone</compilerId>
             <showWarnings>true</showWarnings>
             <failOnWarning>true</failOnWarning>
             <compilerArgs>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>${error-prone.options}</arg>
-              <!-- set by the execution "analysis" below -->
-              <arg>${error-prone.by.goal}</arg>
               <arg>-Xlint:all,-processing,-serial,-classfile,-options,-try</arg>
             </compilerArgs>
           </configuration>
-          <dependencies>
-            <dependency>
-              <groupId>org.codehaus.plexus</groupId>
-              <artifactId>plexus-compiler-javac-errorprone</artifactId>
-              <!-- Maven 3.8 cannot load later versions -->
-              <version>2.15.0</version>
-            </dependency>
-            <dependency>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${error-prone.version}</version>
-            </dependency>
-          </dependencies>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -346,9 +601,7 @@
               </goals>
               <configuration>
                 <target>
-                  <checksum algorithm="SHA-512" fileext=".sha512" format="MD5SUM" forceoverwrite="yes">
-                    <fileset dir="${project.build.directory}" includes="${archive.name}.zip,${archive.name}.tar.gz"/>
-                  </checksum>
+                  <ant antfile="${project.root}/bundle/src/assembly/build.xml" target="checksums"/>
                 </target>
               </configuration>
             </execution>
@@ -457,50 +710,6 @@
     </pluginManagement>
     <plugins>
       <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
-        <version>3.6.1</version>
-        <executions>
-          <execution>
-            <!-- Maven can't name a module without also printing a heading for each plugin. -->
-            <id>progress</id>
-            <goals>
-              <goal>bsh-property</goal>
-            </goals>
-            <configuration>
-              <source>System.out.println("Building " + project.getArtifactId());</source>
-            </configuration>
-          </execution>
-          <execution>
-            <!--
-              Static analysis takes longer than the unit tests, so the goal "test" leaves it out. A profile can't depend on the goal.
-              Maven doesn't compile unchanged classes again, so a file tells the next other build to treat them all as outdated.
-            -->
-            <id>analysis</id>
-            <goals>
-              <goal>bsh-property</goal>
-            </goals>
-            <configuration>
-              <source>
-                File unchecked = new File(project.getBuild().getDirectory(), "not-analysed");
-                Properties options = project.getProperties();
-                if (session.getGoals().contains("test")) {
-                  options.setProperty("error-prone.by.goal", "-XepDisableAllChecks");
-                  unchecked.getParentFile().mkdirs();
-                  unchecked.createNewFile();
-                } else {
-                  // This option changes nothing, but the argument can't be empty.
-                  options.setProperty("error-prone.by.goal", "-XepIgnoreUnknownCheckNames");
-                  if (unchecked.delete()) {
-                    options.setProperty("lastModGranularityMs", String.valueOf(Integer.MIN_VALUE));
-                  }
-                }
-              </source>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
       </plugin>
@@ -517,52 +726,78 @@
       <properties>
         <maven.test.skip>true</maven.test.skip>
         <maven.source.skip>true</maven.source.skip>
-        <error-prone.options>-XepDisableAllChecks</error-prone.options>
+        <analysis.skip>true</analysis.skip>
       </properties>
     </profile>
-    <!-- Changes the writer's decisions and the tracking of offsets, one place at a time, and counts how often the tests notice. -->
+    <!--
+      Error Prone checks each module between package and the integration tests. It compiles into a folder of its own,
+      because Maven would skip the classes that an earlier build or an IDE has compiled without it.
+    -->
     <profile>
-      <id>mutation</id>
+      <id>analysis</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src</exists>
+        </file>
+      </activation>
       <build>
         <plugins>
           <plugin>
-            <groupId>org.pitest</groupId>
-            <artifactId>pitest-maven</artifactId>
-            <version>1.20.4</version>
-            <dependencies>
-              <dependency>
-                <groupId>org.pitest</groupId>
-                <artifactId>pitest-junit5-plugin</artifactId>
-                <version>1.2.3</version>
-              </dependency>
-            </dependencies>
-            <configuration>
-              <targetClasses>${mutation.classes}</targetClasses>
-              <targetTests>${mutation.tests}</targetTests>
-              <excludedTestClasses>
-                <tests>*MemoryTest</tests>
-              </excludedTestClasses>
-              <jvmArgs>
-                <arg>-XX:+UseSerialGC</arg>
-                <arg>-XX:TieredStopAtLevel=1</arg>
-                <arg>-Dproject.root=${project.root}</arg>
-              </jvmArgs>
-              <outputFormats>HTML,CSV</outputFormats>
-              <mutationThreshold>85</mutationThreshold>
-              <failWhenNoMutations>false</failWhenNoMutations>
-              <skipTests>false</skipTests>
-            </configuration>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
             <executions>
               <execution>
-                <phase>package</phase>
+                <id>error-prone</id>
+                <phase>pre-integration-test</phase>
                 <goals>
-                  <goal>mutationCoverage</goal>
+                  <!-- The goal compile would replace the module's jar with its output. -->
+                  <goal>testCompile</goal>
                 </goals>
+                <configuration>
+                  <skip>${analysis.skip}</skip>
+                  <!-- Loads Error Prone once. As a plugin of javac it would be loaded for each module. -->
+                  <compilerId>javac-with-errorprone</compilerId>
+                  <compileSourceRoots>
+                    <root>${project.build.sourceDirectory}</root>
+                    <root>${project.build.testSourceDirectory}</root>
+                  </compileSourceRoots>
+                  <outputDirectory>${project.build.directory}/analysis</outputDirectory>
+                  <proc>none</proc>
+                  <compilerArgs combine.children="append">
+                    <arg>-XDcompilePolicy=simple</arg>
+                    <arg>--should-stop=ifError=FLOW</arg>
+                  </compilerArgs>
+                </configuration>
               </execution>
             </executions>
+            <dependencies>
+              <dependency>
+                <groupId>org.codehaus.plexus</groupId>
+                <artifactId>plexus-compiler-javac-errorprone</artifactId>
+                <!-- Maven 3.8 cannot load later versions -->
+                <version>2.15.0</version>
+              </dependency>
+              <dependency>
+                <groupId>com.google.errorprone</groupId>
+                <artifactId>error_prone_core</artifactId>
+                <version>${error-prone.version}</version>
+              </dependency>
+            </dependencies>
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <id>linux</id>
+      <activation>
+        <os>
+          <name>Linux</name>
+        </os>
+      </activation>
+      <properties>
+        <!-- Large pages make the tests faster. The second option keeps the JVM from warning if the kernel has none. -->
+        <os.jvm>-XX:+UseTransparentHugePages -Xlog:pagesize=off</os.jvm>
+      </properties>
     </profile>
     <!-- What Maven Central asks for: Javadoc, and signatures by the key in MAVEN_GPG_KEY. deploy writes it all to target/central. -->
     <profile>

@@ -4,7 +4,7 @@
 maven() {
   local root=$1
   shift
-  "$(command -v mvn || echo "$root/mvnw")" --file "$root/pom.xml" "$@"
+  "$(command -v mvn || echo "$root/mvnw")" --batch-mode --no-transfer-progress --file "$root/pom.xml" "$@"
 }
 
 # Builds what the commands of a module run, unless nothing that is built was changed since. A folder's own time tells of files that are gone.
@@ -16,14 +16,14 @@ build() {
       -newer "$built" -print -quit)" ]; then
     return
   fi
-  if ! command -v micromamba apt-get >/dev/null; then
+  if [ "$module" != cli ] && ! command -v micromamba apt-get >/dev/null; then
     echo "PostgreSQL can't be fetched here: install micromamba, which is a single program, or use Debian or Ubuntu." >&2
     return 1
   fi
   echo "Building (the first time, this also downloads the servers) ..."
   local goals=(package)
-  # The top POM has all versions, and the jars of earlier ones would stay beside the new ones.
-  if [ -f "$built" ] && [ "$root/pom.xml" -nt "$built" ]; then
+  # These two POMs have the versions, and the jars of earlier ones would stay beside the new ones.
+  if [ -f "$built" ] && [[ $root/pom.xml -nt $built || $root/testing/local-stack/parts/pom.xml -nt $built ]]; then
     goals=(clean package)
   fi
   local log

@@ -14,11 +14,6 @@
   <name>Effectively Once :: dedupe-jdbc-sink</name>
   <description>The claim and the business rows of an event in one transaction.</description>
 
-  <properties>
-    <mutation.classes>*.FailurePolicy*History,*.FailurePolicy,*.NextRecordsProbe,*.CommitFence</mutation.classes>
-    <mutation.tests>*.VerdictsTest,*.CommitFenceTest,*.NextRecordsProbeTest,*.RareRunsTest,*.SlowServerTest</mutation.tests>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.effectivelyonce</groupId>
@@ -34,19 +29,16 @@
       <!-- the compiler reads the driver's annotations; nothing of it ships -->
       <groupId>org.checkerframework</groupId>
       <artifactId>checker-qual</artifactId>
-      <version>${checker-qual.version}</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>connect-api</artifactId>
-      <version>${connect-api.version}</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
-      <version>${slf4j.version}</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
@@ -59,14 +51,12 @@
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>connect-json</artifactId>
-      <version>${connect-api.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <!-- what a sink gets from Avro -->
       <groupId>io.apicurio</groupId>
       <artifactId>apicurio-registry-utils-converter</artifactId>
-      <version>${apicurio.version}</version>
       <scope>test</scope>
       <exclusions>
         <exclusion>
@@ -82,38 +72,32 @@
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
-      <version>${junit.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
-      <version>${assertj.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
-      <version>${awaitility.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>net.jqwik</groupId>
       <artifactId>jqwik</artifactId>
-      <version>${jqwik.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
-      <version>${slf4j.version}</version>
       <scope>test</scope>
     </dependency>
     <!-- Kafka's WorkerSinkTask runs the tasks in tests. Of its dependencies it needs only the next one. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>connect-runtime</artifactId>
-      <version>${connect-api.version}</version>
       <scope>test</scope>
       <exclusions>
         <exclusion>
@@ -125,7 +109,6 @@
     <dependency>
       <groupId>org.apache.maven</groupId>
       <artifactId>maven-artifact</artifactId>
-      <version>${maven-artifact.version}</version>
       <scope>test</scope>
       <exclusions>
         <exclusion>
@@ -177,7 +160,6 @@
         <dependency>
           <groupId>com.mysql</groupId>
           <artifactId>mysql-connector-j</artifactId>
-          <version>${mysql-driver.version}</version>
           <scope>test</scope>
           <exclusions>
             <exclusion>

@@ -14,12 +14,6 @@
   <name>Effectively Once :: outbox-source</name>
   <description>Publishes the rows of an outbox table without a replication slot.</description>
 
-  <properties>
-    <spring-boot.version>3.5.16</spring-boot.version>
-    <spring-modulith.version>1.4.13</spring-modulith.version>
-    <eventuate-tram.version>0.35.0.RELEASE</eventuate-tram.version>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.effectivelyonce</groupId>
@@ -29,13 +23,11 @@
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>connect-api</artifactId>
-      <version>${connect-api.version}</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
-      <version>${slf4j.version}</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
@@ -48,25 +40,21 @@
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
-      <version>${junit.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
-      <version>${assertj.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
-      <version>${awaitility.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
-      <version>${slf4j.version}</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -110,7 +98,6 @@
         <dependency>
           <groupId>com.mysql</groupId>
           <artifactId>mysql-connector-j</artifactId>
-          <version>${mysql-driver.version}</version>
           <scope>test</scope>
           <exclusions>
             <exclusion>
@@ -129,7 +116,6 @@
         <dependency>
           <groupId>org.springframework.boot</groupId>
           <artifactId>spring-boot-starter-jdbc</artifactId>
-          <version>${spring-boot.version}</version>
           <scope>test</scope>
           <exclusions>
             <exclusion>
@@ -141,13 +127,11 @@
         <dependency>
           <groupId>org.springframework.modulith</groupId>
           <artifactId>spring-modulith-events-api</artifactId>
-          <version>${spring-modulith.version}</version>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>org.springframework.modulith</groupId>
           <artifactId>spring-modulith-events-core</artifactId>
-          <version>${spring-modulith.version}</version>
           <scope>test</scope>
           <exclusions>
             <exclusion>
@@ -159,19 +143,16 @@
         <dependency>
           <groupId>org.springframework.modulith</groupId>
           <artifactId>spring-modulith-events-jdbc</artifactId>
-          <version>${spring-modulith.version}</version>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>org.springframework.modulith</groupId>
           <artifactId>spring-modulith-events-jackson</artifactId>
-          <version>${spring-modulith.version}</version>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>io.eventuate.tram.core</groupId>
           <artifactId>eventuate-tram-spring-producer-jdbc</artifactId>
-          <version>${eventuate-tram.version}</version>
           <scope>test</scope>
           <exclusions>
             <exclusion>

@@ -39,7 +39,7 @@ jobs:
           MAVEN_GPG_KEY: ${{ secrets.GPG_KEY }}
           MAVEN_GPG_PASSPHRASE: ${{ secrets.GPG_PASSPHRASE }}
         run: |
-          ./mvnw -Prelease -DskipTests deploy
+          ./mvnw --batch-mode --no-transfer-progress -Prelease -DskipTests deploy
           (cd target/central && zip --quiet --recurse-paths ../central.zip . --exclude '*/maven-metadata.xml*')
       - name: Keep them for the upload to Maven Central, which can't be undone and is left to a maintainer
         uses: actions/upload-artifact@v4

@@ -17,6 +17,8 @@
 
   <properties>
     <archive.name>effectivelyonce-${project.artifactId}-${project.version}</archive.name>
+    <!-- where the manual of an archive links to -->
+    <repository.url>${project.scm.url}</repository.url>
   </properties>
 
   <profiles>
@@ -108,8 +110,7 @@
             <artifactId>maven-antrun-plugin</artifactId>
             <executions>
               <execution>
-                <!-- The manual with links that work in an archive: connect-configs is named etc there, and links to other files
-                     outside docs lead to the repository. -->
+                <!-- The manual with links that work in an archive. -->
                 <id>guide</id>
                 <phase>prepare-package</phase>
                 <goals>
@@ -117,28 +118,7 @@
                 </goals>
                 <configuration>
                   <target>
-                    <delete dir="${project.build.directory}/guide"/>
-                    <copy todir="${project.build.directory}/guide">
-                      <fileset dir="${project.root}/docs" excludes="**/*.md"/>
-                    </copy>
-                    <copy todir="${project.build.directory}/guide" encoding="UTF-8">
-                      <fileset dir="${project.root}/docs" includes="*.md"/>
-                      <filterchain>
-                        <tokenfilter>
-                          <replaceregex pattern="\]\(\.\./connect-configs" replace="](../../etc" flags="g"/>
-                          <replaceregex pattern="\]\(\.\./(?!\.\.)" replace="](${project.scm.url}/blob/main/" flags="g"/>
-                        </tokenfilter>
-                      </filterchain>
-                    </copy>
-                    <copy todir="${project.build.directory}/guide" encoding="UTF-8">
-                      <fileset dir="${project.root}/docs" includes="*/*.md"/>
-                      <filterchain>
-                        <tokenfilter>
-                          <replaceregex pattern="\]\(\.\./\.\./connect-configs" replace="](../../../etc" flags="g"/>
-                          <replaceregex pattern="\]\(\.\./\.\./(?!\.\.)" replace="](${project.scm.url}/blob/main/" flags="g"/>
-                        </tokenfilter>
-                      </filterchain>
-                    </copy>
+                    <ant antfile="${project.root}/bundle/src/assembly/build.xml" target="guide"/>
                   </target>
                 </configuration>
               </execution>

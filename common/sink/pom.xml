@@ -14,11 +14,6 @@
   <name>Effectively Once :: sink-common</name>
   <description>Shared by the sinks: selectors, outcomes, offset tracking, dead letters.</description>
 
-  <properties>
-    <mutation.classes>*.OffsetTracker,*.CommittableOffsets</mutation.classes>
-    <mutation.tests>*.OffsetTrackerTest,*.CommittableOffsetsTest,*.WatermarkTest,*.RewindTest,*.RebalanceTest,*.PutTest</mutation.tests>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.effectivelyonce</groupId>
@@ -28,67 +23,56 @@
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
-      <version>${jackson.version}</version>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>connect-api</artifactId>
-      <version>${connect-api.version}</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
-      <version>${slf4j.version}</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
-      <version>${jackson.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
-      <version>${junit.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>connect-transforms</artifactId>
-      <version>${connect-api.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
-      <version>${assertj.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
-      <version>${awaitility.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>net.jqwik</groupId>
       <artifactId>jqwik</artifactId>
-      <version>${jqwik.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
-      <version>${slf4j.version}</version>
       <scope>test</scope>
     </dependency>
     <!-- Kafka's WorkerSinkTask runs the tasks in tests. Of its dependencies it needs only the next one. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>connect-runtime</artifactId>
-      <version>${connect-api.version}</version>
       <scope>test</scope>
       <exclusions>
         <exclusion>
@@ -100,7 +84,6 @@
     <dependency>
       <groupId>org.apache.maven</groupId>
       <artifactId>maven-artifact</artifactId>
-      <version>${maven-artifact.version}</version>
       <scope>test</scope>
       <exclusions>
         <exclusion>
@@ -125,6 +108,8 @@
             <configuration>
               <!-- Maven resolves this jar even if no test is compiled -->
               <skip>false</skip>
+              <!-- It is then empty, which deserves no warning. -->
+              <forceCreation>${maven.test.skip}</forceCreation>
               <includes>
                 <include>io/effectivelyonce/sink/config/ForeignOptionsSection*</include>
                 <include>io/effectivelyonce/sink/config/ManualPage*</include>

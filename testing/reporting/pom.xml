@@ -13,7 +13,7 @@
   <artifactId>reporting</artifactId>
   <name>Effectively Once :: reporting</name>
   <!-- Every module with tests depends on this one, so its own tests are in the module manual. -->
-  <description>What all tests share: progress on the console, the seed, and the command that repeats a failure.</description>
+  <description>What all tests share: settings of the JDK, the seed, and the command that repeats a failure.</description>
 
   <properties>
     <!-- only used within this checkout -->
@@ -24,12 +24,10 @@
     <dependency>
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>
-      <version>${junit-platform.version}</version>
     </dependency>
     <dependency>
       <groupId>net.jqwik</groupId>
       <artifactId>jqwik-api</artifactId>
-      <version>${jqwik.version}</version>
       <scope>provided</scope>
     </dependency>
   </dependencies>

@@ -29,7 +29,7 @@
     </file>
     <file>
       <source>${project.basedir}/src/main/archive/manifest.json</source>
-      <outputDirectory>/</outputDirectory>
+      <outputDirectory/>
       <filtered>true</filtered>
     </file>
   </files>

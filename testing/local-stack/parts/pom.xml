@@ -3,19 +3,41 @@
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent>
-    <groupId>io.effectivelyonce</groupId>
-    <artifactId>effectively-once</artifactId>
-    <version>0.5.0</version>
-    <relativePath>../../..</relativePath>
-  </parent>
-
+  <!--
+    This POM has no parent, because each server must run with the libraries that its makers chose.
+    The top POM's dependencyManagement would replace them, and give every worker the same version of Kafka.
+  -->
+  <groupId>io.effectivelyonce</groupId>
   <artifactId>local-stack-parts</artifactId>
+  <version>0.5.0</version>
   <packaging>pom</packaging>
   <name>Effectively Once :: local-stack :: parts</name>
   <description>The class path of each real server, resolved separately and copied to its own target/lib.</description>
 
   <properties>
+    <!-- 4.3.0 to 4.4.0 can lose a committed transaction when a single broker is killed: KAFKA-20734 -->
+    <broker.version>4.2.1</broker.version>
+    <worker.version>4.3.1</worker.version>
+    <debezium.version>3.8.0.Final</debezium.version>
+    <elasticsearch.version>9.5.3</elasticsearch.version>
+    <elasticsearch-jdk17.version>8.19.0</elasticsearch-jdk17.version>
+    <elasticsearch-7.version>7.17.29</elasticsearch-7.version>
+    <elasticsearch-7-log4j.version>2.17.1</elasticsearch-7-log4j.version>
+    <opensearch-2.version>2.19.6</opensearch-2.version>
+    <opensearch-2-log4j.version>2.25.4</opensearch-2-log4j.version>
+    <opensearch-3.version>3.9.0</opensearch-3.version>
+    <opensearch-3-log4j.version>2.25.5</opensearch-3-log4j.version>
+    <jmx-exporter.version>1.0.1</jmx-exporter.version>
+    <worker-slf4j.version>1.7.36</worker-slf4j.version>
+    <!-- the converter and registry client of the Avro tests -->
+    <apicurio.version>2.6.13.Final</apicurio.version>
+    <!-- the other workers that the packaged plugins must run with -->
+    <worker-3.7.version>3.7.2</worker-3.7.version>
+    <worker-3.9.version>3.9.2</worker-3.9.version>
+    <worker-4.1.version>4.1.2</worker-4.1.version>
+    <worker-4.2.version>4.2.1</worker-4.2.version>
+    <worker-4.4.version>4.4.0</worker-4.4.version>
+
     <!-- only used within this repository -->
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- After the unit tests, so that they need not wait for the servers' download. A part whose jars they read comes earlier. -->
@@ -47,18 +69,37 @@
   </modules>
 
   <build>
+    <pluginManagement>
+      <plugins>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-clean-plugin</artifactId>
+          <version>3.5.0</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-install-plugin</artifactId>
+          <version>3.1.4</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-deploy-plugin</artifactId>
+          <version>3.1.4</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-dependency-plugin</artifactId>
+          <version>3.9.0</version>
+        </plugin>
+        <plugin>
+          <!-- There is no code here, but spotless:apply must find its plugin in every module. -->
+          <groupId>com.diffplug.spotless</groupId>
+          <artifactId>spotless-maven-plugin</artifactId>
+          <version>3.11.0</version>
+        </plugin>
+      </plugins>
+    </pluginManagement>
     <plugins>
-      <!-- nothing here is published -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-enforcer-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>pom</id>
-            <phase>none</phase>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>

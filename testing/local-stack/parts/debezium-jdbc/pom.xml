@@ -3,21 +3,31 @@
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
+  <!-- Unlike the other parts, this one has code, which is compiled and checked like all other code. -->
   <parent>
     <groupId>io.effectivelyonce</groupId>
-    <artifactId>local-stack-parts</artifactId>
+    <artifactId>effectively-once</artifactId>
     <version>0.5.0</version>
+    <relativePath>../../../..</relativePath>
   </parent>
 
   <artifactId>part-debezium-jdbc</artifactId>
   <name>Effectively Once :: local-stack :: parts :: debezium-jdbc</name>
   <description>Debezium's JDBC sink as a plugin folder, for the benchmarks.</description>
 
+  <properties>
+    <!-- only used within this checkout -->
+    <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- the versions that Debezium ships, instead of ours -->
+    <debezium.version>${debezium-jdbc.version}</debezium.version>
+    <mysql-driver.version>9.1.0</mysql-driver.version>
+    <postgresql.version>42.7.11</postgresql.version>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.debezium</groupId>
       <artifactId>debezium-connector-jdbc</artifactId>
-      <version>${debezium-jdbc.version}</version>
       <exclusions>
         <exclusion><groupId>org.apache.kafka</groupId><artifactId>*</artifactId></exclusion>
         <exclusion><groupId>org.slf4j</groupId><artifactId>*</artifactId></exclusion>
@@ -44,6 +54,23 @@
         <configuration>
           <outputDirectory>${project.build.directory}/lib</outputDirectory>
         </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>lib</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <outputDirectory>${project.build.directory}/lib</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

@@ -62,12 +62,16 @@ record Certificates(String password, SSLContext trust) {
                         "san=ip:127.0.0.1",
                         "-validity",
                         "2")
-                .inheritIO()
+                .redirectErrorStream(true)
                 .start();
         try {
-            if (!process.waitFor(5, TimeUnit.MINUTES) || process.exitValue() != 0) {
+            if (!process.waitFor(5, TimeUnit.MINUTES)) {
                 process.destroyForcibly();
-                throw new IOException("keytool failed to create a certificate");
+                throw new IOException("keytool has not ended");
+            }
+            if (process.exitValue() != 0) {
+                throw new IOException(
+                        "keytool failed: " + process.inputReader().lines().toList());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

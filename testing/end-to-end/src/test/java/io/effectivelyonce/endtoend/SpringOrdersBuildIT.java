@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * Runs the tests of examples/spring-orders and our static analysis. Teams copy the example's POM, so the analysis is
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  */
 @ExtendWith(SharedPipeline.class)
 @Execution(ExecutionMode.CONCURRENT)
+@ResourceLock("SpringOrdersIT") // Two Mavens must not download the same jars at the same time.
 class SpringOrdersBuildIT {
     private final Checkout checkout = Checkout.find();
 
@@ -35,6 +37,7 @@ class SpringOrdersBuildIT {
                         "-c",
                         "exec \"$(command -v mvn || echo \"$0\")\" \"$@\"",
                         checkout.root().resolve("mvnw").toString(),
+                        "--batch-mode",
                         "-Plint",
                         "-DargLine=-XX:TieredStopAtLevel=1",
                         "verify");

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import io.effectivelyonce.reporting.ConsoleReport;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Nested;
@@ -18,7 +17,7 @@ class ConsoleReportTest {
 
     private static List<String> console(String seed) {
         List<String> lines = new ArrayList<>();
-        ConsoleReport report = new ConsoleReport("testing/example", seed, Clock.systemUTC(), lines::add);
+        ConsoleReport report = new ConsoleReport("testing/example", seed, lines::add);
         // without the build's own report, which would print the example's failures
         LauncherFactory.create(LauncherConfig.builder()
                         .enableLauncherSessionListenerAutoRegistration(false)
@@ -28,7 +27,6 @@ class ConsoleReportTest {
                                 .selectors(selectClass(ExampleIT.class))
                                 .build(),
                         report);
-        report.printTotals();
         return lines;
     }
 
@@ -47,8 +45,8 @@ class ConsoleReportTest {
     }
 
     @Test
-    void theLastLineHasTheCounts() {
-        assertThat(console(null)).endsWith("example: 1 passed, 2 failed, 0 skipped");
+    void printsOnlyFailures() {
+        assertThat(console(null)).hasSize(4).noneMatch(line -> line.contains("passes"));
     }
 
     /** Maven doesn't run static nested classes by itself. */

@@ -1,8 +1,5 @@
 package io.effectivelyonce.reporting;
 
-import java.time.Clock;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.platform.engine.TestExecutionResult;
@@ -11,21 +8,14 @@ import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 
-/** Prints a line of progress about once a minute, and for each failure its seed and the command that repeats it. */
+/** Prints the seed of each failed test and the command that repeats it. */
 public final class ConsoleReport implements TestExecutionListener {
     /** The seed that random tests have without {@code -Dseed}. */
     public static final String DEFAULT_SEED = "22";
 
-    private static final Duration INTERVAL = Duration.ofMinutes(1);
-
     private final String module;
     private final String seed;
-    private final Clock clock;
     private final Consumer<String> console;
-    private Instant printed;
-    private int passed;
-    private int failed;
-    private int skipped;
 
     /**
      * A report for the tests of one module.
@@ -33,40 +23,16 @@ public final class ConsoleReport implements TestExecutionListener {
      * @param module its folder in the checkout
      * @param seed the value of {@code -Dseed}, or null without one
      */
-    public ConsoleReport(String module, String seed, Clock clock, Consumer<String> console) {
+    public ConsoleReport(String module, String seed, Consumer<String> console) {
         this.module = module;
         this.seed = seed;
-        this.clock = clock;
         this.console = console;
-        this.printed = clock.instant();
-    }
-
-    @Override
-    public synchronized void executionSkipped(TestIdentifier test, String reason) {
-        skipped++;
     }
 
     @Override
     public synchronized void executionFinished(TestIdentifier test, TestExecutionResult result) {
-        switch (result.getStatus()) {
-            case SUCCESSFUL -> passed += test.isTest() ? 1 : 0;
-            case ABORTED -> skipped++;
-            case FAILED -> {
-                failed++;
-                printFailure(test);
-            }
-        }
-        if (test.isTest() && clock.instant().isAfter(printed.plus(INTERVAL))) {
-            printed = clock.instant();
-            console.accept(module + ": " + (passed + failed) + " tests so far, now in " + className(test));
-        }
-    }
-
-    /** Prints the counts, unless there were no tests. */
-    public synchronized void printTotals() {
-        if (passed + failed + skipped > 0) {
-            console.accept("%s: %d passed, %d failed, %d skipped"
-                    .formatted(module.substring(module.lastIndexOf('/') + 1), passed, failed, skipped));
+        if (result.getStatus() == TestExecutionResult.Status.FAILED) {
+            printFailure(test);
         }
     }
 

@@ -5,7 +5,6 @@ import java.io.FileOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Clock;
 import org.junit.platform.launcher.LauncherSession;
 import org.junit.platform.launcher.LauncherSessionListener;
 
@@ -16,7 +15,7 @@ public final class ConsoleSessionListener implements LauncherSessionListener {
             new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8);
 
     private final ConsoleReport report =
-            new ConsoleReport(module(), System.getProperty(SeedHook.PROPERTY), Clock.systemUTC(), CONSOLE::println);
+            new ConsoleReport(module(), System.getProperty(SeedHook.PROPERTY), CONSOLE::println);
 
     private static String module() {
         Path here = Path.of("").toAbsolutePath();
@@ -29,10 +28,5 @@ public final class ConsoleSessionListener implements LauncherSessionListener {
     @Override
     public void launcherSessionOpened(LauncherSession session) {
         session.getLauncher().registerTestExecutionListeners(report);
-    }
-
-    @Override
-    public void launcherSessionClosed(LauncherSession session) {
-        report.printTotals();
     }
 }

@@ -1,0 +1,37 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!-- The two steps of packaging that an assembly descriptor can't express. Maven calls them and supplies the properties. -->
+<project name="archives">
+  <!-- In an archive, connect-configs is named etc, and links to other files outside docs lead to the repository. -->
+  <target name="guide">
+    <delete dir="${project.build.directory}/guide"/>
+    <copy todir="${project.build.directory}/guide">
+      <fileset dir="${project.root}/docs" excludes="**/*.md"/>
+    </copy>
+    <copy todir="${project.build.directory}/guide" encoding="UTF-8">
+      <fileset dir="${project.root}/docs" includes="*.md"/>
+      <filterchain>
+        <tokenfilter>
+          <replaceregex pattern="\]\(\.\./connect-configs" replace="](../../etc" flags="g"/>
+          <replaceregex pattern="\]\(\.\./(?!\.\.)" replace="](${repository.url}/blob/main/" flags="g"/>
+        </tokenfilter>
+      </filterchain>
+    </copy>
+    <copy todir="${project.build.directory}/guide" encoding="UTF-8">
+      <fileset dir="${project.root}/docs" includes="*/*.md"/>
+      <filterchain>
+        <tokenfilter>
+          <replaceregex pattern="\]\(\.\./\.\./connect-configs" replace="](../../../etc" flags="g"/>
+          <replaceregex pattern="\]\(\.\./\.\./(?!\.\.)" replace="](${repository.url}/blob/main/" flags="g"/>
+        </tokenfilter>
+      </filterchain>
+    </copy>
+  </target>
+
+  <!-- A checksum beside each archive, in the form that sha512sum checks, also if it was written on Windows. -->
+  <target name="checksums">
+    <checksum algorithm="SHA-512" fileext=".sha512" format="MD5SUM" forceoverwrite="yes">
+      <fileset dir="${project.build.directory}" includes="${archive.name}.zip,${archive.name}.tar.gz"/>
+    </checksum>
+    <fixcrlf srcdir="${project.build.directory}" includes="*.sha512" eol="lf"/>
+  </target>
+</project>
