@@ -52,6 +52,32 @@ jobs:
             **/target/*-reports/
             **/target/**/*.log
 
+  # The unit tests and the archives need only a JDK.
+  package:
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-15, windows-2025]
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: ./mvnw --batch-mode --no-transfer-progress test
+      - run: ./mvnw --batch-mode --no-transfer-progress -Pquick package
+      - name: Keep the reports
+        if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: reports-${{ matrix.os }}
+          path: "**/target/surefire-reports/"
+
   site:
     runs-on: ubuntu-24.04
     steps:

@@ -17,7 +17,11 @@ record Run(int exitCode, String out, String err) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         int exitCode = EffectivelyOnce.run(new PrintWriter(out), new PrintWriter(err), arguments);
-        return new Run(exitCode, out.toString(), err.toString());
+        return new Run(exitCode, withLineFeeds(out), withLineFeeds(err));
+    }
+
+    private static String withLineFeeds(StringWriter printed) {
+        return printed.toString().replace(System.lineSeparator(), "\n");
     }
 
     Run exits(int expected) {

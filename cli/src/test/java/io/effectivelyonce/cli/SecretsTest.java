@@ -5,12 +5,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.AnnotatedElementContext;
+import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.io.TempDirFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SecretsTest {
-    @TempDir
+    @TempDir(factory = InTarget.class)
     private Path folder;
 
     private String worker;
@@ -34,7 +37,7 @@ class SecretsTest {
                 http.api.url=${dir:%1$s:url}
                 request.body.format=form
                 request.body=key=${dir:%1$s:key}&order=${order}
-                """.formatted(folder));
+                """.formatted(secrets()));
     }
 
     @ParameterizedTest
@@ -97,7 +100,9 @@ class SecretsTest {
     /** In the further options, {@code KEY} stands for the reference to that file. */
     private Run preview(String options) throws IOException {
         file("url", "http://localhost/orders");
-        file("sink.properties", Files.readString(Path.of(sink)) + options.replace("KEY", "${dir:" + folder + ":key}"));
+        file(
+                "sink.properties",
+                Files.readString(Path.of(sink)) + options.replace("KEY", "${dir:" + secrets() + ":key}"));
         return Run.of("preview", sink, worker, "--value-file", file("value.json", "{\"order\": 17}"));
     }
 
@@ -109,5 +114,17 @@ class SecretsTest {
 
     private String file(String name, String text) throws IOException {
         return Files.writeString(folder.resolve(name), text).toString();
+    }
+
+    private String secrets() {
+        return "target/" + folder.getFileName();
+    }
+
+    /** Allows a relative path to the secrets, because Kafka would end a path of Windows at the drive's colon. */
+    static final class InTarget implements TempDirFactory {
+        @Override
+        public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext test) throws IOException {
+            return Files.createTempDirectory(Path.of("target").toAbsolutePath(), "secrets");
+        }
     }
 }

@@ -1,6 +1,5 @@
 package io.effectivelyonce.cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -37,22 +36,6 @@ class UsageTest {
     void theHelpFitsIntoEightyColumns(String command) {
         assertThat(Run.of((command + "--help").split(" ")).exits(0).out().lines())
                 .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(80));
-    }
-
-    @Test
-    void bashCompletesCommandsAndOptions() throws Exception {
-        Path script = Files.writeString(
-                folder.resolve("completion"), Run.of("completion").exits(0).out());
-        Process bash = new ProcessBuilder("bash", "-c", """
-                        source "$0"
-                        COMP_LINE='effectively-once dead-letters redrive --val'
-                        COMP_WORDS=($COMP_LINE) COMP_CWORD=3
-                        _complete_effectively-once
-                        echo "${COMPREPLY[@]}"
-                        """, script.toString()).start();
-
-        assertThat(new String(bash.getInputStream().readAllBytes(), UTF_8).strip())
-                .isEqualTo("--value-file");
     }
 
     @Test

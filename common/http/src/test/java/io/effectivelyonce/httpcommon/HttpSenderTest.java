@@ -11,6 +11,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -295,7 +296,8 @@ class HttpSenderTest {
             connections.add(connection);
             try {
                 connection.connect(server.getLocalSocketAddress(), 200);
-            } catch (SocketTimeoutException e) {
+            } catch (SocketTimeoutException | SocketException e) {
+                // Linux leaves the connection unanswered, and other systems may refuse it.
                 return;
             }
         }

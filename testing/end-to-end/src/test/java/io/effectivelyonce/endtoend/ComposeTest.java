@@ -74,7 +74,7 @@ class ComposeTest {
 
     private Stream<Path> files(String mounted) {
         try (Stream<Path> files = Files.walk(checkout.root().resolve(mounted))) {
-            return files.filter(Files::isRegularFile).toList().stream();
+            return files.filter(each -> Files.isRegularFile(each) && !each.endsWith(".DS_Store")).toList().stream();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

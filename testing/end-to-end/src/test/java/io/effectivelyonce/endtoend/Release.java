@@ -155,7 +155,11 @@ enum Release {
                 "-cp",
                 libraries.resolve("*") + File.pathSeparator + new BuildLayout(checkout.root()).classPath("worker")));
         javac.addAll(List.of("-J-XX:+UseSerialGC", "-J-XX:TieredStopAtLevel=1", "-proc:none", "-nowarn"));
-        javac.addAll(List.of("-J-Xms1g", "-J-XX:+UseTransparentHugePages", "-J-XX:MetaspaceSize=256m"));
+        javac.addAll(List.of(
+                "-J-Xms1g",
+                "-J-XX:+IgnoreUnrecognizedVMOptions",
+                "-J-XX:+UseTransparentHugePages",
+                "-J-XX:MetaspaceSize=256m"));
         javac.addAll(List.of("-encoding", "UTF-8", "-d", "classes", "@files.txt"));
         ServerProcess.run(javac, folder, folder.resolve("javac.log"), LIMIT);
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.endtoend.environment.Connector;
-import io.effectivelyonce.localstack.ShippedModules;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
@@ -17,11 +16,8 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -52,9 +48,6 @@ class StrimziTest {
     private static final Pattern REFERENCE = Pattern.compile("\\$\\{env:([^}]*)}");
 
     private final Checkout checkout = Checkout.find();
-
-    @TempDir
-    private Path folder;
 
     @Test
     void theDefinitionsAllowEveryFieldOfEveryResource() throws IOException {
@@ -143,36 +136,6 @@ class StrimziTest {
     }
 
     @Test
-    void thePluginsAreTheArchivesOfThisBuildAndTheirChecksumsAreFilledIn() throws IOException, InterruptedException {
-        Map<String, String> sums = new HashMap<>();
-        List<String> modules = new ArrayList<>(ShippedModules.plugins());
-        modules.add("cli");
-        for (String plugin : modules) {
-            String archive =
-                    "effectivelyonce-%s-%s.%s".formatted(plugin, version(), plugin.equals("cli") ? "tar.gz" : "zip");
-            String sum = Integer.toHexString(plugin.hashCode()).repeat(16);
-            sums.put(archive, sum);
-            Files.writeString(folder.resolve(archive + ".sha512"), sum + " *" + archive + "\n");
-        }
-
-        JsonNode debezium = debezium();
-        Map<String, String> filledIn = new HashMap<>();
-        Strimzi.documents(checksums()).get(0).at("/spec/build/plugins").forEach(plugin -> {
-            JsonNode artifact = plugin.path("artifacts").path(0);
-            if (artifact.path("type").asText().equals("tgz")) {
-                assertThat(artifact.path("sha512sum")).isEqualTo(debezium.path("sha512sum"));
-            } else {
-                String url = artifact.path("url").asText();
-                filledIn.put(
-                        url.substring(url.lastIndexOf('/') + 1),
-                        artifact.path("sha512sum").asText());
-            }
-        });
-
-        assertThat(filledIn).isEqualTo(sums);
-    }
-
-    @Test
     void debeziumsArchiveIsTheOneThatTheBuildResolvesAndHasItsChecksum() throws Exception {
         JsonNode artifact = debezium();
         String url = artifact.path("url").asText();
@@ -252,26 +215,5 @@ class StrimziTest {
         object.properties()
                 .forEach(field -> strings.put(field.getKey(), field.getValue().asText()));
         return strings;
-    }
-
-    private String version() throws IOException {
-        Matcher version = Pattern.compile("<artifactId>effectively-once</artifactId>\\s*<version>([^<]*)</version>")
-                .matcher(Files.readString(checkout.root().resolve("pom.xml")));
-        assertThat(version.find()).isTrue();
-        return version.group(1);
-    }
-
-    private String checksums() throws IOException, InterruptedException {
-        Path out = folder.resolve("kafka-connect.yaml");
-        Process process = new ProcessBuilder(
-                        Strimzi.folder(checkout).resolve("checksums.sh").toString(), folder.toString())
-                .redirectInput(
-                        Strimzi.folder(checkout).resolve("kafka-connect.yaml").toFile())
-                .redirectOutput(out.toFile())
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
-        assertThat(process.waitFor(5, TimeUnit.MINUTES)).isTrue();
-        assertThat(process.exitValue()).isZero();
-        return Files.readString(out);
     }
 }

@@ -1,5 +1,6 @@
 package io.effectivelyonce.site;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,11 +65,16 @@ final class Links {
                 LinkTarget to = LinkTarget.of(named);
                 String problem = links.problem(links.root.resolve(to.path()), to);
                 if (!problem.isEmpty()) {
-                    broken.add(checkout.relativize(file) + ": " + named + " " + problem);
+                    broken.add(name(checkout, file) + ": " + named + " " + problem);
                 }
             }
         }
         return broken;
+    }
+
+    /** The path of a file in the checkout, with slashes on every system. */
+    private static String name(Path checkout, Path file) {
+        return checkout.relativize(file).toString().replace(File.separatorChar, '/');
     }
 
     /** The pages of docs/, and those in the top folders of the checkout, the modules and the archives. */
@@ -100,7 +106,7 @@ final class Links {
             for (Link link : page.links()) {
                 String problem = problem(page, LinkTarget.of(link.getDestination()));
                 if (!problem.isEmpty()) {
-                    broken.add(root.relativize(page.file()) + ": " + link.getDestination() + " " + problem);
+                    broken.add(name(root, page.file()) + ": " + link.getDestination() + " " + problem);
                 }
             }
         }
@@ -142,7 +148,7 @@ final class Links {
         }
         return pages.keySet().stream()
                 .filter(page -> page.startsWith(below) && !found.contains(page) && !exempt.contains(page))
-                .map(page -> root.relativize(page) + ": no page links to it")
+                .map(page -> name(root, page) + ": no page links to it")
                 .toList();
     }
 }

@@ -47,7 +47,8 @@ class LinksTest {
         List<Path> files = new ArrayList<>();
         for (String place : places) {
             try (Stream<Path> found = Files.walk(Sources.ROOT.resolve(place))) {
-                found.filter(Files::isRegularFile).forEach(files::add);
+                found.filter(each -> Files.isRegularFile(each) && !each.endsWith(".DS_Store"))
+                        .forEach(files::add);
             }
         }
 

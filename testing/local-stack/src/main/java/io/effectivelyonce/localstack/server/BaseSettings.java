@@ -14,7 +14,11 @@ public abstract class BaseSettings<S extends BaseSettings<S>> {
      * cheaper, and loading classes shouldn't cause full collections.
      */
     private static final List<String> SHORT_LIVED = List.of(
-            "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:+UseTransparentHugePages", "-XX:MetaspaceSize=256m");
+            "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1",
+            "-XX:+IgnoreUnrecognizedVMOptions", // only the JVM for Linux knows the next option
+            "-XX:+UseTransparentHugePages",
+            "-XX:MetaspaceSize=256m");
 
     /** Saves time at the start of servers that load none of the plugins' classes. */
     public static final String NO_VERIFICATION = "-XX:-BytecodeVerificationRemote";

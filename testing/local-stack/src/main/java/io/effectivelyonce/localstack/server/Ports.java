@@ -92,7 +92,9 @@ public final class Ports {
             try {
                 Files.createFile(FILE);
                 // also for servers that another user starts
-                Files.setPosixFilePermissions(FILE, PosixFilePermissions.fromString("rw-rw-rw-"));
+                if (FILE.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+                    Files.setPosixFilePermissions(FILE, PosixFilePermissions.fromString("rw-rw-rw-"));
+                }
             } catch (FileAlreadyExistsException e) {
                 // an earlier JVM's
             }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class SharedFolderCacheTest {
+class SharedFolderCacheIT {
     @TempDir
     private Path parent;
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests how register.sh handles responses that a real worker gives only sometimes. {@link ScriptsIT} runs it with a real worker. */
-class RegisterScriptTest {
+class RegisterScriptIT {
     private static final Answer BUSY = new Answer(
             409,
             "Cannot complete request momentarily due to stale configuration (typically caused by a concurrent config change)");

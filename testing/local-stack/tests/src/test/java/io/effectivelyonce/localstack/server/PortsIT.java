@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class PortsTest {
+class PortsIT {
     /** Takes a port as a module's tests do, and keeps it until its input ends. */
     static final class OtherJvm {
         private OtherJvm() {}

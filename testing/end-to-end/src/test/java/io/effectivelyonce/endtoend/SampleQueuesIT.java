@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that every dead letter queue of the samples is created so that it keeps its letters. */
-class SampleQueuesTest {
+class SampleQueuesIT {
     private static final Pattern QUEUE = Pattern.compile("dead-letters\\.\\w+");
 
     private final Path samples = Checkout.find().configs();

@@ -15,7 +15,7 @@ import jdk.jfr.Recording;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class MethodShareTest {
+class MethodShareIT {
     private static final Duration OFTEN = Duration.ofMillis(50);
 
     @TempDir
@@ -41,7 +41,7 @@ class MethodShareTest {
             busy.join();
             recording.dump(file);
         }
-        String test = MethodShareTest.class.getName();
+        String test = MethodShareIT.class.getName();
 
         double half = MethodShare.of(file, Instant.EPOCH, test + ".half");
 

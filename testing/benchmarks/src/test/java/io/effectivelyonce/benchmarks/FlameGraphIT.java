@@ -16,7 +16,7 @@ import jdk.jfr.Recording;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class FlameGraphTest {
+class FlameGraphIT {
     @TempDir
     private Path folder;
 
@@ -26,17 +26,17 @@ class FlameGraphTest {
         Path file = folder.resolve("worker.jfr");
         try (Recording recording = new Recording(Configuration.getConfiguration("profile"))) {
             recording.start();
-            Thread busy = new Thread(FlameGraphTest::caller, "busy");
+            Thread busy = new Thread(FlameGraphIT::caller, "busy");
             busy.start();
             busy.join();
             recording.dump(file);
         }
         Path page = folder.resolve("worker.html");
 
-        FlameGraph.write(file, began, Pattern.compile(".*[.]FlameGraphTest[.]caller"), page);
+        FlameGraph.write(file, began, Pattern.compile(".*[.]FlameGraphIT[.]caller"), page);
         assertThat(Files.readString(page)).contains("busily", "caller");
 
-        FlameGraph.write(file, began, Pattern.compile(".*[.]FlameGraphTest[.]other"), page);
+        FlameGraph.write(file, began, Pattern.compile(".*[.]FlameGraphIT[.]other"), page);
         assertThat(Files.readString(page)).doesNotContain("busily");
     }
 
