@@ -1,13 +1,14 @@
 package io.effectivelyonce.localstack.server;
 
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * A program from a Debian package, for programs that are in no Maven repository. The system's own tools download it with the libraries that
@@ -37,7 +38,7 @@ public final class DebianPackage {
 
     private final Path root;
 
-    private DebianPackage(Path root) {
+    DebianPackage(Path root) {
         this.root = root;
     }
 
@@ -65,16 +66,15 @@ public final class DebianPackage {
 
     /** The environment variables with which its programs find their libraries. */
     public Map<String, String> environment() throws IOException {
-        Path folder = root.resolve("usr/lib");
-        if (!Files.isDirectory(folder)) {
-            return Map.of();
+        List<String> libraries = new ArrayList<>();
+        // Some packages of Debian 12, such as ncurses, put their libraries into /lib.
+        for (Path folder : List.of(root.resolve("usr/lib"), root.resolve("lib"))) {
+            if (Files.isDirectory(folder)) {
+                try (DirectoryStream<Path> processors = Files.newDirectoryStream(folder, "*-linux-*")) {
+                    processors.forEach(each -> libraries.add(each.toString()));
+                }
+            }
         }
-        try (Stream<Path> processors = Files.list(folder)) {
-            return processors
-                    .filter(each -> each.getFileName().toString().contains("-linux-"))
-                    .findFirst()
-                    .map(libraries -> Map.of("LD_LIBRARY_PATH", libraries.toString()))
-                    .orElse(Map.of());
-        }
+        return libraries.isEmpty() ? Map.of() : Map.of("LD_LIBRARY_PATH", String.join(":", libraries));
     }
 }
