@@ -165,7 +165,7 @@ final class SkipCommand extends AbstractRepairCommand {
             throw CommandException.refused("nothing was changed: " + connector
                     + " isn't running, so Connect doesn't show whether a reused offset has stopped it at "
                     + record.position()
-                    + ". A skip would then lose a new event. Add --force only if the topic is still the same; otherwise "
+                    + ". A skip would then lose a new event. Add --force only if the topic was neither recreated nor moved; otherwise "
                     + ReusedOffsets.REMEDY);
         }
     }

@@ -115,7 +115,8 @@ final class LogChangeRecovery {
         if (!mayScan(partition)) {
             action = "That has happened " + MAX_SCANS
                     + " times before, so this task ignores it until it has not happened for a day, and may miss"
-                    + " lost commits. Check that no connector on another cluster has the same dedupe.consumer";
+                    + " lost commits. If a connector on another cluster has the same dedupe.consumer, give each its own"
+                    + " offsets.table.name";
         } else if (fromBeginning) {
             action = "Reading the partition from its beginning, and writing its records again from the time " + resumeAt
                     + " on";

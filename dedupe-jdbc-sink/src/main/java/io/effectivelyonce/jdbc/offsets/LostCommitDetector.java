@@ -138,7 +138,9 @@ final class LostCommitDetector {
         LOG.warn(
                 "{}: the database has lost commits, probably in a failover to a replica that was behind. It had confirmed offset"
                         + " {} and now has {}. Writing the records from {} on again, as far as Kafka still has them. A move to"
-                        + " a Kafka cluster with higher offsets looks the same. Check the result with effectively-once verify.",
+                        + " a Kafka cluster with higher offsets looks the same. If the sink has moved and its ids are"
+                        + " offsets, stop it and follow docs/runbook/another-cluster.md. Otherwise check the result"
+                        + " with effectively-once verify.",
                 partition,
                 known,
                 to,
@@ -152,8 +154,8 @@ final class LostCommitDetector {
     static void logBeginWithoutRow(TopicPartition partition, long begin) {
         if (begin > 0) {
             LOG.info(
-                    "{}: the offsets table had no row for this partition, so the sink begins at offset {}. If it has written earlier"
-                            + " records, a failover has lost them all; then replay them.",
+                    "{}: the offsets table had no row for this partition, so the sink begins at offset {}. If this"
+                            + " dedupe.consumer has written earlier records, a failover has lost them all; then replay them.",
                     partition,
                     begin);
         }

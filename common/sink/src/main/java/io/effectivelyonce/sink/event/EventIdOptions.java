@@ -33,7 +33,8 @@ public final class EventIdOptions {
                 Importance.HIGH,
                 "The selector of the event id, such as header.id or value.eventId, or several selectors whose"
                         + " values together form the id. If ids are unique only within a topic, add topic. For topics"
-                        + " without ids, use topic,partition,offset, provided that the topic is never recreated. "
+                        + " without ids, use topic,partition,offset, provided that the topic is never recreated"
+                        + " or moved to another cluster. "
                         + use);
         group.choice(
                 TYPE,

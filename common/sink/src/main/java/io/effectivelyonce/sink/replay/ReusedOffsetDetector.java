@@ -108,7 +108,8 @@ public final class ReusedOffsetDetector {
         if (warning.isDue("")) {
             LOG.warn(
                     "{}: the event was not applied, because its offset makes it a duplicate or stale. But {}. {}. {}."
-                            + " If the topic is still the same, the producer's clock was wrong, and there is nothing to repair.",
+                            + " If the topic was neither recreated nor moved, the producer's clock was wrong, and"
+                            + " there is nothing to repair.",
                     Coordinates.of(record),
                     evidence,
                     CONSEQUENCE,

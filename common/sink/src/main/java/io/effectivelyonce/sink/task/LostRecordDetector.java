@@ -175,7 +175,8 @@ public final class LostRecordDetector {
         if (gap.size() == 1) {
             LOG.info(
                     "topic {}, partition {}: Kafka removed offset {} before the task read it. If the topic is written in"
-                            + " transactions, that was a marker; otherwise a record is lost.",
+                            + " transactions, that was a marker; otherwise a record is lost, unless the sink's offset"
+                            + " is from another Kafka cluster.",
                     partition.topic(),
                     partition.partition(),
                     gap.from());
