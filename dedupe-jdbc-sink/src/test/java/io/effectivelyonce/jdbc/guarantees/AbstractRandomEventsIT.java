@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.sink.testing.FakeCluster;
+import io.effectivelyonce.sink.testing.RandomRuns;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.time.Duration;
@@ -45,7 +46,7 @@ abstract class AbstractRandomEventsIT extends SuitePart {
     record Poll(int size, Interruption after) {}
 
     static LongStream seeds() {
-        return new SplittableRandom(Long.getLong("seed", 22)).longs(8);
+        return new SplittableRandom(Long.getLong("seed", 22)).longs(RandomRuns.count(3, 8));
     }
 
     @ParameterizedTest

@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.guarantees;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
+import io.effectivelyonce.sink.testing.RandomRuns;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.util.ArrayList;
@@ -260,7 +261,7 @@ abstract class AbstractRandomRowsIT extends TableModePart {
 
     @Test
     void theRowsAreAsIfEachEventWereAppliedOnceInOrder() {
-        new Random(Long.getLong("seed", 22)).longs(10).forEach(this::compareWithModel);
+        new Random(Long.getLong("seed", 22)).longs(RandomRuns.count(5, 10)).forEach(this::compareWithModel);
     }
 
     private void compareWithModel(long seed) {

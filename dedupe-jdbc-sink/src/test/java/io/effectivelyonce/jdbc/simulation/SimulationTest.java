@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.effectivelyonce.sink.simulation.SimulatedScheduler;
 import io.effectivelyonce.sink.simulation.Simulation;
 import io.effectivelyonce.sink.simulation.WithoutLog;
+import io.effectivelyonce.sink.testing.RandomRuns;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -17,13 +18,15 @@ class SimulationTest {
     static final long USUAL_SEED = 22;
     static final long SEEDS_APART = 1_000_000;
     private static final long FIRST = Long.getLong("seed", USUAL_SEED) * SEEDS_APART;
-    static final int RUNS = 2_000;
+    static final int RUNS = 800;
+    private static final int RUNS_WITH_SEED = 2_000;
 
     private final Simulation simulation = new Simulation(SimulatedScheduler.POOL);
 
     @Test
     void theGuaranteesHoldInEveryRun() {
-        Map<String, Long> seen = Simulation.runAll("bin/simulate", Scenario::random, FIRST, RUNS);
+        Map<String, Long> seen =
+                Simulation.runAll("bin/simulate", Scenario::random, FIRST, RandomRuns.count(RUNS, RUNS_WITH_SEED));
 
         assertThat(seen)
                 .as("the faults")
