@@ -36,8 +36,9 @@ import org.apache.kafka.common.serialization.StringSerializer;
 final class SecuredStack implements AutoCloseable {
     static final String USER = "operator";
     static final String PASSWORD = "kept-in-a-file";
-    /** The JVM's second compiler costs a short process much time, and is of no use to it. */
-    static final String ONE_COMPILER = "-XX:TieredStopAtLevel=1";
+    /** A short process gains nothing from a second compiler, more compiler threads, or collections of its classes. */
+    static final String SHORT_LIVED =
+            "-XX:TieredStopAtLevel=1 -XX:-UseDynamicNumberOfCompilerThreads -XX:MetaspaceSize=256m";
 
     static final Path ROOT = Path.of(System.getProperty("project.root"));
 
@@ -243,8 +244,8 @@ final class SecuredStack implements AutoCloseable {
                     unpacked(
                             "status " + sink,
                             securedWorkerConfig(),
-                            ONE_COMPILER + " -Xlog:disable -XX:ArchiveClassesAtExit=" + classes));
-            javaOptions = ONE_COMPILER + (Files.exists(classes) ? " -XX:SharedArchiveFile=" + classes : "");
+                            SHORT_LIVED + " -Xlog:disable -XX:ArchiveClassesAtExit=" + classes));
+            javaOptions = SHORT_LIVED + (Files.exists(classes) ? " -XX:SharedArchiveFile=" + classes : "");
         }
         return javaOptions;
     }

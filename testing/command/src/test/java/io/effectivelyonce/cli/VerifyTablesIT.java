@@ -181,7 +181,7 @@ class VerifyTablesIT {
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("output").toFile());
         command.command().addAll(List.of(options));
-        command.environment().put("JAVA_OPTS", "-Xmx64m " + SecuredStack.ONE_COMPILER);
+        command.environment().put("JAVA_OPTS", "-Xmx64m " + SecuredStack.SHORT_LIVED);
         return command.start();
     }
 

@@ -14,5 +14,7 @@ public final class JdkSettingsListener implements TestExecutionListener {
         System.setProperty("keystore.pkcs12.keyPbeIterationCount", "1");
         System.setProperty("keystore.pkcs12.certPbeIterationCount", "1");
         System.setProperty("keystore.pkcs12.macIterationCount", "1");
+        // A server's compiler would read the container's free memory all the time, to decide on its number of threads.
+        System.setProperty("servers.jvm.option", "-XX:-UseDynamicNumberOfCompilerThreads");
     }
 }

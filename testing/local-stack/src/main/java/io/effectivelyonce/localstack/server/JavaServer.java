@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** A server that is a Java program. It starts faster from the fourth start on, when there is a {@link CdsArchive}. */
 public abstract class JavaServer extends AbstractServer {
@@ -13,6 +14,9 @@ public abstract class JavaServer extends AbstractServer {
 
     /** A server on JDK 25 can hang for good while it lists its classes. */
     public static final int NO_ARCHIVE_FROM_JDK = 25;
+
+    /** The system property with a further JVM option for all servers. Tests set it, and benchmarks don't. */
+    private static final String EXTRA_OPTION = "servers.jvm.option";
 
     private volatile CdsArchive classes;
 
@@ -30,6 +34,7 @@ public abstract class JavaServer extends AbstractServer {
             Jdk jdk, List<String> options, Path target, Path lib, String main, Path argument) {
         List<String> command = new ArrayList<>(List.of(jdk.program("java")));
         command.addAll(options);
+        Optional.ofNullable(System.getProperty(EXTRA_OPTION)).ifPresent(command::add);
         if (jdk.feature() < NO_ARCHIVE_FROM_JDK
                 && options.stream().noneMatch(option -> CHANGES_CLASSES.stream().anyMatch(option::startsWith))) {
             command.addAll(archiving(jdk, target, lib));
