@@ -13,7 +13,7 @@ final class PollingGuide {
 
     /** Returns the statements that create the guide's existing outbox. */
     static String table() throws IOException {
-        return existingOutbox("sql");
+        return existingOutbox("create table");
     }
 
     /** Returns the first code block in this language of a library's recipe. */
@@ -21,16 +21,18 @@ final class PollingGuide {
         return ManualPage.blocks("guides/migrating.md", library, language).get(0);
     }
 
-    private static String existingOutbox(String language) throws IOException {
-        return ManualPage.blocks("guides/outbox-polling.md", "Take over an existing outbox", language)
-                .get(0);
+    /** Returns the first here-document with this beginning in the commands for an existing outbox. */
+    private static String existingOutbox(String beginning) throws IOException {
+        String section = ManualPage.section("guides/outbox-polling.md", "Take over an existing outbox");
+        int start = section.indexOf("\n" + beginning);
+        return section.substring(start, section.indexOf("\nEND\n", start));
     }
 
     /** Returns the options of the guide's connector for an existing outbox, without its connection. The caller may change them. */
     static Map<String, String> connector() throws IOException {
         Map<String, String> options = new LinkedHashMap<>();
         new ObjectMapper()
-                .readTree(existingOutbox("json"))
+                .readTree(existingOutbox("{"))
                 .path("config")
                 .properties()
                 .forEach(

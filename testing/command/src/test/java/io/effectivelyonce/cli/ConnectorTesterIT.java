@@ -4,10 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.nio.file.Files;
-import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -178,37 +174,6 @@ class ConnectorTesterIT extends AbstractCommandIT {
 
             assertThat(service.received).containsExactly("{\"amount\":5}", "{\"amount\":500}");
         }
-    }
-
-    @Test
-    void thePageShowsWhatItsExamplePrints() throws Exception {
-        String page = Files.readString(SecuredStack.ROOT.resolve("docs/guides/testing.md"));
-        new ObjectMapper()
-                .readTree(blocks(page, "json").get(0).replace("payments", name))
-                .path("config")
-                .properties()
-                .forEach(option -> config.put(option.getKey(), option.getValue().asText()));
-        set("dedupe.table.name=NAME_claims");
-        sql(blocks(page, "sql").get(0).replace("payments", name));
-        String records = blocks(page, "jsonl").get(0);
-
-        Run passed = test(records, database("--target")).exits(0);
-        Run failed = test(
-                        records.lines().findFirst().orElseThrow(),
-                        database("--target")
-                                + " --set event.id.from=topic,partition,offset --set dedupe.table.name=NAME_offset_claims")
-                .exits(1);
-
-        assertThat(Stream.of(passed, failed).map(run -> run.out().replace(name, "payments")))
-                .containsExactlyElementsOf(blocks(page, "text"));
-    }
-
-    private static List<String> blocks(String page, String language) {
-        return Pattern.compile("(?s)```" + language + "\n(.*?)```")
-                .matcher(page)
-                .results()
-                .map(block -> block.group(1))
-                .toList();
     }
 
     private String database(String option) {

@@ -11,7 +11,6 @@ import io.effectivelyonce.localstack.database.Database;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -27,7 +26,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -122,35 +120,6 @@ class ExistingEventsIT {
                 .ignoreExceptions()
                 .untilAsserted(() ->
                         assertThat(pipeline.rest().status(topic).toString()).contains("FAILED", "LongConverter"));
-    }
-
-    @Test
-    void printsWhatThePageShows(@TempDir Path folder) throws Exception {
-        CommandLineTools.require("psql", "curl", "jq");
-        List<String> blocks = PageConfig.blocks(PAGE + "#Try it", "sh").stream()
-                .map(block -> "PGDATABASE=" + DATABASE + "\n" + block)
-                .toList();
-
-        CommandLineTools.paste(blocks.get(0), pipeline, folder);
-        registered.add("fares");
-        awaitRead("rides", "fares");
-
-        assertThat(CommandLineTools.paste(blocks.get(1), pipeline, folder))
-                .isEqualToIgnoringWhitespace(PageConfig.output(PAGE));
-
-        // Without its offsets and claims the sink is like a new one, which would write the fare again.
-        pipeline.rest().stop("fares");
-        pipeline.rest().resetOffsets("fares");
-        database.run("delete from processed_events where consumer = 'fares'");
-        CommandLineTools.paste(
-                PageConfig.blocks(PAGE + "#Choose where a new sink begins", "sh")
-                        .get(0),
-                pipeline,
-                folder);
-        awaitRead("rides", "fares");
-
-        assertThat(CommandLineTools.paste(blocks.get(1), pipeline, folder))
-                .isEqualToIgnoringWhitespace(PageConfig.output(PAGE));
     }
 
     /** Each ride has two charges in the wrong order, and a newer event of a type that no sink wants. */

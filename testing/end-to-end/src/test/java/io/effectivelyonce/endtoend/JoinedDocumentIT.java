@@ -33,15 +33,14 @@ class JoinedDocumentIT {
     private static final int VERSIONS = 4;
 
     private static Pipeline pipeline;
-    private static List<String> commands;
     private static KafkaProducer<String, String> producer;
 
     @BeforeAll
     static void pasteTheSetup(Pipeline shared) throws Exception {
         CommandLineTools.require("psql", "curl");
         pipeline = shared;
-        commands = PageConfig.blocks(PAGE, "sh");
-        paste(commands.get(0));
+        CommandLineTools.paste(
+                PageConfig.blocks(PAGE, "sh").get(0), pipeline, Checkout.find().root());
         producer = new KafkaProducer<>(
                 Map.of("bootstrap.servers", pipeline.stack().kafka().bootstrapServers()),
                 new StringSerializer(),
@@ -54,14 +53,6 @@ class JoinedDocumentIT {
             producer.close();
             CONNECTORS.forEach(pipeline.rest()::delete);
         }
-    }
-
-    @Test
-    void theReaderSeesTheDocumentThatThePagePrints() throws Exception {
-        paste(commands.get(1));
-        awaitDelivery();
-
-        assertThat(paste(commands.get(2))).isEqualToIgnoringWhitespace(PageConfig.output(PAGE));
     }
 
     /** Each event goes to a random partition, so both tasks change the same rows. */
@@ -167,9 +158,5 @@ class JoinedDocumentIT {
 
     private static RawTopic topic(String name) {
         return new RawTopic(pipeline.stack().kafka().bootstrapServers(), name);
-    }
-
-    private static String paste(String block) throws IOException, InterruptedException {
-        return CommandLineTools.paste(block, pipeline, Checkout.find().configs());
     }
 }

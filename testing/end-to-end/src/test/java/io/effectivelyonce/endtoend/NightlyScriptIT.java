@@ -52,7 +52,7 @@ class NightlyScriptIT {
             registerReceivers(pipeline, receiver);
             for (String commands :
                     PageConfig.blocks("recipes/joined-document.md", "sh").subList(0, 2)) {
-                CommandLineTools.paste(commands, pipeline, checkout.configs());
+                CommandLineTools.paste(commands, pipeline, checkout.root());
             }
             await().atMost(LIMIT).until(() -> receiver.keys().size() == 2 * ORDERS);
             await().atMost(LIMIT)

@@ -22,8 +22,8 @@ import java.util.stream.Collectors;
  * it to the section with that heading.
  */
 record PageConfig(String name, Map<String, String> options) {
-    private static final Pattern BLOCK = Pattern.compile("```(json|diff)\n(.*?)```", Pattern.DOTALL);
-    private static final Pattern OUTPUT = Pattern.compile("```text\n(.*?)```", Pattern.DOTALL);
+    private static final Pattern BLOCK = Pattern.compile("```(json|diff|sh)\n(.*?)```", Pattern.DOTALL);
+    private static final Pattern HERE_DOCUMENT = Pattern.compile("<<'?END'?\n(.*?\n)END\n", Pattern.DOTALL);
 
     /** Returns all complete configurations of a page, in their order. A diff gives the old and then the new one. */
     static List<PageConfig> of(String page) throws IOException {
@@ -33,6 +33,8 @@ record PageConfig(String name, Map<String, String> options) {
             if (block.group(1).equals("diff")) {
                 configs.add(parse(withoutLines("+", block.group(2))).orElseThrow());
                 configs.add(parse(withoutLines("-", block.group(2))).orElseThrow());
+            } else if (block.group(1).equals("sh")) {
+                hereDocumentsIn(block.group(2)).forEach(text -> parse(text).ifPresent(configs::add));
             } else {
                 parse(block.group(2)).ifPresent(configs::add);
             }
@@ -87,17 +89,16 @@ record PageConfig(String name, Map<String, String> options) {
                 .toList();
     }
 
-    /** The first output that a page shows. */
-    static String output(String page) throws IOException {
-        return OUTPUT.matcher(text(page)).results().findFirst().orElseThrow().group(1);
+    /** The here-documents in the commands of a page, in their order. */
+    static List<String> hereDocuments(String page) throws IOException {
+        return hereDocumentsIn(text(page));
     }
 
-    /** The rows of a table as psql or MySQL's client prints it, each with spaces between its values. */
-    static List<String> rows(String printed) {
-        return printed.lines()
-                .filter(line -> line.contains("|"))
-                .skip(1)
-                .map(line -> line.replaceAll("[ |]+", " ").strip())
+    private static List<String> hereDocumentsIn(String commands) {
+        return HERE_DOCUMENT
+                .matcher(commands)
+                .results()
+                .map(found -> found.group(1))
                 .toList();
     }
 
@@ -105,13 +106,9 @@ record PageConfig(String name, Map<String, String> options) {
     PageConfig at(String url, Pipeline pipeline) {
         PostgresServer postgres = pipeline.stack().postgres();
         Map<String, String> local = new LinkedHashMap<>(options);
-        local.replace("connection.url", url);
+        local.put("connection.url", url);
         local.replace("connection.user", postgres.user());
         local.replace("connection.password", postgres.password());
-        local.replace("database.hostname", postgres.host());
-        local.replace("database.port", Integer.toString(postgres.port()));
-        local.replace("database.user", postgres.user());
-        local.replace("database.password", postgres.password());
         return new PageConfig(name, local);
     }
 }

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.effectivelyonce.endtoend.environment.Connector;
-import io.effectivelyonce.endtoend.environment.Mail;
-import io.effectivelyonce.endtoend.environment.MailProvider;
 import io.effectivelyonce.endtoend.environment.Pipeline;
 import io.effectivelyonce.endtoend.environment.SearchApi;
 import io.effectivelyonce.localstack.MySqlExtension;
@@ -21,23 +19,19 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Runs the connectors of the manual unchanged, except for the addresses of the servers. Each sink reads its topic twice.
+ * Runs the configurations of the manual that {@link GuidesIT} can't paste: those that a reader merges into a connector,
+ * and the first example for MySQL on the servers that {@code bin/stack} doesn't have.
  */
 @ExtendWith(SharedPipeline.class)
 class PageConfigsIT {
@@ -59,44 +53,6 @@ class PageConfigsIT {
     @AfterEach
     void deleteConnectors() {
         registered.forEach(pipeline.rest()::delete);
-    }
-
-    @Test
-    void statementsWriteAnInvoiceAndTakeFromTheStockOnce() throws Exception {
-        Database shop =
-                database("page_statements", sql("guides/jdbc-statements.md").get(0));
-        pipeline.stack().kafka().createTopic("shop-orders", 1);
-        String order = "{\"orderId\": \"%s\", \"customer\": \"ann\", \"totalCents\": 3980,"
-                + " \"lines\": [{\"sku\": \"lamp\", \"quantity\": 2}]}";
-        send("shop-orders", "o-1", order.formatted("o-1"), id());
-
-        String sink = register(PageConfig.of("guides/jdbc-statements.md").get(0).at(shop.jdbcUrl(), pipeline));
-        awaitPrinted(shop, "select * from invoices, stock", "guides/jdbc-statements.md");
-        readAgain(sink);
-        send("shop-orders", "o-2", order.formatted("o-2"), id());
-
-        awaitRows(shop, "select quantity from stock", "6");
-        awaitRows(shop, "select order_id from invoices order by 1", "o-1", "o-2");
-    }
-
-    @Test
-    void anOrderThatComesTwiceCountsOnceOnTheTopicOfTotals() throws Exception {
-        String page = "recipes/topic-to-topic.md";
-        Database shop = database("page_totals", sql(page).get(0));
-        String topic = "orders";
-        pipeline.stack().kafka().createTopic(topic, 1);
-        String order = "{\"customer\": \"ann\", \"totalCents\": %d}";
-        Map.Entry<String, String> repeated = id();
-        send(topic, "ann", order.formatted(3980), repeated);
-        send(topic, "ann", order.formatted(3980), repeated);
-        send(topic, "ann", order.formatted(20), id());
-
-        for (PageConfig printed : PageConfig.of(page)) {
-            register(printed.at(shop.jdbcUrl(), pipeline));
-        }
-
-        awaitRows(shop, "select count(*) || ' of ' || count(published_at) from stats_outbox", "2 of 2");
-        assertThat(PageConfig.text(page)).contains("```text\n" + String.join("\n", values("order-stats", 2)) + "\n```");
     }
 
     @Test
@@ -138,46 +94,20 @@ class PageConfigsIT {
         assertThat(business.rows("select order_id from ledger order by 1")).containsExactly("o-1", "o-2");
     }
 
-    /** The values of a topic with one partition, once it has at least this many. */
-    private List<String> values(String topic, int count) {
-        Map<String, Object> settings = Map.of(
-                "bootstrap.servers", pipeline.stack().kafka().bootstrapServers(),
-                "auto.offset.reset", "earliest",
-                "isolation.level", "read_committed");
-        List<String> values = new ArrayList<>();
-        try (KafkaConsumer<String, String> consumer =
-                new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
-            consumer.assign(List.of(new TopicPartition(topic, 0)));
-            await().atMost(LIMIT).pollInSameThread().until(() -> {
-                consumer.poll(Duration.ofMillis(100)).forEach(record -> values.add(record.value()));
-                return values.size() >= count;
-            });
-        }
-        return values;
-    }
-
-    @Test
-    void aNewUserOfMariaDbGetsEachRowOnce() throws Exception {
-        followMySqlPage(MySqlVersion.MARIADB);
-    }
-
     @Tag("slow")
     @ParameterizedTest
     @EnumSource(names = {"MYSQL_8_4", "MYSQL_9"})
     void aNewUserOfMySqlGetsEachRowOnce(MySqlVersion version) throws Exception {
-        followMySqlPage(version);
-    }
-
-    private void followMySqlPage(MySqlVersion version) throws Exception {
-        try (MySqlExtension mysql =
-                new MySqlExtension(version, sql("guides/mysql.md").get(0)).start()) {
+        try (MySqlExtension mysql = new MySqlExtension(
+                        version, PageConfig.hereDocuments("guides/mysql.md").get(0))
+                .start()) {
             mysql.newDatabase();
             Database shop = mysql.server().database("shop");
             String name = "sales-" + version;
             Map<String, String> options =
                     PageConfig.of("guides/mysql.md").get(0).options();
-            options.replaceAll((option, value) ->
-                    value.replace(":3306/", ":" + mysql.server().port() + "/"));
+            options.replaceAll((option, value) -> value.replace(
+                    "$MYSQL", mysql.server().host() + ":" + mysql.server().port()));
             options.put("topics", name);
             pipeline.stack().kafka().createTopic(name, 1);
             String sale = "{\"eventId\": \"%s\", \"orderId\": \"%s\", \"amount\": %s}";
@@ -186,110 +116,12 @@ class PageConfigsIT {
             send(name, null, repeated);
 
             register(new PageConfig(name, options));
-            awaitPrinted(shop, "select * from invoices", "guides/mysql.md");
+            awaitRows(shop, "select * from invoices", "order-1 42.50");
             readAgain(name);
             send(name, null, sale.formatted(UUID.randomUUID(), "order-2", "1"));
 
             awaitRows(shop, "select * from invoices order by 1", "order-1 42.50", "order-2 1.00");
         }
-    }
-
-    @Test
-    void tableModeKeepsTheNewestRow() throws Exception {
-        Database shop = database("page_rows", sql("guides/jdbc-tables.md").get(0));
-        pipeline.stack().kafka().createTopic("customers", 1);
-        send("customers", "c-1", "{\"name\": \"Ann\", \"city\": \"Bern\"}", id(), version(1));
-        send("customers", "c-1", "{\"name\": \"Anna\", \"city\": \"Basel\"}", id(), version(3));
-        send("customers", "c-1", "{\"name\": \"Anna\", \"city\": \"Bern\"}", id(), version(2));
-
-        String sink = register(PageConfig.of("guides/jdbc-tables.md").get(0).at(shop.jdbcUrl(), pipeline));
-        awaitPrinted(shop, "select * from customers", "guides/jdbc-tables.md");
-        readAgain(sink);
-        send("customers", "c-2", "{\"name\": \"Bob\"}", id(), version(1));
-        awaitRows(
-                shop, "select concat_ws(' ', name, city, version) from customers order by id", "Anna Basel 3", "Bob 1");
-        send("customers", "c-1", null, id(), version(4));
-
-        awaitRows(shop, "select id from customers", "c-2");
-    }
-
-    @Test
-    void theIndexKeepsTheNewestDocument() throws Exception {
-        pipeline.stack().kafka().createTopic("books", 1);
-        send("books", "emma", "{\"title\": \"Emma\", \"cents\": 1990}", version(1));
-        send("books", "emma", "{\"title\": \"Emma\", \"cents\": 1490}", version(3));
-        send("books", "emma", "{\"title\": \"Emma\", \"cents\": 1790}", version(2));
-
-        String sink = register(PageConfig.of("guides/elasticsearch.md")
-                .get(0)
-                .at(pipeline.stack().elasticsearch().url(), pipeline));
-        awaitCents("books", "emma", 1490);
-        assertThat(search.request("GET", "/books/_doc/emma?filter_path=_version,_source"))
-                .hasToString(PageConfig.output("guides/elasticsearch.md").strip());
-        readAgain(sink);
-        send("books", "last", "{\"title\": \"Last\", \"cents\": 1}", version(1));
-        awaitCents("books", "last", 1);
-        awaitCents("books", "emma", 1490);
-        send("books", "emma", null, version(4));
-
-        awaitDocuments("books", 1);
-    }
-
-    /** The source is the last configuration of its section. The table and the event are those of the guide. */
-    @ParameterizedTest
-    @CsvSource(
-            quoteCharacter = '"',
-            value = {
-                "debezium, guides/outbox-debezium.md, guides/outbox-debezium.md#Publish a new outbox",
-                "polling, guides/outbox-polling.md, guides/outbox-polling.md#Publish a new outbox",
-                "eventrouter, guides/outbox-debezium.md, guides/migrating.md#From Debezium's EventRouter"
-            })
-    void aRowOfTheOutboxBecomesARecord(String name, String guide, String section) throws Exception {
-        List<String> sql = sql(guide);
-        Database shop = database("page_outbox_" + name, sql.get(0));
-        List<PageConfig> printed = PageConfig.of(section);
-        Map<String, String> source =
-                printed.get(printed.size() - 1).at(shop.jdbcUrl(), pipeline).options();
-        source.replace("database.dbname", shop.name());
-        // The prefix must be unique on the worker, because Debezium names its metrics after the prefix and otherwise
-        // waits for a minute.
-        source.replace("topic.prefix", "page-" + name);
-        // Other tests read the topic of the page.
-        source.put("transforms.outbox.route.topic.replacement", "page." + name + ".${routedByValue}");
-        shop.run(sql.get(1));
-        register(new PageConfig("page-" + name, source));
-
-        ConsumerRecord<byte[], byte[]> event = new RawTopic(
-                        pipeline.stack().kafka().bootstrapServers(), "page." + name + ".order")
-                .records(1)
-                .get(0);
-        assertThat(text(event.key()) + "\t" + text(event.value()) + "\n").isEqualTo(PageConfig.output(guide));
-        assertThat(text(event.headers().lastHeader("eventType").value())).isEqualTo("OrderPaid");
-        assertThat(text(event.headers().lastHeader("id").value())).hasSize(36);
-    }
-
-    @Test
-    void anExistingOutboxPublishesOnlyTheRowsThatItsRelayHasNotSent() throws Exception {
-        String section = "guides/outbox-debezium.md#Take over an existing outbox";
-        String row = "insert into outbox_event values (gen_random_uuid(), '%s', 'OrderPaid', '{}', now(), %s)";
-        Database shop = database(
-                "page_existing",
-                sql("guides/outbox-polling.md#Take over an existing outbox").get(0),
-                row.formatted("sent", "now()"),
-                row.formatted("waiting", "null"),
-                sql(section).get(0));
-        PageConfig source = PageConfig.of(section).get(0).at("", pipeline);
-        source.options().put("database.dbname", shop.name());
-        // the page's role has only the page's grants
-        source.options().putAll(Map.of("database.user", "debezium", "database.password", "secret"));
-        // other tests read the topic of the page
-        source.options().put("transforms.outbox.route.topic.replacement", "page.existing");
-        register(source);
-        RawTopic topic = new RawTopic(pipeline.stack().kafka().bootstrapServers(), "page.existing");
-        assertThat(topic.records(1)).isNotEmpty();
-        shop.run(row.formatted("new", "null"));
-
-        assertThat(topic.records(2)).extracting(event -> text(event.key())).containsExactlyInAnyOrder("waiting", "new");
     }
 
     @Test
@@ -354,40 +186,6 @@ class PageConfigsIT {
     }
 
     @Test
-    void eachRecordIsOneEmail() throws Exception {
-        pipeline.stack().kafka().createTopic("emails", 1);
-        String email = "{\"to\": \"ann@example.com\", \"orderId\": \"%s\"}";
-        try (MailProvider provider = MailProvider.withKeys()) {
-            PageConfig config =
-                    PageConfig.of("guides/http.md#Add a delivery table").get(0);
-            config.options().replace("http.api.url", provider.url() + "/emails");
-            config.options().replace("bearer.token", provider.apiKey());
-            config.options()
-                    .replace("delivery.connection.url", pipeline.business().jdbcUrl());
-            config.options()
-                    .replace(
-                            "delivery.connection.user",
-                            pipeline.stack().postgres().user());
-            config.options()
-                    .replace(
-                            "delivery.connection.password",
-                            pipeline.stack().postgres().password());
-            send("emails", "ann", email.formatted("o-1"), id());
-
-            String sink = register(config);
-            await().atMost(LIMIT).until(() -> provider.accepted().size() == 1);
-            readAgain(sink);
-            // the record has the same key, so it is sent after the repetition of the first one
-            send("emails", "ann", email.formatted("o-2"), id());
-
-            await().atMost(LIMIT)
-                    .untilAsserted(() -> assertThat(provider.accepted())
-                            .extracting(Mail::subject)
-                            .containsExactly("Your order o-1", "Your order o-2"));
-        }
-    }
-
-    @Test
     void confluentsHttpSinkBecomesOneThatRepeatsARequestUnderItsKey() throws Exception {
         pipeline.stack().kafka().createTopic("crm-orders", 1);
         try (KeyedRequests service = new KeyedRequests()) {
@@ -415,10 +213,6 @@ class PageConfigsIT {
             assertThat(keys.get(first)).hasSizeGreaterThan(1).containsOnly(key);
             assertThat(keys.get(second)).doesNotContain(key).doesNotContainNull();
         }
-    }
-
-    private static String text(byte[] bytes) {
-        return new String(bytes, StandardCharsets.UTF_8);
     }
 
     private Database database(String name, String... statements) throws Exception {
@@ -474,10 +268,6 @@ class PageConfigsIT {
         return Map.entry("id", UUID.randomUUID().toString());
     }
 
-    private static Map.Entry<String, String> version(int version) {
-        return Map.entry("version", Integer.toString(version));
-    }
-
     @SafeVarargs
     private void send(String topic, String key, String value, Map.Entry<String, String>... headers) throws Exception {
         Map<String, Object> settings =
@@ -497,10 +287,6 @@ class PageConfigsIT {
         await().atMost(LIMIT)
                 .ignoreExceptions()
                 .untilAsserted(() -> assertThat(database.rows(query)).containsExactly(expected));
-    }
-
-    private static void awaitPrinted(Database database, String query, String page) throws IOException {
-        awaitRows(database, query, PageConfig.rows(PageConfig.output(page)).toArray(String[]::new));
     }
 
     private void awaitCents(String index, String id, int cents) {

@@ -13,7 +13,6 @@ import io.effectivelyonce.localstack.database.Database;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -32,7 +31,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests outbox-source on a worker with exactly-once support, with the table, configuration and cut-overs of the manual. */
 @ExtendWith(SharedPipeline.class)
@@ -123,35 +121,6 @@ class PollingOutboxIT {
     }
 
     @Test
-    void theGuidesCommandsTellWhatWillBePublishedAndThenPublishIt(@TempDir Path folder) throws Exception {
-        createOutbox("polled_commands");
-        insert("sent", "Paid");
-        shop.run("update outbox_event set published_at = now()");
-        insert("first", "Paid");
-        insert("last", "Paid");
-        Files.writeString(
-                folder.resolve("order-outbox.json"),
-                new ObjectMapper().writeValueAsString(Map.of("name", "order-outbox", "config", polling())));
-
-        assertThat(bash(block(GUIDE, "sh"), folder)).startsWith(block(GUIDE, "text"));
-        registered.add("order-outbox");
-        bash(PageConfig.blocks(GUIDE, "sh").get(1), folder);
-
-        assertThat(keysUntilLast()).containsExactly("first", "last");
-    }
-
-    private String bash(String commands, Path folder) throws Exception {
-        ProcessBuilder bash = new ProcessBuilder("bash", "-o", "pipefail", "-c", commands)
-                .directory(folder.toFile())
-                .redirectErrorStream(true);
-        bash.environment().put("CONNECT", pipeline.stack().connect().url());
-        Process process = bash.start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(output).isZero();
-        return output;
-    }
-
-    @Test
     void aTableWithAStatusAndWithoutAKeyColumnWorksWithTheGuidesOptions() throws Exception {
         createOutbox("polled_status");
         shop.run("""
@@ -164,8 +133,7 @@ class PollingOutboxIT {
                   ('{"orderId": "later"}', 'pending', 0, '2100-01-01'), ('{"orderId": "cancelled"}', 'cancelled', 0, null),
                   ('{"orderId": 17}', 'pending', 4, '2020-01-01'), ('{"orderId": "last"}', 'pending', 0, null)""");
         Map<String, String> config = polling();
-        config.putAll(new ObjectMapper()
-                .readValue(PageConfig.blocks(GUIDE, "json").get(1), new TypeReference<Map<String, String>>() {}));
+        config.putAll(new ObjectMapper().readValue(block(GUIDE, "json"), new TypeReference<Map<String, String>>() {}));
         config.put(TRANSFORM + "table.field.event.key", "payload.orderId");
         register("status", config);
 
@@ -383,7 +351,7 @@ class PollingOutboxIT {
 
     private void createOutbox(String name) throws SQLException, IOException {
         shop = pipeline.stack().postgres().database(name);
-        shop.run(block(GUIDE, "sql"));
+        shop.run(PageConfig.hereDocuments(GUIDE).get(0));
         pipeline.stack().kafka().createTopic(name, 1);
     }
 

@@ -3,14 +3,9 @@ package io.effectivelyonce.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.effectivelyonce.endtoend.environment.Mail;
-import io.effectivelyonce.endtoend.environment.MailProvider;
 import io.effectivelyonce.endtoend.environment.Pipeline;
 import io.effectivelyonce.localstack.LocalStack;
-import io.effectivelyonce.localstack.Prerequisites;
 import io.effectivelyonce.localstack.connect.ConnectWorker;
-import io.effectivelyonce.localstack.database.Database;
-import io.effectivelyonce.localstack.mysql.MySqlVersion;
 import io.effectivelyonce.localstack.postgres.PostgresServer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,8 +27,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * Runs the commands of the quickstart and of the guides to HTTP, MySQL and migrating unchanged, and the
- * configuration of the README, on a worker with the settings of Kafka's connect-distributed.properties. Skipped if psql, curl or jq isn't installed.
+ * Runs the commands of the quickstart and the configuration of the README on a worker with the settings of Kafka's
+ * connect-distributed.properties. Skipped if psql or curl isn't installed.
  */
 @ExtendWith(SharedPipeline.class)
 @Execution(ExecutionMode.CONCURRENT)
@@ -58,12 +53,9 @@ class StartPageIT {
     static void startStockWorker(Pipeline shared, StockWorker stock) throws IOException, InterruptedException {
         elasticsearch = shared.stack().elasticsearch().url();
         kafka = shared.stack().kafka().bootstrapServers();
-        CommandLineTools.require("psql", "curl", "jq");
-        Prerequisites.require(MySqlVersion.MARIADB.isAvailable(), MySqlVersion.MARIADB.missing());
-        stack = LocalStack.in(folder.resolve("stack"))
-                .postgres()
-                .mysql(MySqlVersion.MARIADB)
-                .start();
+        CommandLineTools.require("psql", "curl");
+        stack = LocalStack.in(folder.resolve("stack")).postgres().start();
+
         worker = stock.worker();
         worker.start();
     }
@@ -93,11 +85,6 @@ class StartPageIT {
 
         assertThat(typed(blocks.get(last).text()))
                 .isEqualToIgnoringWhitespace(blocks.get(last + 1).text());
-    }
-
-    @Test
-    void aMigratedConfigurationWritesTheRowThatThePagePrints() throws Exception {
-        follow(blocks("docs/guides/migrating.md", "Try a migrated configuration"));
     }
 
     /** Types each block of commands. One that is followed by its output is repeated until it prints that output. */
@@ -140,56 +127,6 @@ class StartPageIT {
 
         new RawTopic(kafka, "readme-payments").awaitReadBy("payments");
         assertThat(typed("psql -At -c 'select * from payments'")).isEqualTo("order-1|42.50\n");
-    }
-
-    @Test
-    void theFirstEmailReachesTheProvider() throws Exception {
-        try (MailProvider provider = MailProvider.withKeys()) {
-            String variables = "MAIL_API_URL='" + provider.url() + "' MAIL_API_KEY='" + provider.apiKey() + "'\n";
-            typed(variables
-                    + blocks("docs/guides/http.md", "Send a first e-mail")
-                            .get(0)
-                            .text());
-
-            await().atMost(LIMIT)
-                    .untilAsserted(() -> assertThat(provider.accepted())
-                            .extracting(Mail::html)
-                            .containsExactly("<p>Hello Ada</p>"));
-        }
-    }
-
-    @Test
-    void anOutboxWithAStatusInMariaDbLeadsToOneInvoiceAndOneEmail() throws Exception {
-        Database shop = stack.mysql().database("shop");
-        List<Block> blocks = blocks("docs/guides/mysql.md", "From an outbox to an invoice and an e-mail");
-        try (MailProvider provider = MailProvider.withKeys()) {
-            // These variables replace the section's first block.
-            String variables = "MYSQL=%s:%d MAIL_API_URL='%s' MAIL_API_KEY='%s'\n"
-                    .formatted(stack.mysql().host(), stack.mysql().port(), provider.url(), provider.apiKey());
-            for (int at = 1; at < blocks.size(); at++) {
-                String commands = blocks.get(at).text();
-                boolean sql = blocks.get(at).language().equals("sql");
-                boolean prints =
-                        at + 1 < blocks.size() && blocks.get(at + 1).language().equals("text");
-                if (sql && prints) {
-                    List<String> rows = PageConfig.rows(blocks.get(++at).text());
-                    await().atMost(LIMIT)
-                            .ignoreExceptions()
-                            .untilAsserted(() -> assertThat(shop.rows(commands)).isEqualTo(rows));
-                } else if (sql) {
-                    shop.run(commands);
-                } else if (prints) {
-                    assertThat(typed(variables + commands))
-                            .isEqualTo(blocks.get(++at).text());
-                } else {
-                    typed(variables + commands);
-                }
-            }
-
-            assertThat(provider.accepted())
-                    .extracting(mail -> mail.to() + " " + mail.subject() + " " + mail.text())
-                    .containsExactly("ada@example.com Your order order-2 We have received 42.50 EUR.");
-        }
     }
 
     /** The code blocks below a heading, or of the whole page if the heading is empty. */

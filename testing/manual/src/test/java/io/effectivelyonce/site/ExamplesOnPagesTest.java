@@ -23,7 +23,7 @@ class ExamplesOnPagesTest {
 
     @Test
     void eachBlockOfTheSpringPageIsTakenFromTheExample() throws IOException {
-        List<String> blocks = blocks(Sources.page("guides/spring.md"), "java|sql|json|properties|sh");
+        List<String> blocks = blocks(Sources.page("guides/spring.md"), "java|sql|json|properties|sh|text");
 
         assertThat(blocks).hasSizeGreaterThan(5);
         assertTakenFrom(blocks, EXAMPLE);
@@ -53,8 +53,10 @@ class ExamplesOnPagesTest {
     }
 
     @Test
-    void eachBlockOfTheLedgerRecipeIsTakenFromTheExampleOrTheSamples() throws IOException {
-        List<String> blocks = blocks(Sources.page("recipes/ledger.md"), "sql|json|sh|text");
+    void takesLedgerStatementsFromExample() throws IOException {
+        String page = Sources.page("recipes/ledger.md");
+        List<String> blocks = new ArrayList<>(blocks(page, "sql|json"));
+        page.lines().filter(line -> line.contains("\"statements")).forEach(blocks::add);
 
         assertThat(blocks).hasSizeGreaterThan(5);
         assertTakenFrom(blocks, EXAMPLE, SAMPLES);
