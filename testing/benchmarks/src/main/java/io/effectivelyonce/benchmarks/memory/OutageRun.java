@@ -73,9 +73,14 @@ final class OutageRun {
             start(outboxes, targets);
             long idleHeap = metrics.liveHeap();
             beginOutage(outboxes, targets);
-            long outageHeap = metrics.liveHeap();
+            Map<String, Long> counted;
+            long outageHeap;
+            // The heap can be compared with the count only if no task has taken records in between.
+            do {
+                counted = bySink("pending-bytes");
+                outageHeap = metrics.liveHeap();
+            } while (!counted.equals(bySink("pending-bytes")));
             System.out.printf("the live heap is %,d MB%n", outageHeap >> 20);
-            Map<String, Long> counted = bySink("pending-bytes");
             Map<String, Long> allowed = bySink("pending-bytes-limit");
             targets.restore();
             Duration recovery = await(
@@ -123,7 +128,8 @@ final class OutageRun {
                         == 4L * fifth);
         await("the tasks take no more records", () -> {
             Map<String, Long> before = bySink("pending-bytes");
-            // A task that has room gets its next poll well within this time.
+            // No metric shows that a task has paused. If a poll takes longer than this, the run measures a
+            // task that is not yet full, but its heap is still compared with its count of that moment.
             Thread.sleep(2_000);
             return bySink("pending-bytes").equals(before);
         });
