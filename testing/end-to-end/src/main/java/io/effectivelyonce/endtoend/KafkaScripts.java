@@ -24,7 +24,7 @@ final class KafkaScripts {
             archive=%s
             if [ -f "$archive" ]; then classes=-XX:SharedArchiveFile=$archive; else classes=%s; fi
             %s -XX:+UseSerialGC -XX:TieredStopAtLevel=1 "$classes" -Xlog:disable -Dorg.slf4j.simpleLogger.defaultLogLevel=warn \\
-                -cp %s org.apache.kafka.tools.%s "$@"
+                -XX:-UseDynamicNumberOfCompilerThreads -XX:MetaspaceSize=256m -cp %s org.apache.kafka.tools.%s "$@"
             status=$?
             if [ -f "$archive.$$" ]; then mv -f "$archive.$$" "$archive"; fi
             exit $status

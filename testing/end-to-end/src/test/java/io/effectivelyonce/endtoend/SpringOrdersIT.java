@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.effectivelyonce.endtoend.environment.CliJvm;
 import io.effectivelyonce.endtoend.environment.Mail;
 import io.effectivelyonce.endtoend.environment.Pipeline;
 import io.effectivelyonce.localstack.connect.ConnectRest;
@@ -161,7 +162,7 @@ class SpringOrdersIT {
                 shell().command("bash", connectors.resolve("test/test.sh").toString());
         Path cli = Checkout.find().root().resolve("cli/target/unpacked/unpacked/bin");
         shell.environment().merge("PATH", cli.toString(), (others, own) -> own + File.pathSeparator + others);
-        shell.environment().put("JAVA_OPTS", "-XX:TieredStopAtLevel=1");
+        shell.environment().put("JAVA_OPTS", CliJvm.options());
         return ProgramOutput.of(shell, LIMIT);
     }
 

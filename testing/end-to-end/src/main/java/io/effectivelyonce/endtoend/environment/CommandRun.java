@@ -16,6 +16,10 @@ import java.util.List;
 public record CommandRun(String line, int exitCode, String output) {
     /** Runs it as on this worker's machine, within the heap that it promises to need, and adds it to commands.log beside the worker's log. */
     public static CommandRun on(ConnectWorker worker, String arguments) {
+        return CliJvm.run(arguments, options -> on(worker, arguments, options));
+    }
+
+    private static CommandRun on(ConnectWorker worker, String arguments, String javaOptions) {
         List<String> command = new ArrayList<>(List.of(arguments.split(" ")));
         command.add(
                 0,
@@ -29,7 +33,7 @@ public record CommandRun(String line, int exitCode, String output) {
         command.add(0, "setsid");
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().putAll(worker.commandEnvironment());
-        builder.environment().put("JAVA_OPTS", "-Xmx256m -XX:TieredStopAtLevel=1");
+        builder.environment().put("JAVA_OPTS", "-Xmx256m " + javaOptions);
         try {
             Process process = builder.start();
             String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -20,7 +20,9 @@ import java.util.stream.Collectors;
  * outage is over, and never fail because of it. The source connectors are Debezium's, and may be allowed to fail.
  */
 public final class Operator {
-    private static final Limit RECOVERY = Limit.ofSeconds(300);
+    /** Each check asks for every connector, which takes processor time from the workers that it waits for. */
+    private static final Limit RECOVERY = Limit.ofSeconds(300).lookingEvery(Duration.ofMillis(250));
+
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
     /** After a restart the workers report the old state for a moment. */
     private static final Duration SETTLING = Duration.ofSeconds(3);

@@ -61,7 +61,7 @@ public final class NightlyScript {
         ProcessBuilder cron = new ProcessBuilder("sh", "-c", script);
         cron.environment().keySet().retainAll(Set.of("PATH", "JAVA_HOME"));
         cron.environment().putAll(variables);
-        cron.environment().putAll(Map.of("TZ", "Asia/Tokyo", "JAVA_OPTS", "-XX:TieredStopAtLevel=1"));
+        cron.environment().putAll(Map.of("TZ", "Asia/Tokyo", "JAVA_OPTS", CliJvm.options()));
         ProgramOutput output = ProgramOutput.of(cron, Duration.ofMinutes(10));
         return output.text() + "exit " + output.code();
     }
