@@ -3,6 +3,7 @@ package io.effectivelyonce.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.effectivelyonce.endtoend.environment.CliJvm;
 import io.effectivelyonce.endtoend.environment.CommandRun;
 import io.effectivelyonce.localstack.LocalStack;
 import io.effectivelyonce.localstack.connect.ConnectRest;
@@ -76,7 +77,7 @@ record ClusterMove(LocalStack from, LocalStack to, Path folder, Map<String, Stri
         environment.put("OLD_KAFKA", from.kafka().bootstrapServers());
         environment.put("CONNECT", to.connect().url());
         environment.put("KAFKA", to.kafka().bootstrapServers());
-        environment.put("JAVA_OPTS", "-XX:TieredStopAtLevel=1");
+        environment.put("JAVA_OPTS", CliJvm.options());
         Path cli = checkout.root().resolve("cli/target/unpacked/unpacked/bin");
         environment.put("PATH", cli + File.pathSeparator + CommandLineTools.path(checkout));
         String setup = "cd " + KafkaScripts.quoted(folder.toString()) + "\n" + block("What you need", "sh", 1)
