@@ -27,6 +27,14 @@ class BuildRulesTest {
     }
 
     @Test
+    void keepsIntegrationTestsOutOfUnitTests() throws IOException {
+        assertThat(Sources.of("test").keySet())
+                .filteredOn(name -> name.startsWith("Test") && name.endsWith("IT"))
+                .as("Maven runs every class named Test* as a unit test, before the archives are built")
+                .isEmpty();
+    }
+
+    @Test
     void givesServersAndTestsTheSameVersions() throws IOException {
         Map<String, String> top = versions("pom.xml");
         Map<String, String> parts = versions("testing/local-stack/parts/pom.xml");

@@ -93,7 +93,7 @@ class ExamplesOnPagesTest {
         for (Path folder : folders) {
             try (Stream<Path> files = Files.walk(folder)) {
                 for (Path file : files.filter(file -> !file.startsWith(folder.resolve("target")))
-                        .filter(Files::isRegularFile)
+                        .filter(file -> Files.isRegularFile(file) && !file.endsWith(".DS_Store"))
                         .toList()) {
                     texts.add(oneLine(Files.readString(file)));
                 }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -60,6 +61,7 @@ class FiguresTest {
         }
         assertThat(file)
                 .as("write it again with ./mvnw -pl testing/manual -am -Dtest=FiguresTest -Ddocs.write test")
+                .usingCharset(StandardCharsets.UTF_8)
                 .hasContent(content);
     }
 
