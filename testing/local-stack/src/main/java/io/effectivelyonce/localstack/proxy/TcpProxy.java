@@ -101,7 +101,8 @@ public final class TcpProxy implements AutoCloseable {
 
     /** Closes all connections, even in the middle of a request. New ones are accepted. */
     public void cut() {
-        sockets.forEach(this::close);
+        // A client may connect again before the last socket is closed, and that connection must stay open.
+        Set.copyOf(sockets).forEach(this::close);
     }
 
     /** Closes all connections and refuses new ones, so that clients can't reach the server until {@link #restore}. */
