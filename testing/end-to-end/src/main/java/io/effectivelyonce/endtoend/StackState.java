@@ -128,9 +128,7 @@ final class StackState {
             out.println();
             out.println("Set the variables that the manual uses:");
             out.println("  eval \"$(bin/stack env)\"");
-            out.println("Register a connector:");
-            out.println("  curl -H 'Content-Type: application/json' -d @connect-configs/source-outbox.json " + connect
-                    + "/connectors");
+            out.println("Then follow docs/getting-started/quickstart.md, or a page of docs/guides.");
         }
     }
 }

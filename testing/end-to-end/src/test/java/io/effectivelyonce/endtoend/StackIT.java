@@ -59,7 +59,7 @@ class StackIT {
                         state.path("elasticsearch").asText(),
                         state.path("mails").asText(),
                         state.path("mailKey").asText(),
-                        "curl");
+                        "quickstart.md");
         assertThat(post(worker, checkout.connector(Connector.SINK_BUSINESS))).isEqualTo(201);
         long keeper = state.path("pid").asLong();
 
