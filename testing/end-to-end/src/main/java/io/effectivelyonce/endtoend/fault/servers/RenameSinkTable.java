@@ -14,6 +14,8 @@ import java.util.Random;
  */
 public record RenameSinkTable(String table) implements Fault {
     private static final List<String> TABLES = List.of("processed_events", "processed_offsets", "invoices");
+    private static final List<Connector> JDBC_SINKS =
+            List.of(Connector.SINK_BUSINESS, Connector.SINK_NAIVE, Connector.SINK_TABLES);
     private static final String NO_SUCH_TABLE = "42P01";
     private static final String AWAY = "renamed_by_mistake";
 
@@ -34,7 +36,12 @@ public record RenameSinkTable(String table) implements Fault {
     @Override
     public boolean strike(ShopRun run) {
         Sink sink = run.environment().sink(Connector.SINK_BUSINESS);
-        run.environment().operator().mustStop(sink, table);
+        // These sinks share the offsets table, and the previous fault may have given any of them a new task.
+        List<Sink> affected = run.environment().sinks().stream()
+                .filter(each ->
+                        JDBC_SINKS.stream().anyMatch(sample -> each.name().startsWith(sample.title())))
+                .toList();
+        affected.forEach(each -> run.environment().operator().mustStop(each, table));
         run.faultPoints().alter("alter table " + table + " rename to " + AWAY);
         try {
             boolean waits = run.faultPoints().databaseProxy().awaitRefusal(NO_SUCH_TABLE, PATIENCE);
@@ -44,7 +51,7 @@ public record RenameSinkTable(String table) implements Fault {
                     && waits;
         } finally {
             run.faultPoints().alter("alter table " + AWAY + " rename to " + table);
-            run.environment().operator().hasRepaired(sink);
+            affected.forEach(run.environment().operator()::hasRepaired);
         }
     }
 }
