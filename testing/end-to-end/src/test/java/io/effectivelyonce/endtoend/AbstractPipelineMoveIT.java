@@ -28,6 +28,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 /**
  * Moves the sample pipeline by the runbook. Debezium reads the shop's outbox, and outbox-source polls the outbox of
  * e-mails. The tests are the stages of one history, because each move needs the traces that the earlier ones have left.
+ * So the first two stages, which the build runs, also run before the slow ones in {@code bin/compatibility}.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -77,6 +78,7 @@ abstract class AbstractPipelineMoveIT {
 
     @Test
     @Order(1)
+    @Tag("compatibility")
     void movesAsPlanned() throws Exception {
         move = move.back();
         move.expire("outbox.event.order", 12);
@@ -103,6 +105,7 @@ abstract class AbstractPipelineMoveIT {
     /** The new cluster still has its topics and its offsets from before the planned move, so the mirror's offsets are higher. */
     @Test
     @Order(2)
+    @Tag("compatibility")
     void failsOverWithDatabase() throws Exception {
         move = move.back();
         move.startMirror();
