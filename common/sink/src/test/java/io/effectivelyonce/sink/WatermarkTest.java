@@ -143,8 +143,10 @@ class WatermarkTest {
         assertThat(scenario.committed(renamed)).isZero();
     }
 
-    /** The offset of such a record can't be tracked, and it could be lost. */
-    /** Connect itself restores the coordinates after the transforms, so the test calls the task directly. */
+    /**
+     * The offset of such a record can't be tracked, and it could be lost. Connect itself restores the coordinates after
+     * the transforms, so the test calls the task directly.
+     */
     @Test
     void aRecordWithoutItsOriginalCoordinatesStopsTheTask() {
         scenario.worker.assign(P0);
