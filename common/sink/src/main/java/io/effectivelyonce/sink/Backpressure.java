@@ -90,6 +90,10 @@ final class Backpressure {
         return paused.containsValue(true);
     }
 
+    boolean isPaused(TopicPartition partition) {
+        return paused.getOrDefault(partition, false);
+    }
+
     /** This method must be called when the task gets partitions. */
     void partitionsAdded() {
         lastPaused = Optional.empty();

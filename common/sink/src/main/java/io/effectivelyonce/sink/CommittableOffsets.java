@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -18,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Decides which offsets may be committed. If the server stores offsets and has lost commits, this class also rewinds the
- * partitions. Only the task thread uses this class.
+ * partitions. It does the same before and after a {@link MarkCheck}. Only the task thread uses this class.
  */
 final class CommittableOffsets<E> {
     private static final Logger LOG = LoggerFactory.getLogger(CommittableOffsets.class);
@@ -29,6 +30,8 @@ final class CommittableOffsets<E> {
     private final OffsetTracker<E> tracker;
     private final Map<TopicPartition, Long> rewinds = new HashMap<>();
     private final List<PartitionAssignment> toReadAgain = new ArrayList<>();
+    private final Map<PartitionAssignment, ReadPosition> toCheck = new HashMap<>();
+    private final Map<TopicPartition, MarkCheck> checks = new HashMap<>();
     private Map<PartitionAssignment, PartitionProgress> published = Map.of();
 
     CommittableOffsets(SinkTaskContext context, SinkWriter<E> writer, OffsetTracker<E> tracker) {
@@ -52,6 +55,7 @@ final class CommittableOffsets<E> {
     /** Forgets the rewinds of partitions that were revoked or newly assigned; their next owner rewinds them if necessary. */
     void forget(Collection<TopicPartition> partitions) {
         partitions.forEach(rewinds::remove);
+        partitions.forEach(checks::remove);
     }
 
     /** This method must be called at each {@code put}: by then Connect has carried out the rewinds. */
@@ -64,6 +68,21 @@ final class CommittableOffsets<E> {
         toReadAgain.add(assignment);
     }
 
+    /** Makes the next {@link #requestRewinds} begin a check of this mark. The partition must have a pending record. */
+    void checkMark(PartitionAssignment assignment, ReadPosition mark) {
+        toCheck.putIfAbsent(assignment, mark);
+    }
+
+    /** This method must be called at each {@code put}, so that the checks of marks can count their time. */
+    void polled(Predicate<TopicPartition> paused) {
+        checks.forEach((partition, check) -> check.polled(writer.scheduler().nanoTime(), paused.test(partition)));
+    }
+
+    /** Returns whether a check of a mark is running or about to begin. */
+    boolean isCheckingMarks() {
+        return !checks.isEmpty() || !toCheck.isEmpty();
+    }
+
     /**
      * Rewinds the partitions whose commits the server has lost, and those that the writer has asked to read again. Their
      * unfinished work is dropped.
@@ -73,14 +92,43 @@ final class CommittableOffsets<E> {
                 .map(OffsetStore::lostCommits)
                 .orElseGet(Map::of)
                 .forEach((assignment, stored) -> rewind(assignment, stored, "the server has lost commits"));
-        for (PartitionAssignment assignment : toReadAgain) {
-            tracker.lowestPending(assignment.partition())
-                    .ifPresent(pending -> rewind(
-                            assignment,
-                            upperBound(assignment).orElse(pending),
-                            "the writer has left records to be read again"));
-        }
+        toReadAgain.forEach(assignment -> rewindToPending(assignment, "the writer has left records to be read again"));
         toReadAgain.clear();
+        List.copyOf(checks.keySet()).forEach(this::endCheckIfDue);
+        toCheck.forEach(this::beginCheck);
+        toCheck.clear();
+    }
+
+    private void rewindToPending(PartitionAssignment assignment, String reason) {
+        tracker.lowestPending(assignment.partition())
+                .ifPresent(pending -> rewind(assignment, upperBound(assignment).orElse(pending), reason));
+    }
+
+    /** The check begins with a rewind, because the mark's last record may have been delivered already. */
+    private void beginCheck(PartitionAssignment assignment, ReadPosition mark) {
+        if (assignment.isActive()) {
+            TopicPartition partition = assignment.partition();
+            LOG.info(
+                    "{}: a record is newer than those that the sink has read up to offset {}. Reading ahead to that"
+                            + " offset for at most {} s, to see whether the topic is still the same.",
+                    partition,
+                    mark.offset(),
+                    MarkCheck.TIME_LIMIT.toSeconds());
+            rewindToPending(assignment, "a mark has to be checked");
+            checks.put(
+                    partition,
+                    new MarkCheck(
+                            mark, rewinds.get(partition), writer.scheduler().nanoTime()));
+        }
+    }
+
+    private void endCheckIfDue(TopicPartition partition) {
+        if (checks.get(partition).hasEnded()) {
+            MarkCheck check = checks.remove(partition);
+            PartitionAssignment assignment = tracker.assignment(partition).orElseThrow();
+            assignment.noteResultOf(check);
+            rewind(assignment, check.from(), "the mark is " + (check.confirmsMark() ? "confirmed" : "not confirmed"));
+        }
     }
 
     private void rewind(PartitionAssignment assignment, long stored, String reason) {
@@ -102,7 +150,14 @@ final class CommittableOffsets<E> {
      * Returns whether the partition is about to be rewound. Records that are delivered before that will be delivered again.
      */
     boolean isRewinding(TopicPartition partition) {
-        return rewinds.containsKey(partition);
+        return rewinds.containsKey(partition) || checks.containsKey(partition);
+    }
+
+    /** Takes a record that was delivered while its partition {@linkplain #isRewinding is about to be rewound}. */
+    void ignore(TopicPartition partition, SinkRecord record) {
+        if (checks.containsKey(partition) && !rewinds.containsKey(partition)) {
+            checks.get(partition).read(record);
+        }
     }
 
     /** Advances to Connect's positions, except for partitions that wait for their rewind. */
@@ -196,6 +251,9 @@ final class CommittableOffsets<E> {
         Long rewind = rewinds.get(assignment.partition());
         if (rewind != null) {
             return OptionalLong.of(rewind);
+        }
+        if (checks.containsKey(assignment.partition())) {
+            return OptionalLong.of(checks.get(assignment.partition()).from());
         }
         long pending = tracker.lowestPending(assignment.partition()).orElse(Long.MAX_VALUE);
         if (offsetStore.isEmpty()) {

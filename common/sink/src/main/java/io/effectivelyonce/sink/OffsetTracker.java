@@ -67,7 +67,7 @@ final class OffsetTracker<E> {
 
     /** Begins an assignment at {@code offset}, after a rewind. Ends and returns the previous assignment. */
     Optional<PartitionAssignment> rewind(TopicPartition partition, long offset) {
-        return begin(new PartitionAssignment(partition, OptionalLong.of(offset)));
+        return begin(states.get(partition).assignment.afterRewindTo(offset));
     }
 
     private Optional<PartitionAssignment> begin(PartitionAssignment assignment) {

@@ -1,6 +1,9 @@
 package io.effectivelyonce.sink;
 
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
 
@@ -13,6 +16,10 @@ import org.apache.kafka.connect.sink.SinkRecord;
 public final class PartitionAssignment {
     private final TopicPartition partition;
     private final OptionalLong rewoundTo;
+
+    /** Says for the offset of each checked mark whether the {@link MarkCheck} has confirmed it. A rewind keeps this map. */
+    private final Map<Long, Boolean> checkedMarks;
+
     private volatile boolean active = true;
     private volatile boolean heldUp;
     private volatile ReadPosition first = ReadPosition.NONE;
@@ -22,12 +29,18 @@ public final class PartitionAssignment {
     ReadPosition delivered = ReadPosition.NONE;
 
     PartitionAssignment(TopicPartition partition) {
-        this(partition, OptionalLong.empty());
+        this(partition, OptionalLong.empty(), new ConcurrentHashMap<>());
     }
 
-    PartitionAssignment(TopicPartition partition, OptionalLong rewoundTo) {
+    private PartitionAssignment(TopicPartition partition, OptionalLong rewoundTo, Map<Long, Boolean> checkedMarks) {
         this.partition = partition;
         this.rewoundTo = rewoundTo;
+        this.checkedMarks = checkedMarks;
+    }
+
+    /** Returns the assignment that follows this one when the task rewinds the partition. */
+    PartitionAssignment afterRewindTo(long offset) {
+        return new PartitionAssignment(partition, OptionalLong.of(offset), checkedMarks);
     }
 
     /** Returns the original topic and partition, even if a transform has changed the record's topic. */
@@ -79,6 +92,18 @@ public final class PartitionAssignment {
 
     void setCompleted(ReadPosition completed) {
         this.completed = completed;
+    }
+
+    /**
+     * Returns whether the partition still has an old record where the mark with this offset ends. The result is empty if
+     * the task has not {@linkplain RecordException#unlessConfirmed read ahead} to that offset.
+     */
+    public Optional<Boolean> confirmsMarkAt(long offset) {
+        return Optional.ofNullable(checkedMarks.get(offset));
+    }
+
+    void noteResultOf(MarkCheck check) {
+        checkedMarks.put(check.mark().offset(), check.confirmsMark());
     }
 
     void end() {

@@ -98,6 +98,7 @@ public final class StartedSinkTask<E> {
      */
     public void put(Collection<SinkRecord> records) {
         committable.clearRewinds();
+        committable.polled(backpressure::isPaused);
         if (records.isEmpty() && !backpressure.hasPaused()) {
             committable.polledNothing();
         }
@@ -113,7 +114,10 @@ public final class StartedSinkTask<E> {
     }
 
     private void scheduleNextPoll() {
-        if (tracker.hasPending() || committable.isBehind() || committable.awaitsRecords()) {
+        if (tracker.hasPending()
+                || committable.isBehind()
+                || committable.awaitsRecords()
+                || committable.isCheckingMarks()) {
             context.timeout(POLL_WHILE_PENDING.toMillis());
         }
         outcomes.pending(tracker.oldestPending(), tracker.oldestTimestamp(), tracker.lag());
@@ -259,6 +263,7 @@ public final class StartedSinkTask<E> {
             return assignment;
         }
         if (committable.isRewinding(partition)) {
+            committable.ignore(partition, record);
             return Optional.empty();
         }
         if (tracker.hasSeen(assignment.get(), record.originalKafkaOffset())) {
@@ -274,7 +279,11 @@ public final class StartedSinkTask<E> {
             if (result instanceof WriteResult.Done<E> done) {
                 complete(done.entry(), done.outcome());
             } else if (result instanceof WriteResult.Rejected<E> rejected && tracker.isPending(rejected.entry())) {
-                reject(rejected.entry(), rejected.error());
+                rejected.error()
+                        .markToCheck()
+                        .ifPresentOrElse(
+                                mark -> committable.checkMark(rejected.entry().assignment(), mark),
+                                () -> reject(rejected.entry(), rejected.error()));
             } else if (result instanceof WriteResult.Dropped<E>) {
                 tracker.complete(result.entry());
                 LOG.trace("Record {}: dropped from memory, to be read again", result.entry());

@@ -51,8 +51,8 @@ final class RecreatedTopicCheck {
     void beforeWriting(List<PendingRecord<JdbcEvent>> records, OffsetUpdates offsets, PartitionStarts starts) {
         if (needed) {
             for (PendingRecord<JdbcEvent> record : records) {
-                stopAtEvidence(record, starts.marksAt(record));
-                reused.checkBeforeApplying(record.record(), offsets.marksOf(record));
+                reused.check(record, starts.marksAt(record));
+                reused.checkBeforeApplying(record, offsets.marksOf(record));
                 if (offsetsAreVersions && checkedTopics.add(record.record().originalTopic())) {
                     warnOfOtherTopics(record, starts);
                 }
@@ -85,14 +85,7 @@ final class RecreatedTopicCheck {
         if (needed) {
             results.stream()
                     .filter(RecreatedTopicCheck::isDropped)
-                    .forEach(result -> stopAtEvidence(result.entry(), offsets.marksOf(result.entry())));
-        }
-    }
-
-    private void stopAtEvidence(PendingRecord<JdbcEvent> record, List<OffsetMark> marks) {
-        Optional<String> evidence = reused.evidence(record.record(), marks);
-        if (evidence.isPresent()) {
-            throw ReusedOffsetDetector.error(evidence.get());
+                    .forEach(result -> reused.check(result.entry(), offsets.marksOf(result.entry())));
         }
     }
 
@@ -110,7 +103,7 @@ final class RecreatedTopicCheck {
             if (result instanceof WriteResult.Done<JdbcEvent> done && isDropped(done)) {
                 List<OffsetMark> marks = offsets.marksOf(done.entry());
                 if (marks.stream().anyMatch(mark -> done.entry().offset() <= mark.to())) {
-                    reused.warnIfDoubtful(done.entry().record(), marks);
+                    reused.warnIfDoubtful(done.entry(), marks);
                 } else if (offsetsAreVersions && done.outcome() == Outcome.STALE) {
                     reused.checkStale(
                             done.entry().record(),

@@ -13,6 +13,7 @@ import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -100,8 +101,10 @@ abstract class AbstractRecreatedTopicIT extends SuitePart {
         write(setup, madeAt(EARLIER + 1_000, 1, 2), 0, 1);
         new DedupeJdbcSinkConnector().alterOffsets(setup.config(), Map.of(SinkRecords.PARTITION, 2L));
 
+        List<SinkRecord> moved = madeAt(System.currentTimeMillis(), 2, 8);
         try (SinkTaskHarness task = setup.start()) {
-            assertThat(task.awaitFailureAt(madeAt(System.currentTimeMillis(), 2, 8)))
+            task.context().cluster().append(moved);
+            assertThat(task.awaitFailureAt(moved))
                     .hasMessageContainingAll("offset 2", "2024-01-01T00:00:00.123Z", PAGE);
             assertThat(task.committable()).isLessThanOrEqualTo(2);
         }
@@ -118,6 +121,8 @@ abstract class AbstractRecreatedTopicIT extends SuitePart {
 
         for (int start = 0; start < 2; start++) {
             try (SinkTaskHarness task = setup.start()) {
+                // The last record spares the test the time limit of reading ahead.
+                task.context().cluster().append(moved).append(madeAt(System.currentTimeMillis(), 604, 605));
                 assertThat(task.awaitFailureAt(moved)).hasMessageContainingAll("up to offset 604", PAGE);
                 assertThat(task.count(Outcome.APPLIED)).isZero();
             }
@@ -144,6 +149,25 @@ abstract class AbstractRecreatedTopicIT extends SuitePart {
 
         assertThat(LogCapture.during(() -> write(offsetsAs(use), madeAt(beforePassing + 59_000, 1, 2), 1, 0)))
                 .contains("WARN", "offset 1", "clock was ahead", PAGE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ids", "versions"})
+    void readsAheadPastUnseenRecord(String use) {
+        List<SinkRecord> log = new ArrayList<>(madeAt(EARLIER, 0, 2));
+        log.addAll(madeAt(EARLIER, 3, 5));
+        write(offsetsAs(use), log, 4, 0);
+        db.run(
+                "UPDATE processed_offsets SET updated_at = updated_at - interval '1' hour WHERE topic NOT LIKE '%first%'");
+        log.addAll(2, madeAt(System.currentTimeMillis(), 2, 3));
+
+        try (SinkTaskHarness task = offsetsAs(use).start()) {
+            task.context().cluster().append(log);
+            task.write(log);
+
+            assertThat(task.count(Outcome.APPLIED)).isEqualTo(1);
+            assertThat(task.committable()).isEqualTo(5);
+        }
     }
 
     @ParameterizedTest

@@ -183,6 +183,39 @@ class LogChangeTest {
         });
     }
 
+    /** With offsets as versions, the record is either stale or further ahead than the sink allows before applying it. */
+    @ParameterizedTest
+    @EnumSource
+    void readsAheadPastUnseenRecords(Protection protection) {
+        LogHistory.check(protection, log -> {
+            log.produce(3);
+            boolean stale = log.random.nextBoolean();
+            log.produce(1, Duration.ofSeconds(stale ? log.random.nextInt(2, 60) : 65));
+            log.produce(stale ? 20 : 2);
+            SinkRecord dropped = log.cluster.log(PARTITION).set(FIRST + 3, null);
+            log.drain();
+            log.cluster.log(PARTITION).set(FIRST + 3, dropped);
+            log.produce(log.random.nextInt(3));
+            log.alterOffset(FIRST + log.random.nextInt(4));
+            log.start();
+            log.disturb();
+            log.stop();
+            log.assertComplete();
+        });
+    }
+
+    @Test
+    void stopsIfMirrorHasOutgrownMark() {
+        LogHistory.check(Protection.OFFSET_VERSIONS, log -> {
+            log.consume(10);
+            log.mirror(FIRST - 20, true);
+            log.produce(30);
+            log.drain();
+            assertThat(log.failures).isNotEmpty();
+            assertThat(log.cluster.committed(PARTITION)).isEqualTo(FIRST - 10);
+        });
+    }
+
     @Test
     void stopsBeforeDroppingEventsJustAfterMove() {
         LogHistory.check(Protection.OFFSET_VERSIONS, log -> {

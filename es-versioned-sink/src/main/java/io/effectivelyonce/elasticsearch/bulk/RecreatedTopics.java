@@ -52,18 +52,20 @@ final class RecreatedTopics {
                         progress.of(index, conflict.assignment().partition()).stream(),
                         Stream.of(first.get().mark()))
                 .toList();
-        Optional<String> evidence = reused.evidence(record, known)
+        Optional<String> evidence = reused.evidence(conflict, known)
                 .or(() -> first.filter(FirstRange::recreated)
                         .map(range -> "index " + index + " was written from older records at the same offsets"));
         if (evidence.isPresent()) {
-            return decide(record, evidence.get());
+            return reused.suspicion(conflict, known)
+                    .filter(error -> !first.get().recreated())
+                    .or(() -> decide(record, evidence.get()));
         }
         // Of the marks that cover the record, the first has the newest timestamp, and so the fewest needless warnings.
         List<OffsetMark> covering = known.stream()
                 .filter(mark -> conflict.offset() <= mark.to())
                 .limit(1)
                 .toList();
-        if (!reused.warnIfDoubtful(record, covering)
+        if (!reused.warnIfDoubtful(conflict, covering)
                 && offsetsAreVersions
                 && outcome == Outcome.STALE
                 && marks.hasOtherTopic(index, record)) {

@@ -90,10 +90,33 @@ class RecreatedTopicIT {
         for (int restart = 0; restart < 2; restart++) {
             try (SinkTaskHarness task = start()) {
                 task.write(records(90, 100, OLD));
+                // The last record spares the test the time limit of reading ahead.
+                task.context().cluster().append(records(100, 105, later)).append(records(299, 300, later));
                 assertThat(task.awaitFailureAt(records(100, 105, later)))
                         .hasMessageContainingAll("up to offset 299", "another-cluster.md");
                 assertThat(task.committable()).isEqualTo(100);
             }
+        }
+    }
+
+    @Test
+    void readsAheadPastUnseenRecord() {
+        List<SinkRecord> log = new ArrayList<>(records(0, 20, OLD));
+        log.remove(3);
+        try (SinkTaskHarness task = start()) {
+            task.write(log);
+            Waiting.await().until(() -> storedProgress().path("to").asLong() == 19);
+        }
+        log.addAll(3, records(3, 4, storedProgress().path("at").asLong()));
+
+        try (SinkTaskHarness task = start()) {
+            // The first replay applies the record, so it is a duplicate in the second one.
+            task.write(log.get(3));
+            task.context().cluster().append(log);
+            task.write(log);
+
+            assertThat(task.committable()).isEqualTo(20);
+            assertThat(task.count("reused-offsets-total", "")).isEqualTo(1);
         }
     }
 

@@ -5,6 +5,7 @@ import io.effectivelyonce.http.config.DeliveryTableConfig;
 import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.http.table.Claim;
 import io.effectivelyonce.http.table.ClaimResponse;
+import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.replay.OffsetMark;
 import io.effectivelyonce.sink.replay.ReusedOffsetDetector;
@@ -66,8 +67,7 @@ final class EventClaims {
             return tooOld(delivery, found);
         }
         if (answer instanceof ClaimResponse.Sent sent && idsAreOffsets && !redrive) {
-            return claim.recordTime()
-                    .flatMap(time -> reusedOffset(delivery.pending().record(), time, sent));
+            return claim.recordTime().flatMap(time -> reusedOffset(delivery.pending(), time, sent));
         }
         if (answer instanceof ClaimResponse.Rejected) {
             return Optional.of(
@@ -90,9 +90,9 @@ final class EventClaims {
     }
 
     /** Only a later timestamp is proof: the stored one may be that of a dead letter, which the broker has stamped anew. */
-    private Optional<RecordException> reusedOffset(SinkRecord record, Instant time, ClaimResponse.Sent sent) {
+    private Optional<RecordException> reusedOffset(PendingRecord<?> record, Instant time, ClaimResponse.Sent sent) {
         ReusedOffsetDetector offsets = metrics.reusedOffsets();
-        long offset = record.originalKafkaOffset();
+        long offset = record.offset();
         List<OffsetMark> marks = List.of(sent.recordTime()
                 .map(stored -> OffsetMark.ofRecord(offset, stored.toEpochMilli(), 0))
                 .orElseGet(() -> OffsetMark.withoutTimestamps(offset, sent.at().toEpochMilli())));
@@ -100,7 +100,8 @@ final class EventClaims {
         if (sent.recordTime().filter(time::isAfter).isPresent()) {
             return evidence.map(ReusedOffsetDetector::error);
         }
-        evidence.ifPresentOrElse(found -> offsets.suspect(record, found), () -> offsets.warnIfDoubtful(record, marks));
+        evidence.ifPresentOrElse(
+                found -> offsets.suspect(record.record(), found), () -> offsets.warnIfDoubtful(record, marks));
         return Optional.empty();
     }
 }

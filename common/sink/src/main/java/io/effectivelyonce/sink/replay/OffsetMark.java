@@ -10,7 +10,8 @@ import java.time.Instant;
  *
  * <p>The exception is a record that the sink never saw, because it began later, an operator skipped the record, or a
  * transform dropped it. Its producer's clock may have been ahead. So where the sink may have missed records, a newer
- * record is evidence only if it was also made after the sink had passed its offset.
+ * record is evidence only if it was also made after the sink had passed its offset. Before such a record stops a task,
+ * the task reads ahead to see whether an old record is still at the end of the mark.
  *
  * <p>All times are milliseconds since 1970.
  *
@@ -59,9 +60,14 @@ public record OffsetMark(long from, long to, long oldest, long newest, long pass
         return new OffsetMark(UNKNOWN, to, Long.MIN_VALUE, passedAt + CLOCK_SKEW_MILLIS, UNKNOWN);
     }
 
+    /** Returns whether the sink is known to have seen the record at an offset that the mark covers. */
+    boolean hasSeen(long offset) {
+        return offset >= from;
+    }
+
     /** Returns whether a record, or a task's position, is at least {@linkplain Verdict#DOUBTFUL doubtful}. */
     public boolean isContradictedBy(long offset, long timestamp) {
-        return offset <= to && (timestamp > newest || (offset >= from && timestamp < oldest));
+        return offset <= to && (timestamp > newest || (hasSeen(offset) && timestamp < oldest));
     }
 
     /** Judges a record of the mark's partition. */
@@ -69,7 +75,7 @@ public record OffsetMark(long from, long to, long oldest, long newest, long pass
         if (!isContradictedBy(offset, timestamp)) {
             return Verdict.CONSISTENT;
         }
-        return offset >= from || wasMadeSince(timestamp, now) ? Verdict.ANOTHER_LOG : Verdict.DOUBTFUL;
+        return hasSeen(offset) || wasMadeSince(timestamp, now) ? Verdict.ANOTHER_LOG : Verdict.DOUBTFUL;
     }
 
     /** A timestamp in the future doesn't say when its record was made, unless earlier records were as far ahead. */

@@ -4,6 +4,8 @@ import io.effectivelyonce.core.RepeatedWarning;
 import io.effectivelyonce.core.metrics.Metric;
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.sink.Coordinates;
+import io.effectivelyonce.sink.PendingRecord;
+import io.effectivelyonce.sink.ReadPosition;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.replay.OffsetMark.Verdict;
 import java.time.InstantSource;
@@ -13,6 +15,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,49 +55,86 @@ public final class ReusedOffsetDetector {
     }
 
     /** Returns the evidence that the record is from another log, if one of the marks has any. */
-    public Optional<String> evidence(SinkRecord record, List<OffsetMark> marks) {
-        return find(Verdict.ANOTHER_LOG, record, marks);
+    public Optional<String> evidence(PendingRecord<?> record, List<OffsetMark> marks) {
+        return judged(Verdict.ANOTHER_LOG, record, marks).findFirst().map(mark -> describe(record, mark));
+    }
+
+    /**
+     * Returns the error that makes the task read ahead, if the sink may never have seen the record and the
+     * {@link #evidence} could therefore be wrong. Returns nothing if there is no evidence, or if the evidence is final.
+     */
+    public Optional<RecordException> suspicion(PendingRecord<?> record, List<OffsetMark> marks) {
+        List<OffsetMark> against = judged(Verdict.ANOTHER_LOG, record, marks).toList();
+        boolean isFinal = against.stream()
+                .anyMatch(mark -> mark.hasSeen(record.offset())
+                        || record.assignment().confirmsMarkAt(mark.to()).isPresent());
+        return against.stream()
+                .findFirst()
+                .filter(mark -> !isFinal)
+                .map(mark -> error(describe(record, mark)).unlessConfirmed(new ReadPosition(mark.to(), mark.newest())));
+    }
+
+    /**
+     * Checks a record before the sink drops it, or may drop it, because of its offset.
+     *
+     * @throws RecordException if the record is from another log, or is {@linkplain #suspicion suspected} to be
+     */
+    public void check(PendingRecord<?> record, List<OffsetMark> marks) {
+        Optional<String> evidence = evidence(record, marks);
+        if (evidence.isPresent()) {
+            throw suspicion(record, marks).orElseGet(() -> error(evidence.get()));
+        }
     }
 
     /**
      * Checks a record that the sink may be about to apply. A replay applies the records that the sink has never seen,
      * and their producer's clock may have been ahead. So a record that is only a little too new causes a warning.
      *
-     * @throws RecordException if the record is from another log, even with that allowance
+     * @throws RecordException as {@link #check} does, if the record is too new even with that allowance
      */
-    public void checkBeforeApplying(SinkRecord record, List<OffsetMark> marks) {
+    public void checkBeforeApplying(PendingRecord<?> record, List<OffsetMark> marks) {
         for (OffsetMark mark : marks) {
-            Optional<String> evidence = evidence(record, List.of(mark));
-            if (evidence.isPresent() && record.timestamp() - mark.passedAt() > UNSEEN_CLOCK_SKEW_MILLIS) {
-                throw error(evidence.get());
+            if (judge(record, mark) != Verdict.ANOTHER_LOG) {
+                continue;
             }
-            if (evidence.isPresent() && warning.isDue("before applying")) {
+            if (record.record().timestamp() - mark.passedAt() > UNSEEN_CLOCK_SKEW_MILLIS) {
+                check(record, List.of(mark));
+            } else if (warning.isDue("before applying")) {
                 LOG.warn(
                         "{}: {}. If you are replaying a record that was skipped or filtered, its producer's clock was"
                                 + " ahead, and there is nothing to repair. Otherwise the topic was recreated or is on"
                                 + " another cluster. {}.",
-                        Coordinates.of(record),
-                        evidence.get(),
+                        Coordinates.of(record.record()),
+                        describe(record, mark),
                         REMEDY);
             }
         }
     }
 
     /** Warns about a duplicate or stale record if one of the marks makes it doubtful. Returns whether one does. */
-    public boolean warnIfDoubtful(SinkRecord record, List<OffsetMark> marks) {
-        Optional<String> doubt = find(Verdict.DOUBTFUL, record, marks);
-        doubt.ifPresent(found -> suspect(record, found));
+    public boolean warnIfDoubtful(PendingRecord<?> record, List<OffsetMark> marks) {
+        Optional<OffsetMark> doubt = judged(Verdict.DOUBTFUL, record, marks).findFirst();
+        doubt.ifPresent(mark -> suspect(record.record(), describe(record, mark)));
         return doubt.isPresent();
     }
 
-    private Optional<String> find(Verdict verdict, SinkRecord record, List<OffsetMark> marks) {
-        Long timestamp = record.timestamp();
-        for (OffsetMark mark : marks) {
-            if (timestamp != null && mark.judge(record.originalKafkaOffset(), timestamp, clock.millis()) == verdict) {
-                return Optional.of(mark.describe(timestamp));
-            }
-        }
-        return Optional.empty();
+    private Stream<OffsetMark> judged(Verdict verdict, PendingRecord<?> record, List<OffsetMark> marks) {
+        return marks.stream().filter(mark -> judge(record, mark) == verdict);
+    }
+
+    /** Doubt remains after a mark was confirmed, because a producer may have written between a mirror's old records. */
+    private Verdict judge(PendingRecord<?> record, OffsetMark mark) {
+        Long timestamp = record.record().timestamp();
+        Verdict verdict =
+                timestamp == null ? Verdict.CONSISTENT : mark.judge(record.offset(), timestamp, clock.millis());
+        boolean excused = verdict == Verdict.ANOTHER_LOG
+                && !mark.hasSeen(record.offset())
+                && record.assignment().confirmsMarkAt(mark.to()).orElse(false);
+        return excused ? Verdict.DOUBTFUL : verdict;
+    }
+
+    private static String describe(PendingRecord<?> record, OffsetMark mark) {
+        return mark.describe(record.record().timestamp());
     }
 
     /** Returns the error that stops the task when the sink has evidence of another log. */

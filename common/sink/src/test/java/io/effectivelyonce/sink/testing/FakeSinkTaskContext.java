@@ -80,7 +80,7 @@ public final class FakeSinkTaskContext implements SinkTaskContext {
         taskThread = Thread.currentThread();
     }
 
-    FakeCluster cluster() {
+    public FakeCluster cluster() {
         return cluster;
     }
 

@@ -1,0 +1,67 @@
+package io.effectivelyonce.sink;
+
+import java.time.Duration;
+import org.apache.kafka.connect.sink.SinkRecord;
+
+/**
+ * Reads ahead to the end of a mark before a record that is too new for its offset stops the task. In another log, the
+ * records after a new event are new too. If the last record at or below the mark's offset is old, the log is the one
+ * that the sink has read, and the sink had merely never seen the newer record.
+ *
+ * <p>The check only looks at the records. The task commits none of them, and reads them again afterwards, so a task
+ * that dies meanwhile has changed nothing. Only the task thread uses this class.
+ */
+final class MarkCheck {
+
+    /** Another log may end below the mark's offset, or take weeks to reach it. */
+    static final Duration TIME_LIMIT = Duration.ofSeconds(10);
+
+    private final ReadPosition mark;
+    private final long from;
+    private boolean begun;
+    private boolean reached;
+    private boolean lastIsOld;
+    private long lastPoll;
+    private long spentNanos;
+
+    /** @param from the offset at which the check begins, and at which the task continues afterwards */
+    MarkCheck(ReadPosition mark, long from, long nanoTime) {
+        this.mark = mark;
+        this.from = from;
+        this.lastPoll = nanoTime;
+    }
+
+    /** Takes the partition's next record. */
+    void read(SinkRecord record) {
+        begun = true;
+        if (record.originalKafkaOffset() <= mark.offset() && record.timestamp() != null) {
+            lastIsOld = record.timestamp() <= mark.newest();
+        }
+        reached |= record.originalKafkaOffset() >= mark.offset();
+    }
+
+    /** Counts the time since the last poll, unless Kafka has not begun to deliver or the task has paused the partition. */
+    void polled(long nanoTime, boolean paused) {
+        if (begun && !paused) {
+            spentNanos += nanoTime - lastPoll;
+        }
+        lastPoll = nanoTime;
+    }
+
+    boolean hasEnded() {
+        return reached || spentNanos >= TIME_LIMIT.toNanos();
+    }
+
+    /** Returns whether the log has reached the mark's offset with a record that is as old as the mark requires. */
+    boolean confirmsMark() {
+        return reached && lastIsOld;
+    }
+
+    ReadPosition mark() {
+        return mark;
+    }
+
+    long from() {
+        return from;
+    }
+}
