@@ -152,8 +152,8 @@ abstract class AbstractRecreatedTopicIT extends SuitePart {
     }
 
     @ParameterizedTest
-    @CsvSource({"ids", "versions"})
-    void readsAheadPastUnseenRecord(String use) {
+    @CsvSource({"ids, 1, 0", "versions, 0, 1"}) // As a version, the record's offset loses against the later records.
+    void readsAheadPastUnseenRecord(String use, long applied, long suspected) {
         List<SinkRecord> log = new ArrayList<>(madeAt(EARLIER, 0, 2));
         log.addAll(madeAt(EARLIER, 3, 5));
         write(offsetsAs(use), log, 4, 0);
@@ -165,7 +165,8 @@ abstract class AbstractRecreatedTopicIT extends SuitePart {
             task.context().cluster().append(log);
             task.write(log);
 
-            assertThat(task.count(Outcome.APPLIED)).isEqualTo(1);
+            assertThat(task.count(Outcome.APPLIED)).isEqualTo(applied);
+            assertThat(task.metric("reused-offsets-total")).isEqualTo(suspected);
             assertThat(task.committable()).isEqualTo(5);
         }
     }
