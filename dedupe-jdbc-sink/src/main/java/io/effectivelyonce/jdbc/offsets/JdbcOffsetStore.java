@@ -102,6 +102,19 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
 
     private void removeRevoked() {
         partitions.keySet().removeIf(assignment -> !assignment.isActive());
+        List.copyOf(rewinds.keySet()).stream()
+                .filter(assignment -> !assignment.isActive())
+                .forEach(this::cancelRewind);
+    }
+
+    /**
+     * Forgets a rewind that the task will never carry out, because it has ended the assignment first. The next assignment
+     * would otherwise be taken for the result of that rewind, and would not look for the lost commits again.
+     */
+    private void cancelRewind(PartitionAssignment assignment) {
+        rewinds.remove(assignment);
+        lostCommits.forgetRewind(assignment.partition());
+        logChanges.forgetScan(assignment.partition());
     }
 
     @Override
@@ -112,6 +125,7 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
 
     @Override
     public synchronized Map<PartitionAssignment, Long> lostCommits() {
+        removeRevoked();
         Map<PartitionAssignment, Long> taken = Map.copyOf(rewinds);
         rewinds.clear();
         return taken;

@@ -161,7 +161,7 @@ final class LostCommitDetector {
         }
     }
 
-    /** Forgets the partition's last rewind, because new offsets have been committed since. */
+    /** Forgets the partition's last rewind, because new offsets have been committed since, or because it was cancelled. */
     void forgetRewind(TopicPartition partition) {
         rewinds.remove(partition);
     }

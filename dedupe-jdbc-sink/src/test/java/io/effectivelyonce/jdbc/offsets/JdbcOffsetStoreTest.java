@@ -79,6 +79,19 @@ class JdbcOffsetStoreTest {
     }
 
     @Test
+    void findsLossAgainAfterAnotherRewind() throws SQLException {
+        assertThat(store.verify(updates(delivered, 5L))).isFalse();
+        records.readAgain(delivered.get(0));
+        assertThat(store.lostCommits()).isEmpty();
+
+        PendingRecord<String> again = records.deliver(delivered.get(0).record());
+        store.progress(Map.of(again.assignment(), new PartitionProgress(10, 10, 11, 11)), List.of(again));
+
+        assertThat(store.verify(updates(List.of(again), 5L))).isFalse();
+        assertThat(store.lostCommits()).containsExactly(Map.entry(again.assignment(), 5L));
+    }
+
+    @Test
     void aRevokedPartitionIsRemoved() {
         assertThat(store.hasUpdates()).isTrue();
         records.revoke(SinkRecords.PARTITION);

@@ -22,6 +22,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 /** Creates records as a writer gets them from its task, for tests of parts of a writer. */
 public final class PendingRecords<E> {
     private final List<PendingRecord<E>> delivered = new ArrayList<>();
+    private final List<WriteResult<E>> results = new ArrayList<>();
     private final FakeSinkTaskContext context = new FakeSinkTaskContext(Map.of());
     private final StartedSinkTask<E> task;
 
@@ -50,6 +51,12 @@ public final class PendingRecords<E> {
         return delivered.get(delivered.size() - 1);
     }
 
+    /** Makes the task rewind the record's partition, which begins a new assignment. */
+    public void readAgain(PendingRecord<E> record) {
+        results.add(new WriteResult.ReadAgain<>(record));
+        task.put(List.of());
+    }
+
     private final class CollectingWriter implements SinkWriter<E> {
         @Override
         public void write(List<PendingRecord<E>> records) {
@@ -58,7 +65,9 @@ public final class PendingRecords<E> {
 
         @Override
         public List<WriteResult<E>> takeResults() {
-            return List.of();
+            List<WriteResult<E>> taken = List.copyOf(results);
+            results.clear();
+            return taken;
         }
 
         @Override
