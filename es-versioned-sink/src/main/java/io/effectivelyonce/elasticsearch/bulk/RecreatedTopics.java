@@ -56,8 +56,11 @@ final class RecreatedTopics {
                 .or(() -> first.filter(FirstRange::recreated)
                         .map(range -> "index " + index + " was written from older records at the same offsets"));
         if (evidence.isPresent()) {
+            // Reading ahead sends the applied records of a bulk again, which a task that doesn't stop would then
+            // report.
             return reused.suspicion(conflict, known)
-                    .filter(error -> !first.get().recreated())
+                    .filter(error ->
+                            behavior == TooOldBehavior.FAIL && !first.get().recreated())
                     .or(() -> decide(record, evidence.get()));
         }
         // Of the marks that cover the record, the first has the newest timestamp, and so the fewest needless warnings.

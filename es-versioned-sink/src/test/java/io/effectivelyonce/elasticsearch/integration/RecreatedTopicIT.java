@@ -120,6 +120,26 @@ class RecreatedTopicIT {
         }
     }
 
+    @Test
+    void rejectsOnlyCollidingRecordsBelowTheMark() {
+        config.put("behavior.on.too.old", "reject");
+        List<SinkRecord> old = new ArrayList<>(records(0, 20, OLD));
+        old.remove(18);
+        try (SinkTaskHarness task = start()) {
+            task.write(old.get(0)).write(old.subList(1, old.size()));
+            Waiting.await().until(() -> storedProgress().path("to").asLong() == 19);
+        }
+        List<SinkRecord> moved = records(17, 20, storedProgress().path("at").asLong());
+
+        try (SinkTaskHarness task = start()) {
+            task.context().cluster().append(moved);
+            task.write(moved);
+
+            assertThat(task.deadLetters()).hasSize(2);
+            assertThat(task.count(Outcome.APPLIED)).isEqualTo(1);
+        }
+    }
+
     private JsonNode storedProgress() {
         return server.ask("GET", "/" + topic, "")
                 .at("/" + topic + "/mappings/_meta/effectively-once/read/" + topic + "-0");
