@@ -127,7 +127,8 @@ final class CommittableOffsets<E> {
             MarkCheck check = checks.remove(partition);
             PartitionAssignment assignment = tracker.assignment(partition).orElseThrow();
             assignment.noteResultOf(check);
-            rewind(assignment, check.from(), "the mark is " + (check.confirmsMark() ? "confirmed" : "not confirmed"));
+            check.logResult(partition);
+            rewind(assignment, check.from(), "the mark has been checked");
         }
     }
 

@@ -1,7 +1,10 @@
 package io.effectivelyonce.sink;
 
 import java.time.Duration;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads ahead to the end of a mark before a record that is too new for its offset stops the task. In another log, the
@@ -15,6 +18,8 @@ final class MarkCheck {
 
     /** Another log may end below the mark's offset, or take weeks to reach it. */
     static final Duration TIME_LIMIT = Duration.ofSeconds(10);
+
+    private static final Logger LOG = LoggerFactory.getLogger(MarkCheck.class);
 
     private final ReadPosition mark;
     private final long from;
@@ -55,6 +60,24 @@ final class MarkCheck {
     /** Returns whether the log has reached the mark's offset with a record that is as old as the mark requires. */
     boolean confirmsMark() {
         return reached && lastIsOld;
+    }
+
+    void logResult(TopicPartition partition) {
+        if (confirmsMark()) {
+            LOG.info(
+                    "{}: the topic still has an old record at offset {}, so it is the same, and the task continues.",
+                    partition,
+                    mark.offset());
+        } else if (reached) {
+            LOG.warn("{}: the topic no longer has an old record at offset {}.", partition, mark.offset());
+        } else {
+            LOG.warn(
+                    "{}: reading ahead has not reached offset {} in {} s, so the topic seems to end before it. If the"
+                            + " connector was paused or Kafka was slow meanwhile, restart the task to repeat the check.",
+                    partition,
+                    mark.offset(),
+                    TIME_LIMIT.toSeconds());
+        }
     }
 
     ReadPosition mark() {

@@ -5,6 +5,7 @@ import static io.effectivelyonce.sink.testing.TaskScenario.P0;
 import static io.effectivelyonce.sink.testing.TaskScenario.P1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.TaskScenario;
 import java.util.List;
@@ -81,6 +82,7 @@ class MarkCheckTest {
 
         assertThat(check.hasEnded()).isTrue();
         assertThat(check.confirmsMark()).isFalse();
+        assertThat(LogCapture.during(() -> check.logResult(P0))).contains("not reached offset 4", "restart the task");
     }
 
     private void beginCheck() {

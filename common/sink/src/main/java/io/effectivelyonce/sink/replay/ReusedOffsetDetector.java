@@ -147,7 +147,7 @@ public final class ReusedOffsetDetector {
         count.increment();
         if (warning.isDue("")) {
             LOG.warn(
-                    "{}: the event was not applied, because its offset makes it a duplicate or stale. But {}. {}. {}."
+                    "{}: the event was not applied, because its offset makes it a duplicate or stale. However, {}. {}. {}."
                             + " If the topic was neither recreated nor moved, the producer's clock was wrong, and"
                             + " there is nothing to repair.",
                     Coordinates.of(record),
