@@ -191,6 +191,9 @@ class MySqlPipelineIT {
 
     private void replay() throws SQLException {
         operator.awaitRunning();
+        // The replay would repeat a request whose response isn't recorded yet, and not count it as a duplicate.
+        String sent = "select 1 from deliveries where status = 'sent' and event_id <> ''";
+        await("the delivery table to record each response", () -> rows(sent).size() >= shop.mails.size());
         SINKS.forEach(rest()::stop);
         SINKS.forEach(rest()::resetOffsets);
         SINKS.forEach(rest()::requestResume);
