@@ -173,6 +173,8 @@ public final class KafkaBroker extends JavaServer {
         properties.put("num.network.threads", "2");
         // The log cleaner allocates its buffer at the start, by default 128 MB.
         properties.put("log.cleaner.dedupe.buffer.size", Integer.toString(8 << 20));
+        // Records with a fixed timestamp must not expire, whatever the date is on which a test runs.
+        properties.put("log.retention.ms", "-1");
         properties.putAll(brokerSettings.settings());
         properties.put("log.dirs", data.toString());
         properties.put("listeners", "PLAINTEXT://127.0.0.1:" + port + ",CONTROLLER://127.0.0.1:" + controllerPort);
