@@ -490,6 +490,7 @@
           <configuration>
             <excludedGroups>${excluded.tags}</excludedGroups>
             <systemPropertyVariables>
+              <junit.jupiter.tempdir.cleanup.mode.default>ON_SUCCESS</junit.jupiter.tempdir.cleanup.mode.default>
               <project.root>${project.root}</project.root>
             </systemPropertyVariables>
             <argLine>${short-lived.jvm}</argLine>

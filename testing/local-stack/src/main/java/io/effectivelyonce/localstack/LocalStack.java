@@ -6,6 +6,7 @@ import io.effectivelyonce.localstack.kafka.KafkaBroker;
 import io.effectivelyonce.localstack.mysql.MySqlServer;
 import io.effectivelyonce.localstack.postgres.PostgresServer;
 import io.effectivelyonce.localstack.server.ManagedServer;
+import io.effectivelyonce.localstack.server.ServerLogs;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -103,7 +104,12 @@ public final class LocalStack implements AutoCloseable {
 
     /** The folder with one log file per server. */
     public Path logs() {
-        return folder.resolve("logs");
+        return ServerLogs.of(folder);
+    }
+
+    /** The folder with a subfolder for the data of each server. */
+    public Path folder() {
+        return folder;
     }
 
     void start() {

@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import io.effectivelyonce.reporting.ConsoleReport;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.launcher.core.LauncherConfig;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
@@ -15,9 +19,12 @@ import org.junit.platform.launcher.core.LauncherFactory;
 class ConsoleReportTest {
     private static final String EXAMPLE = "ConsoleReportTest$ExampleIT";
 
-    private static List<String> console(String seed) {
+    @TempDir
+    private Path target;
+
+    private List<String> console(String seed) {
         List<String> lines = new ArrayList<>();
-        ConsoleReport report = new ConsoleReport("testing/example", seed, lines::add);
+        ConsoleReport report = new ConsoleReport("testing/example", seed, target.resolve("logs"), lines::add);
         // without the build's own report, which would print the example's failures
         LauncherFactory.create(LauncherConfig.builder()
                         .enableLauncherSessionListenerAutoRegistration(false)
@@ -42,6 +49,13 @@ class ConsoleReportTest {
     void aFailureOfANestedClassIsRepeatedByItsOuterClass() {
         assertThat(console(null))
                 .contains("  repeat: ./mvnw -pl testing/example -am -Dit.test='" + EXAMPLE + "' verify");
+    }
+
+    @Test
+    void namesLogsOfServers() throws IOException {
+        Path logs = Files.createDirectory(target.resolve("logs"));
+
+        assertThat(console(null)).contains("  logs of the servers: " + logs);
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.effectivelyonce.reporting;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.platform.engine.TestExecutionResult;
@@ -8,13 +10,14 @@ import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 
-/** Prints the seed of each failed test and the command that repeats it. */
+/** Prints the seed of each failed test, the place of its logs, and the command that repeats it. */
 public final class ConsoleReport implements TestExecutionListener {
     /** The seed that random tests have without {@code -Dseed}. */
     public static final String DEFAULT_SEED = "22";
 
     private final String module;
     private final String seed;
+    private final Path serverLogs;
     private final Consumer<String> console;
 
     /**
@@ -22,10 +25,12 @@ public final class ConsoleReport implements TestExecutionListener {
      *
      * @param module its folder in the checkout
      * @param seed the value of {@code -Dseed}, or null without one
+     * @param serverLogs the folder of the servers' logs, which exists once a test has started a server
      */
-    public ConsoleReport(String module, String seed, Consumer<String> console) {
+    public ConsoleReport(String module, String seed, Path serverLogs, Consumer<String> console) {
         this.module = module;
         this.seed = seed;
+        this.serverLogs = serverLogs;
         this.console = console;
     }
 
@@ -52,6 +57,9 @@ public final class ConsoleReport implements TestExecutionListener {
                         integration ? "it.test" : "test",
                         name + method(test, name),
                         seed == null ? "" : " -Dseed=" + seed));
+        if (Files.isDirectory(serverLogs)) {
+            console.accept("  logs of the servers: " + serverLogs);
+        }
     }
 
     /** The simple name of the outermost class, or the engine's name if the engine itself has failed. */

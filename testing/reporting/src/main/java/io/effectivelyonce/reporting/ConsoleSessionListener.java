@@ -8,14 +8,19 @@ import java.nio.file.Path;
 import org.junit.platform.launcher.LauncherSession;
 import org.junit.platform.launcher.LauncherSessionListener;
 
-/** Gives each JVM of the build's tests a {@link ConsoleReport}. */
+/** Gives each JVM of the build's tests a {@link ConsoleReport}, and a folder for its servers' logs. */
 public final class ConsoleSessionListener implements LauncherSessionListener {
     /** Maven sends {@code System.err} to a file, but shows what is written to the descriptor itself. */
     private static final PrintStream CONSOLE =
             new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8);
 
+    /** Each JVM has its own folder, so that the logs of other forks and earlier builds aren't mistaken for its own. */
+    private static final Path SERVER_LOGS = Path.of(
+                    "target", "server-logs", "jvm-" + ProcessHandle.current().pid())
+            .toAbsolutePath();
+
     private final ConsoleReport report =
-            new ConsoleReport(module(), System.getProperty(SeedHook.PROPERTY), CONSOLE::println);
+            new ConsoleReport(module(), System.getProperty(SeedHook.PROPERTY), SERVER_LOGS, CONSOLE::println);
 
     private static String module() {
         Path here = Path.of("").toAbsolutePath();
@@ -27,6 +32,7 @@ public final class ConsoleSessionListener implements LauncherSessionListener {
 
     @Override
     public void launcherSessionOpened(LauncherSession session) {
+        System.setProperty("servers.logs", SERVER_LOGS.toString());
         session.getLauncher().registerTestExecutionListeners(report);
     }
 }

@@ -33,8 +33,7 @@ public final class FaultPoints implements AutoCloseable {
         UnknownRequests.create(pipeline);
         index = new ProductIndex(pipeline.search());
         index.create();
-        sinkLogin =
-                new SinkLogin(businessServer, business, pipeline.stack().logs().getParent());
+        sinkLogin = new SinkLogin(businessServer, business, pipeline.stack().folder());
         databaseProxy = new DatabaseProxy(businessServer.port());
         searchProxy = HttpProxy.ofElasticsearch(pipeline.stack().elasticsearch().url());
         transactions = new HangingTransactions(admin, FaultRunServers.HANGING).watched(BETWEEN_LOOKS);

@@ -23,7 +23,7 @@ public abstract class AbstractServer implements ManagedServer {
     protected AbstractServer(String name, Path stack) {
         this.name = name;
         this.folder = stack.resolve(name);
-        this.log = stack.resolve("logs").resolve(name + ".log");
+        this.log = ServerLogs.of(stack).resolve(name + ".log");
     }
 
     /** Prepares the data folder. Called before each start, so it must not repeat what is already done. */
