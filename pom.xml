@@ -101,6 +101,8 @@
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- true leaves out Error Prone -->
     <analysis.skip>false</analysis.skip>
+    <!-- false if tests are asked for by name -->
+    <names.check.skip>true</names.check.skip>
     <!-- These options save processor time in the tests' own JVMs. Workers still verify the plugins' classes. -->
     <short-lived.jvm>
       -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=256m ${os.jvm}
@@ -872,7 +874,10 @@
         </dependency>
       </dependencies>
     </profile>
-    <!-- Tests that are asked for by name run alone, even if they are slow. Most modules of such a build have none of them. -->
+    <!--
+      Tests that are asked for by name run alone, whatever their tags, and without the analysis and the formatter.
+      Most modules of such a build have none of them, so testing/reporting checks that the names match a test.
+    -->
     <profile>
       <id>named-unit-tests</id>
       <activation>
@@ -881,7 +886,11 @@
         </property>
       </activation>
       <properties>
+        <excluded.tags/>
         <it.test>NONE</it.test>
+        <analysis.skip>true</analysis.skip>
+        <spotless.check.skip>true</spotless.check.skip>
+        <names.check.skip>false</names.check.skip>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
       </properties>
@@ -896,6 +905,9 @@
       <properties>
         <excluded.tags/>
         <test>NONE</test>
+        <analysis.skip>true</analysis.skip>
+        <spotless.check.skip>true</spotless.check.skip>
+        <names.check.skip>false</names.check.skip>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
       </properties>

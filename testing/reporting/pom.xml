@@ -31,4 +31,32 @@
       <scope>provided</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <!-- Every module with tests needs this one, so a misspelt name of a test fails the build at its beginning. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <version>3.6.4</version>
+        <executions>
+          <execution>
+            <id>named-tests</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>java</goal>
+            </goals>
+            <configuration>
+              <skip>${names.check.skip}</skip>
+              <mainClass>io.effectivelyonce.reporting.NamedTests</mainClass>
+              <arguments>
+                <argument>${test},${it.test}</argument>
+                <argument>projects: ${session.projects}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>
