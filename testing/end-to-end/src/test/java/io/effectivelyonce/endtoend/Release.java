@@ -45,9 +45,14 @@ enum Release {
             "0.3.0",
             "common/core common/sink common/http common/database outbox-smt outbox-source dedupe-jdbc-sink es-versioned-sink"
                     + " idempotent-http-sink"),
-    LAST(
+    FIFTH(
             "786fdcd79c0a95f9ddb6dae335a70faf4e4c734b",
             "0.4.0",
+            "common/core common/sink common/http common/database outbox-smt outbox-source dedupe-jdbc-sink es-versioned-sink"
+                    + " idempotent-http-sink"),
+    LAST(
+            "8f8ffecf442b77fdd255a5f2c714905f5d37bae7",
+            "0.5.0",
             "common/core common/sink common/http common/database outbox-smt outbox-source dedupe-jdbc-sink es-versioned-sink"
                     + " idempotent-http-sink");
 

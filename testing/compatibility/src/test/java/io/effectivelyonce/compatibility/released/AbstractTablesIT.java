@@ -32,8 +32,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests the plugins with the tables that a release left in one kind of database, as a role that may not create or alter tables. The constants
- * say what each release had done by then. 786fdcd7 has the tables of 5646f170, so its files hold only the new kinds of rows.
+ * Tests the plugins with the tables that a release left in one kind of database, as a role that may not create or alter
+ * tables. The constants say what each release had done by then. 786fdcd7 and 8f8ffecf have the tables of 5646f170, so
+ * their files hold only further rows.
  */
 @ParameterizedClass
 @ValueSource(strings = {"cc7c8925", "5646f170"})
@@ -50,6 +51,19 @@ abstract class AbstractTablesIT {
     /** Wrote the orders 10 and 11 from the offsets 0 and 1. */
     static final Map<String, String> BY_OFFSET = Map.of(
             "dedupe.consumer", "by-offset",
+            "event.id.from", "topic,partition,offset",
+            "statements", "invoice",
+            "statements.invoice.sql", "insert into invoices values (:order)");
+
+    /** With 8f8ffecf, wrote the orders 40 to 43 from the offsets 0 to 3, and stored a mark. */
+    static final Map<String, String> MARKED = Map.of(
+            "dedupe.consumer", "marked",
+            "statements", "invoice",
+            "statements.invoice.sql", "insert into invoices values (:order)");
+
+    /** With 8f8ffecf, wrote the orders 50 to 53 from the offsets 0 to 3, and stored a mark. */
+    static final Map<String, String> MARKED_BY_OFFSET = Map.of(
+            "dedupe.consumer", "marked-by-offset",
             "event.id.from", "topic,partition,offset",
             "statements", "invoice",
             "statements.invoice.sql", "insert into invoices values (:order)");
@@ -163,6 +177,44 @@ abstract class AbstractTablesIT {
     }
 
     @Test
+    void continuesAfterTheMark() throws Exception {
+        restoreMarks();
+
+        write(MARKED_BY_OFFSET, order(2, 52), order(3, 53), order(4, 54));
+
+        assertThat(invoices()).endsWith("50", "51", "52", "53", "54");
+    }
+
+    @Test
+    void stopsAtANewRecordBelowTheMark() throws Exception {
+        restoreMarks();
+        FakeCluster mirror = new FakeCluster().append(order(3, 54, System.currentTimeMillis()));
+
+        try (SinkTaskHarness task = Plugin.JDBC.sink().start(connected("connection.", MARKED_BY_OFFSET), mirror)) {
+            assertThatThrownBy(() -> task.assign(new TopicPartition(PackagedSink.TOPIC, 0))
+                            .awaitOutcomes())
+                    .hasStackTraceContaining("another-cluster.md");
+        }
+    }
+
+    /** The mirror has lower offsets, and the database has lost order 44. Only the mark's timestamp leads back to it. */
+    @Test
+    void resumesInAMirrorAtTheMark() throws Exception {
+        restoreMarks();
+        TopicPartition partition = new TopicPartition(PackagedSink.TOPIC, 0);
+        FakeCluster mirror = new FakeCluster();
+        mirror.append(order(0, 43));
+        mirror.append(order(1, 44, PackagedSink.CREATED + 1));
+        mirror.append(order(2, 45, System.currentTimeMillis()));
+        mirror.commit(partition, 2);
+
+        try (SinkTaskHarness task = Plugin.JDBC.sink().start(connected("connection.", MARKED), mirror)) {
+            task.assign(partition).awaitOutcomes();
+        }
+        assertThat(invoices()).containsSequence("40", "41", "42", "43", "44", "45", "50");
+    }
+
+    @Test
     void anEventFromBeforeTheCutoffStopsTheTask() throws Exception {
         write(EXPIRING, order(0, 21));
 
@@ -242,6 +294,10 @@ abstract class AbstractTablesIT {
             assertThat(task.publishUntil(this::allAreMarked)).hasSize(5);
         }
         assertThat(database.rows(owners)).hasSize(2).isEqualTo(before);
+    }
+
+    private void restoreMarks() throws IOException {
+        database.run(ReleasedFile.of("8f8ffecf/" + kind + "/marks.sql").text());
     }
 
     private void assertStops(Map<String, String> options, SinkRecord record, String because) {

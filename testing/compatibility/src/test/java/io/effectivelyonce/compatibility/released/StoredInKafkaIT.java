@@ -133,7 +133,8 @@ class StoredInKafkaIT {
                                 .replace("NOW", Long.toString(Instant.now().getEpochSecond())));
                 PackagedCommand.Answer answer = run("status", sink);
                 if (note.contains("ALL_FILTERED")) {
-                    // The releases wrongly exited with 1 here, also for a healthy sink. Their JSON must still hold.
+                    assertThat(answer.exitCode()).as(answer.out()).isZero();
+                    // The releases before 8f8ffecf wrongly exited with 1 here. Their JSON must still hold.
                     answer = new PackagedCommand.Answer(1, answer.out(), answer.err());
                 }
                 JsonNode status = answers.compare(note, answer);

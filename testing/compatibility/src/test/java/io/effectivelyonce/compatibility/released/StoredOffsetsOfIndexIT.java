@@ -6,53 +6,73 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.effectivelyonce.compatibility.Servers;
 import io.effectivelyonce.compatibility.SharedServers;
+import io.effectivelyonce.sink.testing.FakeCluster;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.io.IOException;
 import java.util.Map;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the sink with an index of cc7c8925 whose versions are offsets. It has written the lamp from offset 0 and the desk from offset 1. */
+/**
+ * Tests the sink with indices whose versions are offsets. Each release has written the lamp from offset 0 and the desk
+ * from offset 1.
+ */
 @ExtendWith(SharedServers.class)
 class StoredOffsetsOfIndexIT {
-    private static final ReleasedFile FOLDER = ReleasedFile.of("cc7c8925/index");
-
     private final SearchServer search;
 
     StoredOffsetsOfIndexIT(Servers servers) {
         this.search = new SearchServer(servers.elasticsearch());
     }
 
-    @Test
-    void aReplayWritesOnlyTheNewEvent() throws Exception {
-        try (SinkTaskHarness task = restore("released-offsets")) {
+    @ParameterizedTest
+    @ValueSource(strings = {"cc7c8925", "8f8ffecf"})
+    void writesOnlyTheNewEventOfAReplay(String release) throws Exception {
+        String index = "released-offsets-" + release;
+        try (SinkTaskHarness task = restore(release, index)) {
             task.write(
                     product(0, "lamp", "replayed", 0), product(1, "desk", "replayed", 0), product(2, "desk", "new", 0));
         }
 
-        assertThat(name("released-offsets", "lamp")).isEqualTo("stored");
-        assertThat(name("released-offsets", "desk")).isEqualTo("new");
+        assertThat(name(index, "lamp")).isEqualTo("stored");
+        assertThat(name(index, "desk")).isEqualTo("new");
     }
 
     @Test
     void aRecreatedTopicStopsTheTask() throws Exception {
-        try (SinkTaskHarness task = restore("released-recreated")) {
+        try (SinkTaskHarness task = restore("cc7c8925", "released-recreated")) {
             assertThatThrownBy(() -> task.write(product(0, "lamp", "new", 3_600_000)))
                     .hasStackTraceContaining("recreated");
         }
     }
 
-    private SinkTaskHarness restore(String index) throws Exception {
-        search.put("/" + index, FOLDER.resolve("index.json").json());
-        for (JsonNode document : FOLDER.resolve("documents.json").json()) {
+    /** The range of the first offsets ends at 0 in this index, so only the mark covers offset 1. */
+    @Test
+    void stopsAtANewRecordBelowTheMark() throws Exception {
+        SinkRecord madeNow = product(1, "desk", "new", System.currentTimeMillis() - PackagedSink.CREATED);
+
+        try (SinkTaskHarness task = restore("8f8ffecf", "released-marked", madeNow)) {
+            assertThatThrownBy(() -> task.assign(new TopicPartition(PackagedSink.TOPIC, 0))
+                            .awaitOutcomes())
+                    .hasStackTraceContaining("another-cluster.md");
+        }
+    }
+
+    private SinkTaskHarness restore(String release, String index, SinkRecord... inKafka) throws Exception {
+        ReleasedFile folder = ReleasedFile.of(release + "/index");
+        search.put("/" + index, folder.resolve("index.json").json());
+        for (JsonNode document : folder.resolve("documents.json").json()) {
             search.put(
                     "/" + index + "/_doc/" + document.path("_id").asText() + "?version_type=external&version="
                             + document.path("_version").asLong(),
                     document.path("_source"));
         }
-        return Plugin.ELASTICSEARCH.sink().start(config(search, index));
+        return Plugin.ELASTICSEARCH.sink().start(config(search, index), new FakeCluster().append(inKafka));
     }
 
     static Map<String, String> config(SearchServer search, String index) {
