@@ -174,7 +174,12 @@ public final class KafkaBroker extends JavaServer {
         // The log cleaner allocates its buffer at the start, by default 128 MB.
         properties.put("log.cleaner.dedupe.buffer.size", Integer.toString(8 << 20));
         // Records with a fixed timestamp must not expire, whatever the date is on which a test runs.
-        properties.put("log.retention.ms", "-1");
+        // Topics still need Kafka's default retention, because the CLI reports it. So the broker looks for expired
+        // records only while it starts.
+        properties.put("log.initial.task.delay.ms", "0");
+        properties.put(
+                "log.retention.check.interval.ms",
+                Long.toString(Duration.ofDays(365).toMillis()));
         properties.putAll(brokerSettings.settings());
         properties.put("log.dirs", data.toString());
         properties.put("listeners", "PLAINTEXT://127.0.0.1:" + port + ",CONTROLLER://127.0.0.1:" + controllerPort);
