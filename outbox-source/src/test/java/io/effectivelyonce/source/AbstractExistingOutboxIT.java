@@ -272,7 +272,7 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
     void withTheAdvisedIndexAPollReadsNeitherSentRowsNorTheBacklog() throws Exception {
         run(RAILS);
         indexAdvice(RAILS_OPTIONS).forEach(database::run);
-        for (String row : List.of("('sent', 1, null)", "('later', 0, '2037-01-01')", "('waiting', 0, null)")) {
+        for (String row : List.of("('sent', 1, null)", "('later', 0, '9999-01-01')", "('waiting', 0, null)")) {
             run("insert into outbox_event (type, status, available_at) values "
                     + IntStream.range(0, 1000).mapToObj(i -> row).collect(joining(", ")));
         }
@@ -294,7 +294,7 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
         run("""
                 create table outbox_event (id {serial} primary key, type text, listener_id text, publication_date {time}, completion_date {time});
                 insert into outbox_event (type, listener_id, publication_date, completion_date) values ('done', 'kafka', now(), now()),
-                  ('other', 'mail', '2026-01-01', null), ('ours', 'kafka', '2026-01-01', null), ('early', 'kafka', '2037-01-01', null)""");
+                  ('other', 'mail', '2026-01-01', null), ('ours', 'kafka', '2026-01-01', null), ('early', 'kafka', '9999-01-01', null)""");
         String[] options = {"order.column", "id", "published.column", "completion_date", "published.retention.ms", "0"};
         assertThat(notes(options)).anyMatch(note -> note.contains("listener_id looks like a listener"));
 
@@ -379,7 +379,7 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
 
     @Test
     void theAdviceOnADueColumnAndOnTheCleanupCanBeFollowed() throws Exception {
-        run(RAILS + "; insert into outbox_event (type, available_at) values ('later', '2037-01-01'), ('now', null);"
+        run(RAILS + "; insert into outbox_event (type, available_at) values ('later', '9999-01-01'), ('now', null);"
                 + " create index own on outbox_event (status, sent_at, id, available_at)");
         String[] options = follow(
                 "when a row is due",
@@ -473,7 +473,7 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
                 create table outbox_event (id {serial} primary key, type text, status varchar(20), attempts int, processed_at {time});
                 insert into outbox_event (type, status, attempts, processed_at) values ('sent', 'sent', 0, '2020-01-01'),
                   ('sent late', 'sent', 7, '2020-01-01'), ('failed', 'failed', 1, '2020-01-01'), ('pending', 'pending', 1, '2020-01-01'),
-                  ('no status', null, 1, '2020-01-01'), ('placeholder', 'sent', 0, '1970-01-01'), ('recent', 'sent', 0, '2037-01-01')""");
+                  ('no status', null, 1, '2020-01-01'), ('placeholder', 'sent', 0, '1970-01-01'), ('recent', 'sent', 0, '9999-01-01')""");
         List<String> expected = new ArrayList<>(database.rows("select type from outbox_event order by id"));
         expected.removeAll(List.of(deleted.split(",", -1)));
 

@@ -182,7 +182,7 @@ abstract class AbstractSourceMarksIT extends SourceFixture {
             source.drain();
             insert("waiting");
             database.run(
-                    "update outbox_event set published_at = null where published_at between '2020-01-01 09:31' and '2037-01-01 09:32'");
+                    "update outbox_event set published_at = null where published_at between '2020-01-01 09:31' and now() + interval '1' day");
 
             assertThat(source.drain()).containsExactly("a", "b", "waiting");
         }
