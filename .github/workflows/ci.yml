@@ -14,7 +14,13 @@ on:
 permissions:
   contents: read
 
+# A new commit cancels the run for the previous one. The workflow's name keeps the nightly run apart from a push.
+concurrency:
+  group: ci-${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: true
+
 jobs:
+  # ./mvnw verify
   verify:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
@@ -23,7 +29,7 @@ jobs:
       matrix:
         java: [17, 25]
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           # the test of an upgrade builds the last release from the history
           fetch-depth: 0
@@ -31,12 +37,12 @@ jobs:
       - uses: ./.github/actions/setup
         with:
           java-version: ${{ matrix.java }}
-      - run: bash .ci/run ${SEED:+"-Dseed=$SEED"}
+      - run: bash .ci/run verify --fail-at-end ${SEED:+"-Dseed=$SEED"}
         env:
           SEED: ${{ inputs.seed }}
       - name: Keep the archives that were tested
         if: matrix.java == 17
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: archives
           if-no-files-found: error
@@ -45,9 +51,38 @@ jobs:
             */target/effectivelyonce-*
       - name: Keep the reports and the servers' logs
         if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: reports-jdk-${{ matrix.java }}
+          path: |
+            **/target/*-reports/
+            **/target/**/*.log
+
+  # ./mvnw -Psystem-tests verify
+  system-tests:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        java: [17, 25]
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          # the test of an upgrade builds the last release from the history
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: ./.github/actions/setup
+        with:
+          java-version: ${{ matrix.java }}
+      - run: bash .ci/run system-tests --fail-at-end ${SEED:+"-Dseed=$SEED"}
+        env:
+          SEED: ${{ inputs.seed }}
+      - name: Keep the reports and the servers' logs
+        if: failure()
+        uses: actions/upload-artifact@v7
+        with:
+          name: reports-system-tests-jdk-${{ matrix.java }}
           path: |
             **/target/*-reports/
             **/target/**/*.log
@@ -61,10 +96,10 @@ jobs:
       matrix:
         os: [macos-15, windows-2025]
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v4
+      - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: 17
@@ -73,7 +108,7 @@ jobs:
       - run: ./mvnw --batch-mode --no-transfer-progress -Pquick package
       - name: Keep the reports
         if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: reports-${{ matrix.os }}
           path: "**/target/surefire-reports/"
@@ -81,7 +116,7 @@ jobs:
   site:
     runs-on: ubuntu-24.04
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - uses: ./.github/actions/setup

@@ -31,14 +31,14 @@ jobs:
       matrix:
         source: [debezium, polling]
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - uses: ./.github/actions/setup
       - run: bin/chaos --seed "$GITHUB_RUN_ID" --source ${{ matrix.source }}
       - name: Keep the results and the servers' logs
         if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: chaos-${{ matrix.source }}
           path: |

@@ -24,11 +24,11 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - uses: ./.github/actions/setup
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           name: archives
           path: archives
@@ -42,7 +42,7 @@ jobs:
           ./mvnw --batch-mode --no-transfer-progress -Prelease -DskipTests deploy
           (cd target/central && zip --quiet --recurse-paths ../central.zip . --exclude '*/maven-metadata.xml*')
       - name: Keep them for the upload to Maven Central, which can't be undone and is left to a maintainer
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: central
           path: target/central.zip

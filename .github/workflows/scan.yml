@@ -11,11 +11,11 @@ jobs:
   scan:
     runs-on: ubuntu-24.04
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           name: archives
       - run: for archive in ./*/target/effectivelyonce-*.zip; do unzip -q "$archive" -d unpacked; done
-      - uses: anchore/scan-action@v6
+      - uses: anchore/scan-action@v7
         with:
           path: unpacked
           severity-cutoff: high
