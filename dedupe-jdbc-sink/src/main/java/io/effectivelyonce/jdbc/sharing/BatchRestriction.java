@@ -26,10 +26,6 @@ public record BatchRestriction(Need need, String reason) {
         EVENT_ORDER
     }
 
-    public boolean needsOwnTransaction() {
-        return need == Need.OWN_TRANSACTION;
-    }
-
     /** Returns whether the events can still share one transaction. */
     public boolean sharesTransaction() {
         return need != Need.OWN_TRANSACTION && need != Need.OWN_COMMIT;

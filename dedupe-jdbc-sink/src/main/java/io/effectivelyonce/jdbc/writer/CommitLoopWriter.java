@@ -33,7 +33,6 @@ final class CommitLoopWriter {
     private static final int FEWEST_RECORDS = 16;
 
     private final TransactionWriter transactions;
-    private final NewEventFilter newEvents;
     private final Optional<CommitLoopProgress> progress;
 
     /** Holds the records of a failed message, each with the result that applies if the server committed the record before the failure. */
@@ -49,8 +48,7 @@ final class CommitLoopWriter {
     /** @param writer the writer's number in its task */
     CommitLoopWriter(TransactionWriter transactions, WriterContext task, int writer) {
         this.transactions = transactions;
-        this.newEvents = transactions.newEvents();
-        this.progress = newEvents.claimsEvents()
+        this.progress = task.config().claims().isPresent()
                 ? Optional.empty()
                 : Optional.of(new CommitLoopProgress(writer, task.scheduler().random()));
     }
@@ -83,7 +81,7 @@ final class CommitLoopWriter {
      * those records.
      */
     TransactionResult write(WriteSession session, List<PendingRecord<JdbcEvent>> records, OffsetUpdates offsets) {
-        transactions.begin(records);
+        transactions.startTiming(records);
         boolean sent = false;
         try {
             TransactionResult result = send(session, records, offsets, prepare(session, records, offsets));
@@ -125,16 +123,13 @@ final class CommitLoopWriter {
     private Message prepare(WriteSession session, List<PendingRecord<JdbcEvent>> records, OffsetUpdates offsets)
             throws DatabaseException {
         CommitLoop loop = session.loop().orElseThrow();
-        List<WriteResult<JdbcEvent>> known = new ArrayList<>();
-        List<PendingRecord<JdbcEvent>> fresh =
-                new ArrayList<>(newEvents.begin(session, loop.start(), records, Optional.of(offsets), known));
-        Message message = new Message(fresh, new ArrayList<>(), new IdentityHashMap<>());
-        known.forEach(result -> message.results().put(result.entry(), result));
+        TransactionWriter.Claimed claimed = transactions.claim(session, loop.start(), records, Optional.of(offsets));
+        Message message = new Message(new ArrayList<>(claimed.fresh()), new ArrayList<>(), new IdentityHashMap<>());
+        claimed.skipped().forEach(result -> message.results().put(result.entry(), result));
         if (unconfirmed.isEmpty()) {
             addEvents(session, message);
-            newEvents.checkDropped(message.results().values(), offsets);
             offsets.mayStopEarly();
-            TransactionWriter.requireVisibleLoss(message.results().values(), Optional.of(offsets));
+            transactions.checkResults(message.results().values(), offsets);
         } else {
             // The failed message has already passed the check that its loss would be visible, and may since have raised
             // the offsets beyond its own records.
@@ -229,7 +224,7 @@ final class CommitLoopWriter {
         List<WriteResult<JdbcEvent>> results = records.subList(0, confirmed).stream()
                 .map(message.results()::get)
                 .toList();
-        newEvents.committed(results, Optional.of(offsets));
+        transactions.afterCommit(results, Optional.of(offsets));
         // Without claims, another event with the same version can't be distinguished from a redelivery.
         long ties = message.fresh().subList(0, progress.isEmpty() ? commits : 0).stream()
                 .filter(record -> hasOutcome(message.results().get(record), Outcome.DUPLICATE))

@@ -105,8 +105,12 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
             CommitFence fence = new CommitFence(scheduler(), source);
             SlowTransactionMonitor monitor = new SlowTransactionMonitor(scheduler());
             shown.waiting().add(monitor::slowSince, () -> WaitCause.LOCK);
-            TransactionWriter transactions =
-                    new TransactionWriter(new NewEventFilter(context, tooOld, recreatedTopics), config, fence, monitor);
+            TransactionWriter transactions = new TransactionWriter(
+                    new NewEventFilter(context, tooOld),
+                    new OffsetSteps(context, recreatedTopics),
+                    config,
+                    fence,
+                    monitor);
             BatchWriter batches = new BatchWriter(queue, sessions, transactions, context, i);
             String name = "dedupe-jdbc-sink-" + task + (first ? "" : "-" + (i + 1));
             writers.add(new Writer(batches, fence, monitor, scheduler().start(name, batches::run, results::fail)));

@@ -3,6 +3,8 @@ package io.effectivelyonce.jdbc.writer;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseException.Kind;
 import io.effectivelyonce.database.FailureCause;
+import io.effectivelyonce.jdbc.claims.ClaimResult;
+import io.effectivelyonce.jdbc.claims.TransactionStarter;
 import io.effectivelyonce.jdbc.config.BatchOrder;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.TableConfig;
@@ -17,20 +19,33 @@ import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.WriteResult;
+import io.effectivelyonce.sink.event.EventId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Writes records in one transaction: first the claims of all events, sorted; then the statements of the new events, in order; then COMMIT.
- * Either everything is written or nothing. The caller gets failures as a {@link TransactionResult}, and not as exceptions.
+ * Writes records in one transaction, so that either everything is written or nothing. {@link #write} takes these steps:
+ *
+ * <ol>
+ *   <li>{@link #claim} begins the transaction, stores and verifies the offsets, and finds the new events.
+ *   <li>{@link #apply} runs the statements of the new events, or writes their rows.
+ *   <li>{@link #checkResults} makes sure that the commit can't lose an event unnoticed.
+ *   <li>{@link #commit} commits, unless a partition was revoked.
+ *   <li>{@link #afterCommit} reports what a repeated transaction must not report twice.
+ * </ol>
+ *
+ * <p>{@link CommitLoopWriter} takes the same steps, but leaves the second and the fourth to a loop on the server. The
+ * caller gets failures as a {@link TransactionResult}, and not as exceptions.
  */
 final class TransactionWriter {
     private final NewEventFilter newEvents;
+    private final OffsetSteps offsetSteps;
     private final BatchOrder order;
     private final boolean replacesRows;
     private final CommitFence fence;
@@ -38,9 +53,13 @@ final class TransactionWriter {
     private final SingleRecordFailureCheck singleRecordFailures;
 
     TransactionWriter(
-            NewEventFilter newEvents, JdbcSinkConfig config, CommitFence fence, SlowTransactionMonitor monitor) {
-
+            NewEventFilter newEvents,
+            OffsetSteps offsetSteps,
+            JdbcSinkConfig config,
+            CommitFence fence,
+            SlowTransactionMonitor monitor) {
         this.newEvents = newEvents;
+        this.offsetSteps = offsetSteps;
         this.singleRecordFailures =
                 new SingleRecordFailureCheck(config.connection().kind());
         this.order = config.runOrder();
@@ -58,17 +77,19 @@ final class TransactionWriter {
      */
     TransactionResult write(
             WriteSession session, List<PendingRecord<JdbcEvent>> records, Optional<OffsetUpdates> offsets) {
-        begin(records);
+        startTiming(records);
         boolean committing = false;
         boolean committed = false;
         try {
-            Committed applied = apply(session, records, offsets);
-            offsets.ifPresent(stored -> newEvents.checkDropped(applied.results(), stored));
-            requireVisibleLoss(applied.results(), offsets);
+            Claimed claimed = claim(session, session.start(), records, offsets);
+            Committed applied = apply(session, claimed, records.size() == 1);
+            if (offsets.isPresent()) {
+                checkResults(applied.results(), offsets.get());
+            }
             committing = true;
             commit(session, records, applied);
             committed = true;
-            newEvents.committed(applied.results(), offsets);
+            afterCommit(applied.results(), offsets);
             return applied;
         } catch (DatabaseException e) {
             if (e.reason() == FailureCause.DEADLOCK) {
@@ -82,52 +103,54 @@ final class TransactionWriter {
         }
     }
 
-    NewEventFilter newEvents() {
-        return newEvents;
-    }
+    /**
+     * @param fresh the records whose events are to be applied
+     * @param skipped the results of the other records, which are duplicates or too old
+     */
+    record Claimed(List<PendingRecord<JdbcEvent>> fresh, List<WriteResult<JdbcEvent>> skipped) {}
 
-    /** Starts the timing of a transaction with these records. The caller must call {@link #end} afterwards. */
-    void begin(List<PendingRecord<JdbcEvent>> records) {
-        monitor.begun(records);
-    }
-
-    /** Ends the transaction. It is rolled back unless it was committed, and the session is closed if the rollback fails. */
-    void end(WriteSession session, boolean committing, boolean committed) {
-        if (!committed && !session.rollback()) {
-            if (!committing) {
-                // Otherwise the server would keep running the statement, and the retry would wait for its locks.
-                session.cancelAbandoned();
-            }
-            session.close();
-        }
-        monitor.ended();
-    }
-
-    /** Writes a record and rolls the transaction back, to find out whether the database would accept the record. */
-    TransactionResult dryRun(WriteSession session, PendingRecord<JdbcEvent> record, Optional<OffsetUpdates> offsets) {
-        try {
-            return apply(session, List.of(record), offsets);
-        } catch (DatabaseException e) {
-            return FailurePolicy.classify(e, true, replacesRows);
-        } catch (RecordException e) {
-            return new RecordFailed(e);
-        } finally {
-            session.rollback();
-        }
-    }
-
-    /** Claims the events and writes the new ones, but doesn't commit. */
-    private Committed apply(
-            WriteSession session, List<PendingRecord<JdbcEvent>> records, Optional<OffsetUpdates> offsets)
+    /** Begins the transaction and finds the new events. The offsets and the claims are sent in one message. */
+    Claimed claim(
+            WriteSession session,
+            TransactionStarter start,
+            List<PendingRecord<JdbcEvent>> records,
+            Optional<OffsetUpdates> offsets)
             throws DatabaseException {
-        List<WriteResult<JdbcEvent>> results = new ArrayList<>(records.size());
-        List<PendingRecord<JdbcEvent>> fresh = newEvents.begin(session, session.start(), records, offsets, results);
+        Map<EventId, Long> beforeClaims = offsetSteps.beforeClaims(records);
+        ClaimResult claims = newEvents.claim(start, records, offsets, beforeClaims.keySet());
+        if (offsets.isPresent()) {
+            verifyOffsets(session, offsets.get());
+            boolean readStarts = offsetSteps.refreshStarts(session, records, offsets.get());
+            if (readStarts && !offsetSteps.beforeClaims(records).equals(beforeClaims)) {
+                throw DatabaseException.conflict("records lie before the claims of their partition");
+            }
+            offsetSteps.checkLog(records, offsets.get());
+        }
+        List<WriteResult<JdbcEvent>> skipped = new ArrayList<>();
+        List<PendingRecord<JdbcEvent>> fresh = newEvents.filter(records, claims, beforeClaims, skipped);
+        return new Claimed(fresh, skipped);
+    }
+
+    /** Requests a repeat if the stored offsets show that a partition has to be read again. */
+    private void verifyOffsets(WriteSession session, OffsetUpdates offsets) throws DatabaseException {
+        if (!offsets.verify()) {
+            if (offsets.hasRowsToLower()) {
+                offsetSteps.lowerInOwnTransaction(session, offsets);
+            }
+            throw DatabaseException.conflict("a partition has to be read again");
+        }
+    }
+
+    /** Writes the new events, and returns the results that all records have once the transaction is committed. */
+    private Committed apply(WriteSession session, Claimed claimed, boolean alone) throws DatabaseException {
+        List<PendingRecord<JdbcEvent>> fresh = claimed.fresh();
         List<StatementRun> runs = new ArrayList<>();
         fresh.forEach(record -> runs.addAll(record.event().runs()));
         List<RowChange> changes = preparedChanges(session, fresh);
-        session.statements().run(runs, order, records.size() == 1);
+        session.statements().run(runs, order, alone);
         List<Outcome> outcomes =
                 changes.isEmpty() ? List.of() : session.tables().orElseThrow().write(changes);
+        List<WriteResult<JdbcEvent>> results = new ArrayList<>(claimed.skipped());
         Iterator<Outcome> next = outcomes.iterator();
         for (PendingRecord<JdbcEvent> record : fresh) {
             Outcome outcome = record.event().row().isPresent() ? next.next() : Outcome.APPLIED;
@@ -157,14 +180,12 @@ final class TransactionWriter {
     }
 
     /**
-     * Throws a conflict unless the transaction changes the offsets table. That change lets the sink notice if a failover loses the
-     * transaction.
+     * Stops the task if a result would drop an event of another log. Requests a repeat unless the transaction changes
+     * the offsets table, because that change lets the sink notice if a failover loses the transaction.
      */
-    static void requireVisibleLoss(Collection<WriteResult<JdbcEvent>> results, Optional<OffsetUpdates> offsets)
-            throws DatabaseException {
-        if (offsets.isPresent()
-                && !offsets.get()
-                        .checkLossWouldShow(() -> appliedRecords(results).toList())) {
+    void checkResults(Collection<WriteResult<JdbcEvent>> results, OffsetUpdates offsets) throws DatabaseException {
+        offsetSteps.checkDropped(results, offsets);
+        if (!offsets.checkLossWouldShow(() -> appliedRecords(results).toList())) {
             throw DatabaseException.conflict("the offsets table needs a marker");
         }
     }
@@ -215,6 +236,42 @@ final class TransactionWriter {
             throw DatabaseException.conflict("the COMMIT was cancelled");
         }
         return commits;
+    }
+
+    /** Reports the records that are too old, and signs of a recreated topic. */
+    void afterCommit(List<WriteResult<JdbcEvent>> results, Optional<OffsetUpdates> offsets) {
+        newEvents.reportTooOld(results);
+        offsets.ifPresent(stored -> offsetSteps.committed(results, stored));
+    }
+
+    /** Starts the timing of a transaction with these records. The caller must call {@link #end} afterwards. */
+    void startTiming(List<PendingRecord<JdbcEvent>> records) {
+        monitor.begun(records);
+    }
+
+    /** Ends the transaction. It is rolled back unless it was committed, and the session is closed if the rollback fails. */
+    void end(WriteSession session, boolean committing, boolean committed) {
+        if (!committed && !session.rollback()) {
+            if (!committing) {
+                // Otherwise the server would keep running the statement, and the retry would wait for its locks.
+                session.cancelAbandoned();
+            }
+            session.close();
+        }
+        monitor.ended();
+    }
+
+    /** Writes a record and rolls the transaction back, to find out whether the database would accept the record. */
+    TransactionResult dryRun(WriteSession session, PendingRecord<JdbcEvent> record, Optional<OffsetUpdates> offsets) {
+        try {
+            return apply(session, claim(session, session.start(), List.of(record), offsets), true);
+        } catch (DatabaseException e) {
+            return FailurePolicy.classify(e, true, replacesRows);
+        } catch (RecordException e) {
+            return new RecordFailed(e);
+        } finally {
+            session.rollback();
+        }
     }
 
     /** Returns the server's error, or another error if the real cause is a migration or the table, and not a record. */

@@ -25,7 +25,7 @@ class PlantedFaultsTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '#', textBlock = """
             an offset before its outcome         # .                                      # CommittableOffsets # tracker.lowestPending(assignment.partition()).orElse(Long.MAX_VALUE) # Long.MAX_VALUE
-            a claim outside the transaction      # .                                      # NewEventFilter     # if (starts.isPresent()) { # session.commit(); if (starts.isPresent()) {
+            a claim outside the transaction      # .                                      # TransactionWriter  # return new Claimed( # session.commit(); return new Claimed(
             a skipped cutoff                     # retention=true.*CLEANUP                # EventClaimer       # days.stream().anyMatch(this::isBeforeCutoff) # false
             a batch that goes last               # .                                      # BatchWriter        # parts.push(records); # parts.add(records);
             a lost commit that is ignored        # FAILOVER                               # JdbcOffsetStore    # lostCommits.checkFirstRead(partition.assignment(), partition.begin(), before) # OptionalLong.empty()
@@ -45,8 +45,8 @@ class PlantedFaultsTest {
             an offset that is one too high       # .                                      # StartedSinkTask    # new OffsetAndMetadata(most) # new OffsetAndMetadata(most + 1)
             a failed dead letter that counts     # REFUSED_DEAD                           # DeadLetterReporter # requireSuccess(report); # ;
             one claim for two records            # .                                      # EventClaimer       # && ids.size() == events # && true
-            claims that begin too early          # begin=2.*REPLAY                        # NewEventFilter     # !beforeClaims(records).equals(beforeClaims) # false
-            stored offsets that go unchecked     # FAILOVER                               # NewEventFilter     # !offsets.get().verify() # !offsets.get().verify() && false
+            claims that begin too early          # begin=2.*REPLAY                        # TransactionWriter  # !offsetSteps.beforeClaims(records).equals(beforeClaims) # false
+            stored offsets that go unchecked     # FAILOVER                               # TransactionWriter  # !offsets.verify() # !offsets.verify() && false
             a failed claim that means duplicates # .                                      # EventClaimer       # if (allNew.isPresent()) { # if (allNew.isEmpty()) return new TransactionStarter.ClaimedIds(Optional.of(new HashSet<>()), Optional.empty()); if (allNew.isPresent()) {
             """)
     void theRunsFind(String fault, String likely, String type, String right, String wrong) throws Exception {

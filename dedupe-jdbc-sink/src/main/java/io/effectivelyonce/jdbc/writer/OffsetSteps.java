@@ -1,0 +1,103 @@
+package io.effectivelyonce.jdbc.writer;
+
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.DatabaseKind;
+import io.effectivelyonce.database.SqlStateClassifier;
+import io.effectivelyonce.jdbc.dialect.WriteSession;
+import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
+import io.effectivelyonce.jdbc.offsets.PartitionStarts;
+import io.effectivelyonce.sink.DeadLetterConverter;
+import io.effectivelyonce.sink.PendingRecord;
+import io.effectivelyonce.sink.WriteResult;
+import io.effectivelyonce.sink.event.EventId;
+import java.sql.SQLException;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The steps of a transaction that read or write the offsets table. {@link TransactionWriter} decides their order. Each
+ * writer has its own instance.
+ */
+final class OffsetSteps {
+    private final DatabaseKind kind;
+    private final boolean claimsEvents;
+    private final boolean redrives;
+    private final InstantSource clock;
+    private final PartitionStarts starts;
+    private final RecreatedTopicCheck recreatedTopics;
+
+    OffsetSteps(WriterContext task, RecreatedTopicCheck recreatedTopics) {
+        this.kind = task.config().connection().kind();
+        this.claimsEvents = task.config().claims().isPresent();
+        this.redrives = task.config().redrives();
+        this.clock = task.scheduler();
+        this.starts = new PartitionStarts(recreatedTopics.isNeeded());
+        this.recreatedTopics = recreatedTopics;
+    }
+
+    /**
+     * Returns the ids of the records that lie before the offset at which this consumer began to claim events in their
+     * partition, each with that offset.
+     */
+    Map<EventId, Long> beforeClaims(List<PendingRecord<JdbcEvent>> records) {
+        if (!claimsEvents || !starts.hasLateClaims()) {
+            return Map.of();
+        }
+        Map<EventId, Long> begins = new HashMap<>();
+        for (PendingRecord<JdbcEvent> record : records) {
+            starts.claimsBeginAfter(redrives ? DeadLetterConverter.original(record.record()) : record.record())
+                    .ifPresent(offset -> begins.put(record.event().id().orElseThrow(), offset));
+        }
+        return begins;
+    }
+
+    /** Rolls the claims back, and lowers the stored offsets of another log in a transaction of their own. */
+    void lowerInOwnTransaction(WriteSession session, OffsetUpdates offsets) throws DatabaseException {
+        try {
+            session.start().rollback();
+            session.start().begin(Optional.of(offsets.withoutRows()), true);
+            offsets.lower(session.starts());
+        } catch (SQLException e) {
+            throw SqlStateClassifier.beforeAnyRecord(kind, "lowering the stored offsets", e);
+        }
+        // If another writer has lowered the rows first, they may since have been raised to the same numbers again.
+        if (offsets.isCurrent()) {
+            session.commit();
+            offsets.lowered();
+        }
+    }
+
+    /** Stores and reads the offsets at which this consumer began in each partition. Returns whether it has read any. */
+    boolean refreshStarts(WriteSession session, List<PendingRecord<JdbcEvent>> records, OffsetUpdates offsets)
+            throws DatabaseException {
+        PartitionStarts.Rows rows = session.starts();
+        try {
+            if (claimsEvents) {
+                starts.storeClaimsBegin(rows, offsets, clock.millis());
+            }
+            return starts.refresh(rows, records);
+        } catch (SQLException e) {
+            throw SqlStateClassifier.beforeAnyRecord(kind, "beginning the transaction", e);
+        }
+    }
+
+    /** Throws the error that stops the task if one of these records is from another log. */
+    void checkLog(List<PendingRecord<JdbcEvent>> records, OffsetUpdates offsets) {
+        recreatedTopics.beforeWriting(records, offsets, starts);
+    }
+
+    /** Throws the error that stops the task if one of these results would drop an event of another log. */
+    void checkDropped(Collection<WriteResult<JdbcEvent>> results, OffsetUpdates offsets) {
+        recreatedTopics.beforeCommit(results, offsets);
+    }
+
+    /** Keeps what the transaction has read and stored, and reports signs of a recreated topic. */
+    void committed(List<WriteResult<JdbcEvent>> results, OffsetUpdates offsets) {
+        starts.committed();
+        recreatedTopics.afterCommit(results, offsets, starts);
+    }
+}
