@@ -8,10 +8,10 @@ import java.util.Optional;
  * The database refused a statement, or the response to a COMMIT was lost. The exception has no cause and no suppressed exceptions, because
  * those of the driver may quote rows.
  */
-public final class DatabaseException extends Exception {
+public class DatabaseException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    private static final String SERIALIZATION_FAILURE = "40001";
+    protected static final String SERIALIZATION_FAILURE = "40001";
 
     /** Returns the failure for a session whose cached view of the database is outdated, so that a new session is needed. */
     public static DatabaseException outdated(String message) {

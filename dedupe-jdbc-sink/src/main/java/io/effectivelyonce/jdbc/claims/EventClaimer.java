@@ -6,6 +6,8 @@ import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.config.RetentionConfig;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
+import io.effectivelyonce.jdbc.repeat.RepeatException;
+import io.effectivelyonce.jdbc.repeat.RepeatReason;
 import io.effectivelyonce.sink.event.EventId;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
 import java.sql.SQLException;
@@ -107,7 +109,7 @@ public final class EventClaimer {
         TransactionStarter.ClaimedIds result = claim(begin, offsets, ids, events == 1);
         result.cutoff().filter(cutoff::isBefore).ifPresent(moved -> cutoff = moved);
         if (days.stream().anyMatch(this::isBeforeCutoff)) {
-            throw DatabaseException.conflict("the retention cutoff has moved");
+            throw new RepeatException(RepeatReason.CUTOFF_MOVED);
         }
         Set<EventId> expired = new HashSet<>(old.keySet());
         if (!old.isEmpty()) {

@@ -4,6 +4,8 @@ import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.SqlStateClassifier;
+import io.effectivelyonce.jdbc.repeat.RepeatException;
+import io.effectivelyonce.jdbc.repeat.RepeatReason;
 import java.sql.SQLException;
 
 /**
@@ -64,7 +66,7 @@ public final class OptimisticWrites {
             batchesToSkip = pause;
             if (e instanceof SQLException refusal
                     && SqlStateClassifier.causeOf(DatabaseKind.POSTGRES, refusal) == FailureCause.DUPLICATE_KEY) {
-                throw DatabaseException.conflict("a row that was expected to be new exists");
+                throw new RepeatException(RepeatReason.ROW_EXISTS);
             }
             throw e;
         }

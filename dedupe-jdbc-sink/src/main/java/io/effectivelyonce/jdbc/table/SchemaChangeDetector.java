@@ -2,6 +2,8 @@ package io.effectivelyonce.jdbc.table;
 
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.TableName;
+import io.effectivelyonce.jdbc.repeat.RepeatException;
+import io.effectivelyonce.jdbc.repeat.RepeatReason;
 import io.effectivelyonce.jdbc.row.RowChange;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -52,7 +54,7 @@ final class SchemaChangeDetector {
         Map<TableName, String> current = access.catalog().digests(tables(changes));
         if (!digests.entrySet().containsAll(current.entrySet())) {
             digests.keySet().removeAll(current.keySet());
-            throw DatabaseException.conflict("the table was altered in the meantime");
+            throw new RepeatException(RepeatReason.TABLE_ALTERED);
         }
     }
 

@@ -6,6 +6,8 @@ import io.effectivelyonce.database.OwnTable;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.config.TableConfig.InsertMode;
+import io.effectivelyonce.jdbc.repeat.RepeatException;
+import io.effectivelyonce.jdbc.repeat.RepeatReason;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.sharing.BatchRestriction;
 import io.effectivelyonce.sink.Outcome;
@@ -332,8 +334,7 @@ public final class TableWriter {
             String table = plan.getKey().table();
             if (deletedRows.isPresent() && plan.getValue().deletesMissingRow() && exclusiveFor.get(table) < 0) {
                 exclusiveFor.put(table, EXCLUSIVE_TRANSACTIONS);
-                throw DatabaseException.conflict(
-                        "the deletion of missing rows of table " + table + " needs another lock");
+                throw new RepeatException(RepeatReason.EXCLUSIVE_LOCK_NEEDED, table);
             }
         }
     }
@@ -341,7 +342,7 @@ public final class TableWriter {
     private void updateDeletedRows(DeletedRowsTable deletedRows, WritePlanner plan)
             throws SQLException, DatabaseException {
         if (!plan.inserted().isEmpty() && deletedRows.hasNewerDelete(plan.inserted())) {
-            throw DatabaseException.conflict("a row was deleted by another session at the same time");
+            throw new RepeatException(RepeatReason.ROW_DELETED);
         }
         if (!plan.deleted().isEmpty()) {
             deletedRows.saveVersions(plan.deleted());

@@ -58,7 +58,7 @@ final class BatchWriter {
     private final Deque<List<PendingRecord<JdbcEvent>>> parts = new ArrayDeque<>();
 
     /** Holds the reason for each repeat since the writer last made progress or took another action. */
-    private final List<String> repeats = new ArrayList<>();
+    private final List<Repeat> repeats = new ArrayList<>();
 
     private boolean hasWritten;
     private int pauses;
@@ -259,7 +259,7 @@ final class BatchWriter {
         FailurePolicy.Action action = FailurePolicy.after(failure, history);
         TransactionLog.recovering(records, failure, action);
         if (action == FailurePolicy.Action.REPEAT && failure instanceof Repeat repeat) {
-            repeats.add(repeat.why());
+            repeats.add(repeat);
         } else {
             repeats.clear();
         }

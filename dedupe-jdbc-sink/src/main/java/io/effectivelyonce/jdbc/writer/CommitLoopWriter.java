@@ -5,6 +5,8 @@ import io.effectivelyonce.database.DatabaseException.Kind;
 import io.effectivelyonce.jdbc.dialect.CommitLoop;
 import io.effectivelyonce.jdbc.dialect.WriteSession;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
+import io.effectivelyonce.jdbc.repeat.RepeatException;
+import io.effectivelyonce.jdbc.repeat.RepeatReason;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.table.PlannedRow;
 import io.effectivelyonce.jdbc.writer.TransactionResult.Committed;
@@ -107,7 +109,7 @@ final class CommitLoopWriter {
     private Repeat useOrdinaryTransaction(PendingRecord<JdbcEvent> record) {
         unconfirmed.clear();
         alone = record;
-        return new Repeat("the record is written without the loop");
+        return new Repeat(RepeatReason.WITHOUT_LOOP, "");
     }
 
     /**
@@ -142,7 +144,7 @@ final class CommitLoopWriter {
         if (!session.statements().isCurrent()) {
             // The next session plans the statements again.
             session.close();
-            throw DatabaseException.conflict("a table of the statements has been altered");
+            throw new RepeatException(RepeatReason.STATEMENT_PLANS_OUTDATED);
         }
         List<RowChange> changes = TransactionWriter.preparedChanges(session, message.fresh());
         List<PlannedRow> rows =
@@ -207,7 +209,9 @@ final class CommitLoopWriter {
             if (isConflictOrOutage(e)) {
                 return FailurePolicy.classify(e, true, false);
             }
-            return afterFailure ? useOrdinaryTransaction(records.get(0)) : new Repeat(e.getMessage());
+            return afterFailure
+                    ? useOrdinaryTransaction(records.get(0))
+                    : new Repeat(RepeatReason.LOOP_FAILED, e.getMessage());
         }
         int confirmed =
                 (int) Arrays.stream(needed).filter(each -> each <= commits).count();

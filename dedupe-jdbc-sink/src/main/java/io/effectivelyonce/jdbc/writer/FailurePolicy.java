@@ -14,8 +14,8 @@ import io.effectivelyonce.jdbc.writer.TransactionResult.WaitsForRow;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.limit.InFlightLimit;
 import java.time.Duration;
-import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * Decides what a writer does after a failure. Each database has a table that maps error codes to a {@link FailureCause}. {@link #classify}
@@ -85,7 +85,7 @@ final class FailurePolicy {
      * @param mayWait false once it is known that none of the records may wait for another row
      */
     record History(
-            int records, boolean worked, int pauses, List<String> repeats, boolean mayWait, NextRecords nextRecords) {
+            int records, boolean worked, int pauses, List<Repeat> repeats, boolean mayWait, NextRecords nextRecords) {
         History withoutWaiting() {
             return new History(records, worked, pauses, repeats, false, nextRecords);
         }
@@ -111,7 +111,7 @@ final class FailurePolicy {
         boolean needsRow = error.reason() == FailureCause.MISSING_REFERENCE
                 || (error.reason() == FailureCause.DUPLICATE_KEY && replacesRows);
         return switch (error.kind()) {
-            case CONFLICT -> new Repeat(error.getMessage());
+            case CONFLICT -> Repeat.of(error);
             case RECORD -> needsRow ? new WaitsForRow(error) : new RecordFailed(asInvalid(error));
             case UNDECIDED -> new RecordOrTable(error);
             case ENVIRONMENT -> new Unavailable(error);
@@ -130,15 +130,15 @@ final class FailurePolicy {
     static DatabaseException reasonForPause(Failure failure, History history) {
         return failure instanceof Refusal refusal
                 ? refusal.error()
-                : DatabaseException.lastingConflict(
-                        "the transaction was repeated " + history.repeats().size() + " times in a row, because "
-                                + String.join(", and ", new LinkedHashSet<>(history.repeats())));
+                : DatabaseException.lastingConflict("the transaction was repeated "
+                        + history.repeats().size() + " times in a row, because "
+                        + history.repeats().stream().distinct().map(Repeat::why).collect(Collectors.joining(", and ")));
     }
 
     static Action after(Failure failure, History history) {
         boolean alone = history.records() <= 1;
         if (failure instanceof Repeat repeat) {
-            if (!alone && history.repeats().contains(repeat.why())) {
+            if (!alone && history.repeats().contains(repeat)) {
                 // The batch may be its own cause, for example if it makes the server add a partition to its table.
                 return Action.SPLIT;
             }

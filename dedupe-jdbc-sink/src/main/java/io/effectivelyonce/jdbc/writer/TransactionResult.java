@@ -1,6 +1,8 @@
 package io.effectivelyonce.jdbc.writer;
 
 import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.jdbc.repeat.RepeatException;
+import io.effectivelyonce.jdbc.repeat.RepeatReason;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.WriteResult;
 import java.util.List;
@@ -19,7 +21,17 @@ sealed interface TransactionResult {
     sealed interface Failure extends TransactionResult {}
 
     /** The transaction was based on outdated information, such as an old table definition, and only has to be repeated. */
-    record Repeat(String why) implements Failure {}
+    record Repeat(RepeatReason reason, String subject) implements Failure {
+        static Repeat of(DatabaseException conflict) {
+            return conflict instanceof RepeatException requested
+                    ? new Repeat(requested.repeatReason(), requested.subject())
+                    : new Repeat(RepeatReason.SERVER_CONFLICT, conflict.getMessage());
+        }
+
+        String why() {
+            return reason.describe(subject);
+        }
+    }
 
     /** One of the records is invalid. */
     record RecordFailed(RecordException error) implements Failure {}

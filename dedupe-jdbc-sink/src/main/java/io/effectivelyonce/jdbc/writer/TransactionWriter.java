@@ -10,6 +10,8 @@ import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.dialect.WriteSession;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
+import io.effectivelyonce.jdbc.repeat.RepeatException;
+import io.effectivelyonce.jdbc.repeat.RepeatReason;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.jdbc.writer.TransactionResult.Committed;
@@ -122,7 +124,7 @@ final class TransactionWriter {
             verifyOffsets(session, offsets.get());
             boolean readStarts = offsetSteps.refreshStarts(session, records, offsets.get());
             if (readStarts && !offsetSteps.beforeClaims(records).equals(beforeClaims)) {
-                throw DatabaseException.conflict("records lie before the claims of their partition");
+                throw new RepeatException(RepeatReason.BEFORE_CLAIMS);
             }
             offsetSteps.checkLog(records, offsets.get());
         }
@@ -137,7 +139,7 @@ final class TransactionWriter {
             if (offsets.hasRowsToLower()) {
                 offsetSteps.lowerInOwnTransaction(session, offsets);
             }
-            throw DatabaseException.conflict("a partition has to be read again");
+            throw new RepeatException(RepeatReason.REWIND);
         }
     }
 
@@ -174,7 +176,7 @@ final class TransactionWriter {
             // see them at once. Only new events need them, because duplicates were applied to the table as it was then.
             session.rollback();
             session.tables().orElseThrow().prepare(changes);
-            throw DatabaseException.conflict("the tables had to be read");
+            throw new RepeatException(RepeatReason.TABLES_READ);
         }
         return changes;
     }
@@ -186,7 +188,7 @@ final class TransactionWriter {
     void checkResults(Collection<WriteResult<JdbcEvent>> results, OffsetUpdates offsets) throws DatabaseException {
         offsetSteps.checkDropped(results, offsets);
         if (!offsets.checkLossWouldShow(() -> appliedRecords(results).toList())) {
-            throw DatabaseException.conflict("the offsets table needs a marker");
+            throw new RepeatException(RepeatReason.MARKER_NEEDED);
         }
     }
 
@@ -222,7 +224,7 @@ final class TransactionWriter {
     /** Sends the commit unless a partition of the records was revoked. A rebalance waits until the commit has ended. */
     int fenced(WriteSession session, List<PendingRecord<JdbcEvent>> records, Commit commit) throws DatabaseException {
         if (!fence.tryEnter(records)) {
-            throw DatabaseException.conflict("a partition was revoked");
+            throw new RepeatException(RepeatReason.PARTITION_REVOKED);
         }
         boolean reliable = false;
         int commits;
@@ -233,7 +235,7 @@ final class TransactionWriter {
         }
         if (!reliable) {
             session.close();
-            throw DatabaseException.conflict("the COMMIT was cancelled");
+            throw new RepeatException(RepeatReason.COMMIT_CANCELLED);
         }
         return commits;
     }
@@ -293,7 +295,7 @@ final class TransactionWriter {
         }
         // The next session plans the statements again.
         session.close();
-        return DatabaseException.conflict("a table of the statements has been altered");
+        return new RepeatException(RepeatReason.STATEMENT_PLANS_OUTDATED);
     }
 
     /**

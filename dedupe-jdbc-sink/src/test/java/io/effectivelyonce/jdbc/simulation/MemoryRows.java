@@ -3,6 +3,8 @@ package io.effectivelyonce.jdbc.simulation;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.repeat.RepeatException;
+import io.effectivelyonce.jdbc.repeat.RepeatReason;
 import io.effectivelyonce.jdbc.simulation.MemoryDatabase.Client;
 import io.effectivelyonce.jdbc.simulation.MemoryTable.Deleted;
 import io.effectivelyonce.jdbc.simulation.MemoryTable.Row;
@@ -167,7 +169,7 @@ final class MemoryRows implements RowStore {
                     return written;
                 });
         if (!all) {
-            throw DatabaseException.conflict("a row was changed by another session at the same time");
+            throw new RepeatException(RepeatReason.ROW_CHANGED, "a row");
         }
     }
 
@@ -215,7 +217,7 @@ final class MemoryRows implements RowStore {
         }
         write(what, rows, mustBeNew);
         if (deletedRows.isPresent() && deletedRows.get().hasNewerDelete(rows)) {
-            throw DatabaseException.conflict("a row was deleted with a higher version");
+            throw new RepeatException(RepeatReason.NEWER_DELETE);
         }
     }
 

@@ -5,6 +5,8 @@ import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.repeat.RepeatException;
+import io.effectivelyonce.jdbc.repeat.RepeatReason;
 import io.effectivelyonce.jdbc.row.ColumnValue;
 import io.effectivelyonce.jdbc.statement.DistinctKeyBatches;
 import io.effectivelyonce.jdbc.table.EncodedChange;
@@ -206,7 +208,7 @@ final class MySqlRowStore implements RowStore {
     }
 
     private DatabaseException conflict() {
-        return DatabaseException.conflict(target + " was changed by another session at the same time");
+        return new RepeatException(RepeatReason.ROW_CHANGED, target);
     }
 
     @Override

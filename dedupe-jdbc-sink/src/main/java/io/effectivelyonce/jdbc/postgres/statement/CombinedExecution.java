@@ -4,6 +4,8 @@ import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.SqlStateClassifier;
+import io.effectivelyonce.jdbc.repeat.RepeatException;
+import io.effectivelyonce.jdbc.repeat.RepeatReason;
 import io.effectivelyonce.jdbc.sql.TableStatement;
 import io.effectivelyonce.jdbc.statement.DistinctKeyBatches;
 import io.effectivelyonce.jdbc.statement.KeySort;
@@ -120,7 +122,7 @@ final class CombinedExecution {
             LOG.info(
                     "This connection now sends {} row by row, because records write one key in several ways.",
                     executor);
-            throw DatabaseException.conflict("records write one key in several ways");
+            throw new RepeatException(RepeatReason.KEY_SPELLINGS);
         }
     }
 

@@ -9,6 +9,8 @@ import io.effectivelyonce.jdbc.config.BatchOrder;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
+import io.effectivelyonce.jdbc.repeat.RepeatException;
+import io.effectivelyonce.jdbc.repeat.RepeatReason;
 import io.effectivelyonce.jdbc.sharing.BatchRestriction;
 import io.effectivelyonce.jdbc.sharing.TransactionPerEvent;
 import io.effectivelyonce.jdbc.sql.NotCombinableException;
@@ -236,7 +238,7 @@ public final class PostgresStatements implements Statements {
         if (alone && checksSingleEvents && !inEventOrder.isEmpty() && !isCurrent()) {
             // The next session describes the statements again.
             Sql.closeQuietly(connection);
-            throw DatabaseException.conflict("a table or a function of the statements has been altered");
+            throw new RepeatException(RepeatReason.PARAMETER_TYPES_OUTDATED);
         }
         new StatementBatcher(this, shared.isPresent() ? BatchOrder.EVENT : order, alone).run(inEventOrder);
     }

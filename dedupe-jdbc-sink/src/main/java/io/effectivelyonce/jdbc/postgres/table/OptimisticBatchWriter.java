@@ -2,6 +2,8 @@ package io.effectivelyonce.jdbc.postgres.table;
 
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.repeat.RepeatException;
+import io.effectivelyonce.jdbc.repeat.RepeatReason;
 import io.effectivelyonce.jdbc.statement.OptimisticWrites;
 import io.effectivelyonce.jdbc.table.DeletedRowsTable;
 import io.effectivelyonce.jdbc.table.EncodedChange;
@@ -86,7 +88,7 @@ final class OptimisticBatchWriter {
         }
         write.run();
         if (deletedRows.isPresent() && deletedRows.get().hasNewerDelete(rows)) {
-            throw DatabaseException.conflict("a row was deleted with a higher version");
+            throw new RepeatException(RepeatReason.NEWER_DELETE);
         }
     }
 }

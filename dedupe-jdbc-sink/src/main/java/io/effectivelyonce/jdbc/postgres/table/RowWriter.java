@@ -4,6 +4,8 @@ import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.postgres.statement.CopyInsert;
 import io.effectivelyonce.jdbc.postgres.statement.SqlFragments;
+import io.effectivelyonce.jdbc.repeat.RepeatException;
+import io.effectivelyonce.jdbc.repeat.RepeatReason;
 import io.effectivelyonce.jdbc.statement.DistinctKeyBatches;
 import io.effectivelyonce.jdbc.statement.KeySort;
 import io.effectivelyonce.jdbc.table.RowWrite;
@@ -231,7 +233,7 @@ final class RowWriter {
     private void checkAffected(boolean locked, RowWrite form, int expected, int affected) throws DatabaseException {
         boolean counts = locked && form.setsAnyColumn();
         if (counts && affected != expected) {
-            throw DatabaseException.conflict(target + " was changed by another session at the same time");
+            throw new RepeatException(RepeatReason.ROW_CHANGED, target);
         }
     }
 
