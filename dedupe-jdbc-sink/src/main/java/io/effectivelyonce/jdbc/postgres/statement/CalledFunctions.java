@@ -39,7 +39,7 @@ public final class CalledFunctions {
                     + "timestamptz,timezone,to_char,to_date,to_json,to_jsonb,to_number,to_timestamp,to_tsquery,to_tsvector,unaccent";
 
     /** These functions give the same value to all executions in a transaction, whether the executions are combined or not. */
-    static final List<String> SAME_IN_TRANSACTION =
+    private static final List<String> SAME_IN_TRANSACTION =
             List.of("now", "transaction_timestamp", "age", "txid_current", "pg_current_xact_id");
 
     /** This pattern and the next match SQL in the form in which the server prints it. */
@@ -55,7 +55,7 @@ public final class CalledFunctions {
             "(p.oid < 16384 OR EXISTS (SELECT FROM pg_depend WHERE classid = 'pg_proc'::regclass AND objid = p.oid AND deptype = 'e'))";
 
     /** This condition is true if the function {@code p} depends neither on rows nor on its transaction. */
-    static final String HARMLESS =
+    private static final String HARMLESS =
             """
             (%s AND NOT proretset AND (provolatile = 'i' OR proname = ANY ('{%s,%s,%s}') OR provolatile = 's' AND p.oid < 16384
                 AND p.oid IN (SELECT oprcode::oid FROM pg_operator UNION ALL SELECT castfunc FROM pg_cast)))""".formatted(SHIPPED, FORMATTING, String.join(",", RISING), String.join(",", RANDOM));
@@ -98,6 +98,12 @@ public final class CalledFunctions {
             sources.add(CLOCK);
         }
         return sources;
+    }
+
+    /** Returns the OIDs of those of these functions that depend neither on rows nor on their transaction. */
+    static List<String> harmlessAmong(Connection connection, List<String> oids) throws SQLException {
+        String query = "SELECT oid FROM pg_proc p WHERE oid = ANY (?::text[]::oid[]) AND " + HARMLESS;
+        return oids.isEmpty() ? oids : Sql.texts(connection, query, Catalog.array(connection, oids));
     }
 
     /** Returns the sequences from which a default takes values, and the clock if the default reads it. */

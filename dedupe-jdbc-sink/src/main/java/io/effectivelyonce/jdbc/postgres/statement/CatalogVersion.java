@@ -26,7 +26,8 @@ public record CatalogVersion(Map<String, String> digests, List<String> functions
      * keeps one plan. Domains, functions and the role's exemption from row security can change without a lock on the
      * table, but a change that a write has seen is committed, and so the later comparison sees it too.
      */
-    private static final String DIGESTS = """
+    private static final String DIGESTS =
+            """
             SELECT name, (SELECT concat(count(*), ' ', sum(hashtextextended(concat(id, ' ', written), 0))) FROM (
                 SELECT id, unnest(ARRAY(
                     SELECT xmin FROM pg_class WHERE oid = id
@@ -46,7 +47,8 @@ public record CatalogVersion(Map<String, String> digests, List<String> functions
                 FROM unnest(ARRAY(WITH RECURSIVE family (member) AS (
                         SELECT named::oid UNION SELECT further FROM family, unnest(ARRAY(
                             SELECT inhrelid FROM pg_inherits WHERE inhparent = member
-                            UNION ALL SELECT tgconstrrelid FROM pg_trigger WHERE tgrelid = member AND %s)) AS further)
+                            UNION ALL SELECT tgconstrrelid FROM pg_trigger WHERE tgrelid = member
+                                AND tgfoid::regproc::text ~ 'RI_FKey_(cascade|setnull|setdefault)_')) AS further)
                     SELECT member FROM family)) AS id
                 UNION ALL SELECT oid, xmin FROM pg_publication
                 UNION ALL SELECT objid, xmin FROM pg_depend WHERE classid = to_regclass('pg_catalog.pg_publication_namespace')
@@ -54,8 +56,7 @@ public record CatalogVersion(Map<String, String> digests, List<String> functions
                 UNION ALL SELECT 1, '0'::xid WHERE row_security_active(named)
                 UNION ALL SELECT oid, xmin %s
                 UNION ALL SELECT oid, xmin FROM pg_proc WHERE proname = ANY ((SELECT ?::text[])::name[])) AS entries)
-            FROM unnest((SELECT ?::text[])) AS name, to_regclass(name) AS named""".formatted(
-            ReachedTables.CASCADES, RowOrder.SLOTS_OF_ALL_TABLES, TimestampTrigger.FROM_FUNCTIONS_WITH_SAME_NAME);
+            FROM unnest((SELECT ?::text[])) AS name, to_regclass(name) AS named""".formatted(RowOrder.SLOTS_OF_ALL_TABLES, TimestampTrigger.FROM_FUNCTIONS_WITH_SAME_NAME);
 
     /** SQL has no conditional COMMIT, so this query makes a cast fail for an altered table, and the server then skips the COMMIT. */
     private static final String CHECK_AND_COMMIT =
