@@ -101,6 +101,7 @@ nav:
           - reference/cli.md
           - reference/rest-api.md
           - reference/deployment.md
+          - reference/tables.md
           - reference/failures.md
           - reference/messages.md
           - reference/metrics.md

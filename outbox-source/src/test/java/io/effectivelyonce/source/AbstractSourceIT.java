@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.effectivelyonce.localstack.DatabaseExtension;
+import io.effectivelyonce.sink.config.TablesPage;
 import io.effectivelyonce.sink.testing.LogCapture;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What the source guarantees on every database. Each test has an outbox as JPA would make it. */
@@ -64,6 +66,20 @@ abstract class AbstractSourceIT extends SourceFixture {
             source.drain();
             await().until(() -> log.text().contains("run GRANT DELETE ON"));
         }
+    }
+
+    @Test
+    void usesTablesOfManualWithoutCreatePrivilege() throws Exception {
+        database.run(TablesPage.migration(database.url(), database.name(), "outbox-source"));
+        database.run("grant select, update (published_at) on outbox_event to " + database.name());
+        String[] user = {"connection.user", database.name(), "connection.password", TablesPage.PASSWORD};
+        insert("a");
+
+        assertThat(problems(user)).isEmpty();
+        try (SourceHarness source = start(user)) {
+            assertThat(source.drain()).containsExactly("a");
+        }
+        assertThat(unpublished()).isEmpty();
     }
 
     @Nested

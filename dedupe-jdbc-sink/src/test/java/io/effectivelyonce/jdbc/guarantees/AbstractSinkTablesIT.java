@@ -1,13 +1,17 @@
 package io.effectivelyonce.jdbc.guarantees;
 
+import static io.effectivelyonce.sink.testing.SinkRecords.event;
 import static io.effectivelyonce.sink.testing.SinkRecords.id;
 import static io.effectivelyonce.sink.testing.SinkRecords.payment;
 import static io.effectivelyonce.sink.testing.SinkRecords.row;
+import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import java.io.IOException;
+import java.time.Duration;
 import java.util.Map;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -19,6 +23,27 @@ import org.junit.jupiter.params.provider.ValueSource;
 abstract class AbstractSinkTablesIT extends SuitePart {
     AbstractSinkTablesIT(ServerUnderTest server) {
         super(server);
+    }
+
+    @Test
+    void expiresClaimsInTablesOfManualWithoutCreatePrivilege() throws IOException {
+        JdbcSinkProperties setup = server.onTablesOfManual(
+                        server.counting(), "JDBC sink: claims with dedupe.retention.ms", "JDBC sink: offsets")
+                .set("dedupe.consumer", "billing")
+                .set("event.time.from", "value.at")
+                .set("dedupe.retention.ms", Long.toString(Duration.ofDays(10).toMillis()));
+        db.run("GRANT SELECT, UPDATE ON accounts TO " + db.name());
+        db.run("INSERT INTO processed_events VALUES ('billing', " + server.literal(id(9))
+                + ", '2001-01-01', '2001-01-01')");
+        assertThat(setup.problems()).isEmpty();
+
+        Map<String, Long> value = Map.of("at", System.currentTimeMillis());
+        try (SinkTaskHarness task = setup.start()) {
+            task.write(event(0, id(1), "Paid", value));
+            task.write(event(1, id(1), "Paid", value));
+            await().until(() -> db.count("processed_events") == 1);
+        }
+        assertThat(balance()).isEqualTo("1");
     }
 
     @ParameterizedTest

@@ -10,6 +10,7 @@ import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -28,6 +29,28 @@ import org.junit.jupiter.params.provider.ValueSource;
 abstract class AbstractVersionGuardIT extends TableModePart {
     AbstractVersionGuardIT(ServerUnderTest server) {
         super(server);
+    }
+
+    @Test
+    void usesTablesOfManualWithoutCreatePrivilege() throws IOException {
+        db.run(ORDERS);
+        JdbcSinkProperties setup = server.onTablesOfManual(
+                guarded("hard"),
+                "JDBC sink: claims that are kept forever",
+                "JDBC sink: offsets",
+                "JDBC sink: table mode with versions and hard deletes");
+        db.run("GRANT SELECT, INSERT, UPDATE, DELETE ON orders TO " + db.name());
+        assertThat(setup.problems()).isEmpty();
+
+        SinkRecord kept = versionedRow(0, 1, 1, fields("v", "kept"));
+        try (SinkTaskHarness task = setup.start()) {
+            task.write(kept, versionedRow(1, 1, 2, fields("v", "deleted")));
+            task.write(versionedRow(2, 3, 2, null));
+            task.write(versionedRow(3, 2, 2, fields("v", "stale")), at(4, kept));
+            assertThat(task.count(Outcome.STALE)).isEqualTo(1);
+            assertThat(task.count(Outcome.DUPLICATE)).isEqualTo(1);
+        }
+        assertThat(living()).containsExactly("1 kept 1");
     }
 
     @ParameterizedTest

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.localstack.DatabaseExtension;
 import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.sink.config.TablesPage;
+import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -68,6 +70,12 @@ record ServerUnderTest(DatabaseExtension db, String scheme) {
             db.run("GRANT " + privileges + " ON " + table + " TO " + db.name());
         }
         return setup.set("connection.user", db.name()).set("connection.password", "secret");
+    }
+
+    /** Creates tables from these blocks of the manual, and connects as a new user who has only their grants. */
+    JdbcSinkProperties onTablesOfManual(JdbcSinkProperties setup, String... titles) throws IOException {
+        db.run(TablesPage.migration(db.url(), db.name(), titles));
+        return setup.set("connection.user", db.name()).set("connection.password", TablesPage.PASSWORD);
     }
 
     private JdbcSinkProperties connected(JdbcSinkProperties setup) {

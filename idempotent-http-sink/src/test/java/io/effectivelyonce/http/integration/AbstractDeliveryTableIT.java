@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.http.table.SameRules;
+import io.effectivelyonce.sink.config.TablesPage;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -50,6 +54,26 @@ abstract class AbstractDeliveryTableIT {
         options.put("delivery.resend.rejected", Boolean.toString(resendsRejected));
 
         new SameRules(new HttpSinkConfig(options), Long.getLong("seed", 22)).check();
+    }
+
+    @Test
+    void usesTableOfManualWithoutCreatePrivilege() throws IOException {
+        String user = table.database().name();
+        table.database().run(TablesPage.migration(table.database().url(), user, "HTTP sink"));
+        Map<String, String> options = table.options("fail");
+        options.put("delivery.connection.user", user);
+        options.put("delivery.connection.password", TablesPage.PASSWORD);
+        options.put("delivery.response.fields", "id");
+        List<SinkRecord> mails = SinkRecords.newTopic().mails(2);
+        try (Receiver receiver = Receiver.start()) {
+            for (int run = 0; run < 2; run++) {
+                try (SinkTaskHarness task = TestConfigs.start(receiver.url(), options)) {
+                    task.write(mails);
+                }
+            }
+            assertThat(receiver.done()).hasSize(2);
+        }
+        assertThat(table.statuses()).containsExactly("sent", "sent");
     }
 
     @Test
