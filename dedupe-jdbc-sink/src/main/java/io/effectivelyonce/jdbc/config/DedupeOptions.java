@@ -45,7 +45,6 @@ public final class DedupeOptions {
                 CREATE,
                 Importance.LOW,
                 "Whether the sink creates the claims table if it is missing and nothing was ever written"
-                        + " under this consumer name. In PostgreSQL the table is (consumer text, event_id uuid or"
-                        + " text, processed_at timestamptz default now(), primary key (event_id, consumer)).");
+                        + " under this consumer name.");
     }
 }

@@ -35,8 +35,6 @@ public final class OffsetOptions {
         group.enabledFlag(
                 CREATE,
                 Importance.LOW,
-                "Whether the offsets table is created if it is missing. In PostgreSQL the table"
-                        + " is (consumer text, topic text, partition int, next_offset bigint, updated_at"
-                        + " timestamptz default now(), primary key (consumer, topic, partition)).");
+                "Whether the offsets table is created if it is missing.");
     }
 }

@@ -190,8 +190,7 @@ public final class TableModeOptions {
                 "deleted_rows",
                 TableName.VALIDATOR,
                 Importance.LOW,
-                "Table that stores the versions of rows deleted with delete.mode=hard, if version.from is set. In PostgreSQL: (table_name text, row_key jsonb, version"
-                        + " bigint, deleted_at timestamptz default now(), primary key (table_name, row_key)).");
+                "Table that stores the versions of rows deleted with delete.mode=hard, if version.from is set.");
         group.enabledFlag(
                 GUARD_CREATE,
                 Importance.LOW,

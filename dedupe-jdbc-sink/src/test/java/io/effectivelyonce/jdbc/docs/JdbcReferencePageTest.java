@@ -18,6 +18,7 @@ class JdbcReferencePageTest {
 
             Set `connector.class` to `CLASS`.
             The guides to [statements](../guides/jdbc-statements.md) and [table mode](../guides/jdbc-tables.md) have complete configurations, and [the rules](jdbc-rules.md) cover rare cases.
+            You can create [the sink's own tables](tables.md) in a migration.
 
             Connect's own options, such as `topics`, `tasks.max`, the converters and the [dead letter queue](../operating/production-checklist.md#dead-letter-queues), work as with any sink.
             To set a property NAME of the JDBC driver, use the option `connection.NAME`.
@@ -27,7 +28,7 @@ class JdbcReferencePageTest {
 
     @Test
     void thePageMatchesTheDefinitions() throws IOException {
-        OptionPage page = new OptionPage("dedupe-jdbc-sink", HEAD, options, JdbcSinkOptions.INSTANCE.foreign());
+        OptionPage page = new OptionPage("dedupe-jdbc-sink", HEAD, options);
         assertThat(page.written()).as(page.remedy()).isEqualTo(page.text());
     }
 

@@ -28,7 +28,7 @@ class ElasticsearchReferencePageTest {
     @Test
     void thePageSaysWhatTheDefinitionsSay() throws IOException {
         OptionPage page =
-                new OptionPage("es-versioned-sink", HEAD, options, ElasticsearchSinkOptions.INSTANCE.foreign());
+                new OptionPage("es-versioned-sink", HEAD, options);
         assertThat(page.written()).as(page.remedy()).isEqualTo(page.text());
     }
 

@@ -27,7 +27,7 @@ class HttpReferencePageTest {
 
     @Test
     void thePageSaysWhatTheDefinitionsSay() throws IOException {
-        OptionPage page = new OptionPage("idempotent-http-sink", HEAD, options, HttpSinkOptions.INSTANCE.foreign());
+        OptionPage page = new OptionPage("idempotent-http-sink", HEAD, options);
         assertThat(page.written()).as(page.remedy()).isEqualTo(page.text());
     }
 

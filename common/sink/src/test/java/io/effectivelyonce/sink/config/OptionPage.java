@@ -1,7 +1,6 @@
 package io.effectivelyonce.sink.config;
 
-import io.effectivelyonce.core.config.ForeignOptions;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -22,16 +21,10 @@ public final class OptionPage extends OptionFile {
         super(plugin, ".md", text(plugin, introduction, options));
     }
 
-    /** A page that also lists the options of other vendors' sinks. */
-    public OptionPage(String plugin, String introduction, ConfigDef options, ForeignOptions foreign) {
-        super(plugin, ".md", text(plugin, introduction, options) + ForeignOptionsSection.text(foreign));
-    }
-
     private static String text(String plugin, String introduction, ConfigDef options) {
         StringBuilder page = new StringBuilder(introduction);
         page.append("[%1$s.json](%1$s.json) lists the options in machine-readable form.\n".formatted(plugin));
         page.append(mainOptions(options));
-        page.append(contents(options));
         String group = "";
         for (ConfigKey key : inOrder(options)) {
             if (!key.group.equals(group)) {
@@ -39,33 +32,18 @@ public final class OptionPage extends OptionFile {
                 page.append("\n## ").append(group).append("\n");
             }
             page.append("\n### `").append(key.name).append("`\n\n");
-            page.append(String.join(" · ", facts(key))).append("\n\n");
+            page.append(String.join(", ", facts(key))).append("\n\n");
             page.append(description(key)).append("\n");
         }
         return page.toString();
     }
 
-    /** The options of high importance, each with its first sentence and its choices. */
+    /** Links to the options of high importance. */
     private static String mainOptions(ConfigDef options) {
-        StringBuilder table =
-                new StringBuilder("\n## Options that most people set\n\n| option | in short |\n| --- | --- |\n");
-        for (ConfigKey key : inOrder(options)) {
-            if (key.importance == ConfigDef.Importance.HIGH) {
-                String summary = summary(key);
-                table.append("| %s | %s. |\n".formatted(link("`" + key.name + "`"), summary));
-            }
-        }
-        return table.toString();
-    }
-
-    private static String summary(ConfigKey key) {
-        String first = key.documentation.split("[.;] |\\.$", 2)[0].replace("|", "\\|");
-        List<String> words = words(key);
-        if (words.isEmpty()) {
-            return first;
-        }
-        boolean describesAValue = words.stream().anyMatch(word -> first.startsWith(word + ": "));
-        return (describesAValue ? "" : first + ". ") + "One of `" + String.join("`, `", words) + "`";
+        return inOrder(options).stream()
+                .filter(key -> key.importance == ConfigDef.Importance.HIGH)
+                .map(key -> link("`" + key.name + "`"))
+                .collect(Collectors.joining(", ", "\nThe main options are ", ".\n"));
     }
 
     /** The documentation, in which each sentence that begins with a value and a colon begins a paragraph. */
@@ -80,18 +58,6 @@ public final class OptionPage extends OptionFile {
         return text.replaceFirst("(\n`.*?\\.) (.*)$", "$1\n\n$2").strip();
     }
 
-    /** A table of the groups with their options, so that a reader finds an option without scrolling. */
-    private static String contents(ConfigDef options) {
-        Map<String, String> rows = inOrder(options).stream()
-                .collect(Collectors.groupingBy(
-                        key -> key.group,
-                        LinkedHashMap::new,
-                        Collectors.mapping(key -> link("`" + key.name + "`"), Collectors.joining(" · "))));
-        StringBuilder table = new StringBuilder("\n## All options\n\n| group | options |\n| --- | --- |\n");
-        rows.forEach((group, links) -> table.append("| %s | %s |\n".formatted(link(group), links)));
-        return table.toString();
-    }
-
     /** A link to a heading, with the anchor that GitHub and the site generate. */
     private static String link(String heading) {
         String anchor = heading.toLowerCase(Locale.ROOT)
@@ -100,16 +66,22 @@ public final class OptionPage extends OptionFile {
         return "[" + heading + "](#" + anchor + ")";
     }
 
+    /** The type, the default and the range of an option, and its choices unless the description lists them all. */
     private static List<String> facts(ConfigKey key) {
-        return List.of(
-                        key.type.name().toLowerCase(Locale.ROOT),
-                        key.hasDefault() ? "default " + shown(key.defaultValue) : "required",
-                        words(key).isEmpty() ? "" : "one of " + words(key),
-                        key.validator instanceof ConfigDef.Range ? key.validator.toString() : "",
-                        "importance " + key.importance.name().toLowerCase(Locale.ROOT))
-                .stream()
-                .filter(fact -> !fact.isEmpty())
-                .toList();
+        List<String> facts = new ArrayList<>(List.of(key.type.name().toLowerCase(Locale.ROOT)));
+        if (!key.hasDefault()) {
+            facts.add("required");
+        } else if (!shown(key.defaultValue).isEmpty()) {
+            facts.add("default `" + shown(key.defaultValue) + "`");
+        }
+        String description = description(key);
+        if (!words(key).stream().allMatch(word -> description.contains("`" + word + "`: "))) {
+            facts.add("one of " + words(key));
+        }
+        if (key.validator instanceof ConfigDef.Range) {
+            facts.add(key.validator.toString());
+        }
+        return facts;
     }
 
     private static List<String> words(ConfigKey key) {
@@ -123,12 +95,12 @@ public final class OptionPage extends OptionFile {
     }
 
     private static String shown(Object value) {
-        String text = String.valueOf(value);
+        String text = Objects.toString(value, "");
         if (value instanceof List<?> list) {
             text = String.join(",", list.stream().map(Objects::toString).toList());
         } else if (value instanceof Password password) {
             text = password.value(); // a default value is not a secret
         }
-        return text.isEmpty() || text.equals("null") ? "none" : "`" + text + "`";
+        return text;
     }
 }
