@@ -12,8 +12,9 @@ validation:
   absolute_links: warn
   unrecognized_links: warn
   anchors: warn
-# Alerts of released versions link to these pages, which only lead on.
+# Alerts and samples of released versions link to these pages, which only lead on.
 not_in_nav: |
+  /contributing.md
   /kubernetes.md
   /metrics.md
   /monitoring.md

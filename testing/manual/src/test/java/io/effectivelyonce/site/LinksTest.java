@@ -13,18 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class LinksTest {
-    /** The alerts, dashboards, samples and Compose files of released versions link to these pages. */
-    private static final String[] RELEASED = {
-        "docs/kubernetes.md",
-        "docs/metrics.md",
-        "docs/monitoring.md",
-        "docs/worker-configuration.md",
-        "docs/contributing/README.md",
-        "docs/operating/kubernetes.md",
-        "docs/operating/monitoring.md",
-        "docs/operating/worker-configuration.md",
-        "docs/reference/metrics.md"
-    };
+    /** Lists the pages and headings that released versions name. */
+    private static final Path RELEASED = Sources.ROOT.resolve("testing/manual/src/test/resources/released-links.txt");
 
     @TempDir
     private Path checkout;
@@ -37,7 +27,16 @@ class LinksTest {
 
     @Test
     void thePagesOfThisCheckoutHaveNoBrokenLinksAndAreAllReachable() throws IOException {
-        assertThat(Links.problems(Sources.ROOT, RELEASED)).isEmpty();
+        String[] released = Files.readAllLines(RELEASED).stream()
+                .filter(line -> line.endsWith(".md"))
+                .toArray(String[]::new);
+
+        assertThat(Links.problems(Sources.ROOT, released)).isEmpty();
+    }
+
+    @Test
+    void keepsPagesAndHeadingsThatReleasesName() throws IOException {
+        assertThat(Links.brokenIn(Sources.ROOT, List.of(RELEASED))).isEmpty();
     }
 
     @Test
