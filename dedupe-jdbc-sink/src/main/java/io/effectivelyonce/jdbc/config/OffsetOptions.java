@@ -32,9 +32,6 @@ public final class OffsetOptions {
                 Importance.MEDIUM,
                 "The name of the offsets table, with or without a schema. With PostgreSQL, unquoted names are converted"
                         + " to lower case. The role needs INSERT, SELECT and UPDATE on it, and DELETE for resetting offsets.");
-        group.enabledFlag(
-                CREATE,
-                Importance.LOW,
-                "Whether the offsets table is created if it is missing.");
+        group.enabledFlag(CREATE, Importance.LOW, "Whether the offsets table is created if it is missing.");
     }
 }

@@ -27,8 +27,7 @@ class ElasticsearchReferencePageTest {
 
     @Test
     void thePageSaysWhatTheDefinitionsSay() throws IOException {
-        OptionPage page =
-                new OptionPage("es-versioned-sink", HEAD, options);
+        OptionPage page = new OptionPage("es-versioned-sink", HEAD, options);
         assertThat(page.written()).as(page.remedy()).isEqualTo(page.text());
     }
 

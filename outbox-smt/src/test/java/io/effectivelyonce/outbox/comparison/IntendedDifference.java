@@ -10,8 +10,9 @@ import java.util.function.BiPredicate;
 import org.apache.kafka.connect.data.Struct;
 
 /**
- * The cases in which this transform deliberately differs from EventRouter, each with a predicate for the two results. The reasons are in
- * docs/reference/eventrouter-differences.md.
+ * The cases in which this transform deliberately differs from EventRouter, each with a predicate for the two results.
+ * The transform accepts what it can convert exactly. It refuses a row that would fail in the converter or the producer,
+ * because only here can the row be named or quarantined.
  */
 public record IntendedDifference(String name, BiPredicate<TransformResult, TransformResult> shape) {
     public static final List<IntendedDifference> ALL = List.of(

@@ -12,7 +12,7 @@ import java.time.Duration;
 
 /**
  * The programs that the commands of the manual need: {@link KafkaScripts}, and a curl that repeats a request that a worker answers with 409,
- * as docs/reference/messages.md says.
+ * as docs/operating/troubleshooting.md says.
  */
 final class CommandLineTools {
     private static final Duration LIMIT = Duration.ofMinutes(5);

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Tests that an operator who searches the page of messages for a message finds it as the code writes it. */
+/** Tests that an operator who searches the manual for a message finds it as the code writes it. */
 class ErrorsPageTest {
     /** The first cell of a row: one message, or several that mean the same. */
     private static final Pattern CELL = Pattern.compile("(?m)^\\| (`.*?`) \\| ");
@@ -53,7 +53,8 @@ class ErrorsPageTest {
     }
 
     private static List<String> messagesOnPages() throws IOException {
-        return CELL.matcher(Sources.page("reference/messages.md"))
+        String page = Sources.page("operating/troubleshooting.md");
+        return CELL.matcher(page.substring(page.indexOf("\n## Messages\n")))
                 .results()
                 .flatMap(cell -> CODE.matcher(cell.group(1)).results())
                 .map(code -> code.group(1))
