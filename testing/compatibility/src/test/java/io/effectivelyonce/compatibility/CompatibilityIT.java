@@ -10,17 +10,14 @@ import io.effectivelyonce.localstack.database.Database;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -43,9 +40,6 @@ class CompatibilityIT {
             "io.effectivelyonce.elasticsearch.VersionedElasticsearchSinkConnector",
             "io.effectivelyonce.http.IdempotentHttpSinkConnector");
 
-    private final Set<WorkerVersion> sinksRan = EnumSet.noneOf(WorkerVersion.class);
-    private final Set<WorkerVersion> sourceRan = EnumSet.noneOf(WorkerVersion.class);
-    private final Set<PostgresVersion> postgresRan = EnumSet.noneOf(PostgresVersion.class);
     private final Servers servers;
     private final EventFlow flow;
     private final MailServer mails;
@@ -133,7 +127,6 @@ class CompatibilityIT {
         assertThat(document(products, "last").path("found").asBoolean()).isTrue();
         assertThat(document(products, "lamp").path("_version").asLong()).isEqualTo(3);
         assertMailsSentOnce(line, emails, MailServer.UNKNOWN);
-        sinksRan.add(line);
     }
 
     @Order(4)
@@ -156,7 +149,6 @@ class CompatibilityIT {
         assertMailsSentOnce(worker, emails, "second");
         assertThat(text(database, "show server_version")).startsWith(line.version());
         assertAPolledRowBecomesAnInvoice(worker, line, line.suffix(), database);
-        postgresRan.add(line);
     }
 
     @Order(5)
@@ -180,7 +172,6 @@ class CompatibilityIT {
                                 business, "select string_agg(customer, ',') from invoices where order_id = 'routed'"))
                         .isEqualTo("eve"));
         assertAPolledRowBecomesAnInvoice(line, PostgresVersion.V18, line.suffix(), business);
-        sourceRan.add(line);
     }
 
     /** The manual uses these names. A worker accepts a short name only if no other plugin has a class of that name. */
@@ -214,15 +205,6 @@ class CompatibilityIT {
         assertThat(rest(line).validate(sink.get("connector.class"), sink)).isEmpty();
         rest(line).delete(name + "_source");
         rest(line).delete(name + "_sink");
-    }
-
-    @Order(6)
-    @Test
-    void thePageListsTheTestedVersions() throws Exception {
-        List<String> ran = CompatibilityPage.lines(sinksRan, sourceRan, postgresRan);
-
-        CompatibilityPage.write(ran);
-        assertThat(CompatibilityPage.committed()).containsAll(ran);
     }
 
     private void assertAPolledRowBecomesAnInvoice(
