@@ -65,7 +65,6 @@ nav:
       - guides/testing.md
       - guides/migrating.md
       - Recipes:
-          - recipes/ledger.md
           - recipes/joined-document.md
           - recipes/topic-to-topic.md
           - recipes/avro.md
@@ -105,7 +104,6 @@ nav:
           - reference/metrics.md
           - reference/sqlstates.md
       - Other connectors:
-          - reference/migration-options.md
           - reference/eventrouter-differences.md
   - Contribute:
       - contributing/README.md

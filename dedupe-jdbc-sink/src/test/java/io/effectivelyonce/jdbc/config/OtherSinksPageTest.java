@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
-/** The sink knows each option of other sinks, and the pages about migrating name only options that exist. */
+/** The sink knows each option of other sinks, and the page about migrating names only options that exist. */
 class OtherSinksPageTest {
     private static final Pattern KEY = Pattern.compile("`([a-z]+(?:[._][a-z]+)*\\.[a-z_.]+)(?:=[a-z]+)?`");
 
@@ -133,8 +133,7 @@ class OtherSinksPageTest {
     }
 
     private static String page() throws IOException {
-        return ManualPage.section("guides/migrating.md", "From another JDBC sink")
-                + ManualPage.section("reference/migration-options.md", "JDBC");
+        return ManualPage.section("guides/migrating.md", "From another JDBC sink");
     }
 
     private static Set<String> listedKeys() throws IOException {

@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The sink knows each option of other sinks, and the pages about migrating name only options that exist. */
+/** The sink knows each option of other sinks, and the page about migrating names only options that exist. */
 class ConfluentPageTest {
     private static final ForeignOptions FOREIGN = ElasticsearchSinkOptions.INSTANCE.foreign();
     private static final Pattern KEY = Pattern.compile("`([a-z]+(?:\\.[a-z*]+)+)`");
@@ -108,8 +108,7 @@ class ConfluentPageTest {
     }
 
     private static List<String> told() throws IOException {
-        String page = ManualPage.section("guides/migrating.md", "From another Elasticsearch sink")
-                + ManualPage.section("reference/migration-options.md", "Elasticsearch");
+        String page = ManualPage.section("guides/migrating.md", "From another Elasticsearch sink");
         List<String> told = new ArrayList<>();
         Matcher key = KEY.matcher(page);
         while (key.find()) {

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** The sink knows each option of other sinks, and the pages about migrating name only options that exist. */
+/** The sink knows each option of other sinks, and the page about migrating names only options that exist. */
 class OtherSinksPageTest {
     private static final Pattern KEY = Pattern.compile("`([a-z]+[0-9]?(?:\\.[a-z*]+)+)(?:=[^`]*)?`");
 
@@ -159,8 +159,7 @@ class OtherSinksPageTest {
     }
 
     private static Set<String> told() throws IOException {
-        String page = ManualPage.section("guides/migrating.md", "From another HTTP sink")
-                + ManualPage.section("reference/migration-options.md", "HTTP");
+        String page = ManualPage.section("guides/migrating.md", "From another HTTP sink");
         Set<String> told =
                 KEY.matcher(page).results().map(found -> found.group(1)).collect(Collectors.toCollection(TreeSet::new));
         told.add("headers"); // a single word

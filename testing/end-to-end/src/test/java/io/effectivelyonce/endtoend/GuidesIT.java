@@ -8,10 +8,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -19,18 +22,19 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Pastes the quickstart and then every guide and recipe, unchanged, on one stack as {@code bin/stack} starts it. Nothing
- * is removed between the pages, so two pages that use the same name fail. {@code -Dguides=REGEX} chooses some pages.
+ * Pastes every guide and recipe, unchanged, on one stack as {@code bin/stack} starts it. Nothing is removed between the
+ * pages, so two pages that use the same name fail. {@code -Dguides=REGEX} chooses some pages. {@link StartPageIT}
+ * pastes the quickstart.
  */
 @Execution(ExecutionMode.CONCURRENT)
 @Order(4)
 class GuidesIT {
     private static final Checkout CHECKOUT = Checkout.find();
     private static final Path FOLDER = CHECKOUT.target().resolve("tests/guides");
-    private static final String QUICKSTART = "getting-started/quickstart.md#Build the pipeline";
+    private static final String MYSQL = "guides/mysql.md";
 
-    /** The commands of this page are the scripts of the example, which {@link SpringOrdersIT} runs. */
-    private static final String SPRING = "guides/spring.md";
+    /** {@link SpringOrdersIT} runs the first page's script, and {@link PageConfigsIT} the second page's options. */
+    private static final List<String> NOT_PASTED = List.of("guides/spring.md", "guides/migrating.md");
 
     private static ManualStack stack;
 
@@ -50,11 +54,9 @@ class GuidesIT {
     static List<String> pages() throws IOException {
         Path docs = CHECKOUT.root().resolve("docs");
         try (Stream<Path> files = Files.walk(docs)) {
-            return Stream.concat(
-                            Stream.of(QUICKSTART),
-                            files.map(file -> docs.relativize(file).toString())
-                                    .filter(page -> page.matches("(guides|recipes)/.*\\.md") && !page.equals(SPRING))
-                                    .sorted())
+            return files.map(file -> docs.relativize(file).toString())
+                    .filter(page -> page.matches("(guides|recipes)/.*\\.md") && !NOT_PASTED.contains(page))
+                    .sorted()
                     .filter(page -> page.matches(".*(" + System.getProperty("guides", "") + ").*"))
                     .toList();
         }
@@ -65,7 +67,7 @@ class GuidesIT {
     @Execution(ExecutionMode.SAME_THREAD)
     void printsWhatThePageShows(String page, @TempDir Path folder) throws IOException {
         String text = PageConfig.text(page);
-        if (text.contains("$MYSQL")) {
+        if (page.equals(MYSQL)) {
             Prerequisites.require(MySqlVersion.MARIADB.isAvailable(), MySqlVersion.MARIADB.missing());
         }
         try (PageShell shell = new PageShell(new ProcessBuilder().directory(folder.toFile()))) {
@@ -74,9 +76,43 @@ class GuidesIT {
             shell.paste(Files.readString(ManualStack.variablesFile(FOLDER)));
 
             shell.follow(text);
+            if (page.equals(MYSQL)) {
+                assertMySqlSamplesApplyOrder(shell);
+            }
 
             assertThat(shell.paste("curl -fsS \"$CONNECT/connectors?expand=status\""))
                     .doesNotContain("FAILED");
         }
+    }
+
+    /** A reader pastes the guides on the stack on which the quickstart still runs. */
+    @Test
+    void avoidsNamesOfQuickstart() throws IOException {
+        List<String> taken = names("getting-started/quickstart.md");
+
+        assertThat(pages()).allSatisfy(page -> assertThat(names(page)).doesNotContainAnyElementsOf(taken));
+    }
+
+    private static List<String> names(String page) throws IOException {
+        return Pattern.compile("\"(name|topics|slot\\.name|topic\\.prefix|index\\.name\\.format)\": \"[^\"]+\"")
+                .matcher(PageConfig.text(page))
+                .results()
+                .map(MatchResult::group)
+                .toList();
+    }
+
+    /** The page registers the samples, but sends them no event. */
+    private static void assertMySqlSamplesApplyOrder(PageShell shell) throws IOException {
+        shell.paste("""
+                mariadb shop <<'END'
+                insert into outbox (aggregatetype, aggregateid, type, version, payload)
+                values ('order', 'order-3', 'OrderPaid', 1,
+                  '{"orderId": "order-3", "customer": "eve", "totalCents": 1990, "lines": []}');
+                END""");
+
+        shell.awaitOutput("mariadb -N -e 'select order_id, amount_cents from business.invoices'", "order-3\t1990");
+        shell.awaitOutput(
+                "curl -s $MAIL_API_URL/emails | jq -r '.[] | select(.to == \"eve@customers.example\") | .subject'",
+                "Your order order-3");
     }
 }

@@ -59,7 +59,8 @@ final class PageShell implements AutoCloseable {
         return printed.out();
     }
 
-    private void awaitOutput(String commands, String expected) {
+    /** Repeats commands until they print this output. */
+    void awaitOutput(String commands, String expected) {
         // An ellipsis stands for the rest of a long line.
         String pattern = Pattern.quote(trimmed(expected)).replace("…", "\\E.*\\Q");
         await().atMost(LIMIT)

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SharedPipeline.class)
 class PollingOutboxIT {
     private static final String GUIDE = "guides/outbox-polling.md#Take over an existing outbox";
-    private static final String TO_DEBEZIUM = "guides/migrating.md#From polling to Debezium";
+    private static final String TO_DEBEZIUM = "guides/outbox-debezium.md#Take over an existing outbox";
     private static final String TO_POLLING = "guides/migrating.md#From Debezium to polling";
     private static final String OWN_CONSUMER = "guides/migrating.md#From your own consumer";
     private static final Duration LIMIT = Duration.ofMinutes(3);

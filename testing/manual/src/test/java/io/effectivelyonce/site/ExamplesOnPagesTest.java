@@ -53,16 +53,6 @@ class ExamplesOnPagesTest {
     }
 
     @Test
-    void takesLedgerStatementsFromExample() throws IOException {
-        String page = Sources.page("recipes/ledger.md");
-        List<String> blocks = new ArrayList<>(blocks(page, "sql|json"));
-        page.lines().filter(line -> line.contains("\"statements")).forEach(blocks::add);
-
-        assertThat(blocks).hasSizeGreaterThan(5);
-        assertTakenFrom(blocks, EXAMPLE, SAMPLES);
-    }
-
-    @Test
     void theStatementThatWritesAnEmailIsThatOfItsSample() throws IOException {
         List<String> statements = blocks(Sources.page("guides/jdbc-statements.md"), "sql").stream()
                 .filter(statement -> statement.contains("email_outbox"))
