@@ -30,7 +30,7 @@ spec:
     header.converter: org.apache.kafka.connect.storage.StringConverter
     exactly.once.source.support: enabled
     consumer.isolation.level: read_committed
-    producer.transaction.timeout.ms: 10000
+    producer.transaction.timeout.ms: 60000
     session.timeout.ms: 6000
     heartbeat.interval.ms: 2000
     consumer.session.timeout.ms: 6000

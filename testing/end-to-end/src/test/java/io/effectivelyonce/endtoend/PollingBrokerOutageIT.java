@@ -84,6 +84,8 @@ class PollingBrokerOutageIT {
                 .postgres()
                 .kafka()
                 .connect(worker -> worker.properties(checkout.configs().resolve("worker.properties"))
+                        // The outages must last longer than a transaction may.
+                        .set("producer.transaction.timeout.ms", 10_000)
                         .plugin(checkout.bundle()))
                 .start();
     }

@@ -92,6 +92,8 @@ public final class Pipeline implements AutoCloseable {
     /** Gives a worker the shipped properties, the plugins, and the address of the mail provider. */
     static void equip(WorkerSettings worker, Checkout checkout, MailProvider mail) {
         worker.properties(checkout.configs().resolve("worker.properties"))
+                // The demo and the tests kill workers, whose successors wait this long for an open transaction.
+                .set("producer.transaction.timeout.ms", 10_000)
                 .env("MAIL_API_URL", mail.url())
                 .env("MAIL_API_KEY", mail.apiKey())
                 .plugin("debezium-postgres")
