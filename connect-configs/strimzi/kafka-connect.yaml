@@ -10,6 +10,19 @@ metadata:
 spec:
   version: 4.3.1
   replicas: 2
+  # Strimzi ignores KAFKA_HEAP_OPTS. docs/operating/production-checklist.md#heap says how much heap your tasks need.
+  jvmOptions:
+    "-Xms": 2g
+    "-Xmx": 2g
+    "-XX":
+      ExitOnOutOfMemoryError: "true"
+  # Beside its heap, a worker needs memory for the plugins' classes, for threads and for network buffers.
+  resources:
+    requests:
+      cpu: "1"
+      memory: 3Gi
+    limits:
+      memory: 3Gi
   # my-cluster is the name of your Kafka resource, as in queues.yaml
   bootstrapServers: my-cluster-kafka-bootstrap:9092
   groupId: effectively-once

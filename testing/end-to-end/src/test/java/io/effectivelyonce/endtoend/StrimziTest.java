@@ -124,6 +124,14 @@ class StrimziTest {
     }
 
     @Test
+    void requestsMoreMemoryThanHeap() throws IOException {
+        String heap = cluster().at("/spec/jvmOptions/-Xmx").asText();
+        String memory = cluster().at("/spec/resources/requests/memory").asText();
+
+        assertThat(Integer.parseInt(memory.replace("Gi", ""))).isGreaterThan(Integer.parseInt(heap.replace("g", "")));
+    }
+
+    @Test
     void theWorkersHaveEveryVariableThatAConnectorReferences() throws IOException {
         List<String> given = new ArrayList<>();
         cluster()
