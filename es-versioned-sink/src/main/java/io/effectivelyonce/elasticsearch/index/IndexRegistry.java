@@ -31,7 +31,7 @@ public final class IndexRegistry {
     /** A write of {@code _meta} replaces all of it. After this time, one that another task began at the same moment has usually ended. */
     private static final Duration CONCURRENT_WRITE = Duration.ofMillis(200);
 
-    static final int MARKING_ATTEMPTS = 3;
+    private static final int MARKING_ATTEMPTS = 3;
 
     private final ClusterClient server;
     private final IndexRequirements rules;

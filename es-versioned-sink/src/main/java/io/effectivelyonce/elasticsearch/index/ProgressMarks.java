@@ -5,27 +5,30 @@ import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.ReadPosition;
 import io.effectivelyonce.sink.replay.OffsetMark;
 import java.math.BigInteger;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.TopicPartition;
 
 /**
  * Keeps an {@link OffsetMark} of how far each partition was read in the {@code _meta} of the indices whose ids or
- * versions are offsets. A change of a mapping is expensive, so a thread stores the marks at growing intervals, and when
- * the task stops. A mark that is late or overwritten is still true, and only covers fewer offsets. This class is
- * thread-safe.
+ * versions are offsets. Each change of a mapping is a new cluster state, so a thread stores the marks only about every
+ * 15 minutes, and when the task stops. A mark that is late or overwritten is still true, and only covers fewer offsets.
+ * This class is thread-safe.
  */
 public final class ProgressMarks {
 
     private static final String ENTRY = "read";
     private static final long TICK_MILLIS = 1_000;
-    private static final long LONGEST_PAUSE_MILLIS = 60_000;
+    private static final long INTERVAL_MILLIS = TimeUnit.MINUTES.toMillis(15);
+
+    /** The tasks of a connector stop together, and in each attempt only one of them is sure to keep its marks. */
+    private static final int ATTEMPTS_AT_STOP = 10;
 
     private final Map<String, Index> indices = new HashMap<>();
     private final CountDownLatch closed = new CountDownLatch(1);
@@ -39,8 +42,7 @@ public final class ProgressMarks {
         final Map<PartitionAssignment, Long> written = new HashMap<>();
 
         boolean changed;
-        long pause = TICK_MILLIS;
-        long due;
+        long due = nextDue(System.currentTimeMillis());
 
         /** The newer records of another log don't change a mark, as long as their offsets are not higher. */
         boolean raise(String partition, OffsetMark mark) {
@@ -134,31 +136,36 @@ public final class ProgressMarks {
      */
     public void storeUntilClosed(IndexRegistry registry) throws InterruptedException {
         while (!closed.await(TICK_MILLIS, TimeUnit.MILLISECONDS)) {
-            store(registry, false);
+            store(registry, takeDue(System.currentTimeMillis()));
         }
-        for (int attempt = 0; attempt < IndexRegistry.MARKING_ATTEMPTS; attempt++) {
-            store(registry, true);
+        for (int attempt = 0; attempt < ATTEMPTS_AT_STOP; attempt++) {
+            store(registry, takeChanged());
         }
     }
 
-    private void store(IndexRegistry registry, boolean atOnce) throws InterruptedException {
-        for (String index : takeDue(atOnce)) {
+    private static void store(IndexRegistry registry, List<String> indices) throws InterruptedException {
+        for (String index : indices) {
             registry.storeProgress(index);
         }
     }
 
-    private synchronized List<String> takeDue(boolean atOnce) {
-        long now = System.currentTimeMillis();
-        List<String> due = new ArrayList<>();
-        indices.forEach((name, index) -> {
-            index.advance();
-            if (index.changed && (atOnce || now >= index.due)) {
-                due.add(name);
-                index.due = now + index.pause;
-                index.pause = Math.min(LONGEST_PAUSE_MILLIS, 2 * index.pause);
-            }
-        });
+    /** Advances all marks, and returns the indices that lack some of theirs. */
+    private synchronized List<String> takeChanged() {
+        indices.values().forEach(Index::advance);
+        return indices.keySet().stream().filter(name -> index(name).changed).toList();
+    }
+
+    /** Returns the changed indices whose interval has ended, and begins their next interval. */
+    synchronized List<String> takeDue(long now) {
+        List<String> due =
+                takeChanged().stream().filter(name -> now >= index(name).due).toList();
+        due.forEach(name -> index(name).due = nextDue(now));
         return due;
+    }
+
+    /** The interval varies, or tasks that have started together would overwrite each other's marks every time. */
+    private static long nextDue(long now) {
+        return now + (long) (INTERVAL_MILLIS * ThreadLocalRandom.current().nextDouble(0.9, 1.1));
     }
 
     public void close() {

@@ -84,8 +84,8 @@ class RecreatedTopicIT {
         config.put("key.ignore", "false");
         try (SinkTaskHarness task = start()) {
             task.write(records(0, 1, OLD)).write(records(1, 300, OLD));
-            Waiting.await().until(() -> storedProgress().path("to").asLong() == 299);
         }
+        Waiting.await().until(() -> storedProgress().path("to").asLong() == 299);
         long later = storedProgress().path("at").asLong();
         for (int restart = 0; restart < 2; restart++) {
             try (SinkTaskHarness task = start()) {
@@ -105,8 +105,8 @@ class RecreatedTopicIT {
         log.remove(3);
         try (SinkTaskHarness task = start()) {
             task.write(log);
-            Waiting.await().until(() -> storedProgress().path("to").asLong() == 19);
         }
+        Waiting.await().until(() -> storedProgress().path("to").asLong() == 19);
         log.addAll(3, records(3, 4, storedProgress().path("at").asLong()));
 
         try (SinkTaskHarness task = start()) {
@@ -127,8 +127,8 @@ class RecreatedTopicIT {
         old.remove(18);
         try (SinkTaskHarness task = start()) {
             task.write(old.get(0)).write(old.subList(1, old.size()));
-            Waiting.await().until(() -> storedProgress().path("to").asLong() == 19);
         }
+        Waiting.await().until(() -> storedProgress().path("to").asLong() == 19);
         List<SinkRecord> moved = records(17, 20, storedProgress().path("at").asLong());
 
         try (SinkTaskHarness task = start()) {

@@ -142,11 +142,17 @@ final class EveryPlugin implements AutoCloseable {
                 end $$""".formatted(name)));
     }
 
-    /** Waits until the offsets table and the index have the marks by which the sinks recognise another log. */
+    /** Waits until the offsets table has the marks by which the sink recognises another log. */
     void awaitMarks() {
         await().atMost(LIMIT).ignoreExceptions().untilAsserted(() -> {
             assertThat(database.rows("select topic from processed_offsets where next_offset > 0"))
                     .contains(name + " (read until)", name + " (newest)");
+        });
+    }
+
+    /** Waits until the index has its marks, which a task stores when it stops. */
+    void awaitMarksOfIndex() {
+        await().atMost(LIMIT).ignoreExceptions().untilAsserted(() -> {
             assertThat(pipeline.search()
                             .request("GET", "/" + name)
                             .at("/" + name + "/mappings/_meta/effectively-once/read"))

@@ -96,6 +96,7 @@ class UpgradeIT {
             deploy(plugins, Release.LAST);
             plugins.awaitMarks();
             handOver(plugins, newer, today, older, Release.LAST.version());
+            plugins.awaitMarksOfIndex();
             replay(plugins);
         }
     }
@@ -108,6 +109,7 @@ class UpgradeIT {
             handOver(plugins, older, release.version(), newer, today);
             plugins.awaitMarks();
             replay(plugins);
+            plugins.awaitMarksOfIndex();
         }
     }
 
