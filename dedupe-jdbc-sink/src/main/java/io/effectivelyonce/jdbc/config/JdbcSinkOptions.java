@@ -56,7 +56,6 @@ public final class JdbcSinkOptions extends SinkOptions {
     @Override
     protected void checkOnlyInValidation(OptionValues values, OptionRules rules) {
         MergedTopicsValidator.check(values, rules);
-        StatementValidator.checkReachable(values, rules);
     }
 
     @Override

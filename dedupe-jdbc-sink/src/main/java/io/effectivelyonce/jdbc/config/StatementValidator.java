@@ -7,8 +7,6 @@ import io.effectivelyonce.core.config.OptionRules;
 import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.jdbc.sql.NamedParameter;
 import io.effectivelyonce.jdbc.sql.ParsedSql;
-import io.effectivelyonce.sink.filter.EventFilter;
-import io.effectivelyonce.sink.filter.TypeLists;
 import io.effectivelyonce.sink.selector.SelectorRoot;
 import java.util.List;
 import java.util.Map;
@@ -27,17 +25,6 @@ final class StatementValidator {
             if (rules.areValid(StatementOptions.sqlOf(name))) {
                 checkSql(name, values, rules);
             }
-        }
-    }
-
-    /** Refuses a connector that would filter every event. */
-    static void checkReachable(OptionValues values, OptionRules rules) {
-        List<String> names = values.getList(STATEMENTS);
-        if (!names.isEmpty()
-                && names.stream().allMatch(name -> TypeLists.isUnreachable(values, StatementOptions.whenInOf(name)))) {
-            rules.refuse(
-                    EventFilter.IN,
-                    "lists none of the statements' types, so every event would be filtered; add them, or remove this option");
         }
     }
 

@@ -63,11 +63,10 @@ class EventSelectionTest {
     }
 
     @Test
-    void refusesFilterThatExcludesAllStatements() {
-        assertThat(problems(STATEMENT + "when.in=Rated"))
-                .singleElement()
-                .asString()
-                .contains("every event would be filtered");
+    void warnsOfFilterThatExcludesAllStatements() {
+        assertThat(LogCapture.during(
+                        () -> assertThat(problems(STATEMENT + "when.in=Rated")).isEmpty()))
+                .contains("filters such records first");
     }
 
     private static List<String> problems(String options) {

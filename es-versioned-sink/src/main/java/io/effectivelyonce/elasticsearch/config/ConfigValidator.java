@@ -22,6 +22,7 @@ import io.effectivelyonce.elasticsearch.client.SecurityOptions;
 import io.effectivelyonce.elasticsearch.index.IndexOptions;
 import io.effectivelyonce.sink.config.RedriveOptions;
 import io.effectivelyonce.sink.event.EventIdOptions;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Checks the rules between the sink's options. These checks need no server. */
@@ -77,27 +78,21 @@ final class ConfigValidator {
         }
     }
 
-    /** Refuses the other sinks' option for the id where ignoring it would drop all events of a key but the first. */
-    static void checkEventId(OptionValues values, OptionRules rules) {
+    static List<String> warnings(OptionValues values) {
+        List<String> warnings = new ArrayList<>();
         boolean usesKey = !values.isSet(ID_FROM) && !values.getBoolean(KEY_IGNORE);
         if (usesKey && WriteOnceOptions.target(values).writesOnce() && !values.is(EventIdOptions.FROM, "", "key")) {
-            rules.refuse(
-                    ID_FROM,
-                    "is not set, and this sink doesn't read " + EventIdOptions.FROM
-                            + ", so only the first event of each key would be written; set it to the selector of the event id");
+            warnings.add(EventIdOptions.FROM + " has no effect in this sink, so only the first event of each key is"
+                    + " written; if a key has several events, set " + ID_FROM + " to the selector of the event id");
         }
-    }
-
-    static List<String> warnings(OptionValues values) {
         boolean deletes = values.is(DocumentOptions.ON_NULL, "delete") || values.isSet(DELETE_WHEN_IN);
         boolean idsOfOffsets =
                 values.getBoolean(KEY_IGNORE) || values.getList(ID_FROM).contains("offset");
-        return deletes && idsOfOffsets
-                ? List.of(
-                        "deletes have no effect, because ids from offsets give each record its own document; to delete"
-                                + " documents, take their ids from the key with " + ID_FROM + ", and remove "
-                                + KEY_IGNORE)
-                : List.of();
+        if (deletes && idsOfOffsets) {
+            warnings.add("deletes have no effect, because ids from offsets give each record its own document; to delete"
+                    + " documents, take their ids from the key with " + ID_FROM + ", and remove " + KEY_IGNORE);
+        }
+        return warnings;
     }
 
     /** As in Confluent's connector, a task must be able to fill all requests that may be in flight. */

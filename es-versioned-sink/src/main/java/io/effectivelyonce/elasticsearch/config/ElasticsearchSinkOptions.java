@@ -39,11 +39,6 @@ public final class ElasticsearchSinkOptions extends SinkOptions {
     }
 
     @Override
-    protected void checkOnlyInValidation(OptionValues values, OptionRules rules) {
-        ConfigValidator.checkEventId(values, rules);
-    }
-
-    @Override
     protected List<String> ownWarnings(OptionValues values) {
         return ConfigValidator.warnings(values);
     }

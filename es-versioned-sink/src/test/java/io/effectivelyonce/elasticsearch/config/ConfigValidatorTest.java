@@ -513,11 +513,13 @@ class ConfigValidatorTest {
     }
 
     @Test
-    void refusesIgnoredEventId() {
+    void warnsOfIgnoredEventId() {
         Map<String, String> config = without("version.from");
         config.putAll(Map.of("write.method", "create", "event.id.from", "header.id"));
-        assertThat(problems(config)).containsOnlyKeys("document.id.from");
-        assertThat(problems(changed(config, "document.id.from", "header.id"))).isEmpty();
+        assertThat(LogCapture.during(() -> assertThat(problems(config)).isEmpty()))
+                .contains("only the first event", "document.id.from");
+        assertThat(LogCapture.during(() -> problems(changed(config, "document.id.from", "header.id"))))
+                .doesNotContain("only the first event");
     }
 
     @Test

@@ -40,11 +40,6 @@ public final class TypeLists {
         return warnings;
     }
 
-    /** Returns whether {@code when.in} filters every record that an inner list chooses. */
-    public static boolean isUnreachable(OptionValues values, String list) {
-        return values.isSet(list) && filteredTypes(values, list).equals(values.getList(list));
-    }
-
     private static List<String> filteredTypes(OptionValues values, String list) {
         return values.isSet(IN) && readsSameType(values, list)
                 ? values.getList(list).stream()
