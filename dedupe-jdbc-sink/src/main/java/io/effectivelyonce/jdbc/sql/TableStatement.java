@@ -97,6 +97,32 @@ public record TableStatement(
         return read.stream().anyMatch(each -> !Collections.disjoint(each.names(), List.of(column, alias, "excluded")));
     }
 
+    /** Returns whether the parameter with this index has no part in choosing the rows that are changed or skipped. */
+    public boolean onlyStores(int parameter) {
+        List<Expression> stored = new ArrayList<>(assignments.values());
+        insert.ifPresent(row -> {
+            if (row.onConflict().isEmpty() && all.has(0, "INSERT")) {
+                stored.addAll(row.values());
+            }
+            inserted(List.of()).forEach((column, value) -> {
+                if (!mayConflict(row, column)) {
+                    stored.add(value);
+                }
+            });
+        });
+        return stored.stream()
+                .flatMap(value -> value.tokens().stream())
+                .anyMatch(token -> token.parameter() == parameter);
+    }
+
+    /** If an upsert doesn't name its key, any column that keeps its value may belong to the key. */
+    private boolean mayConflict(Insert row, String column) {
+        return row.conflictColumns().isEmpty()
+                ? !assignments.containsKey(column)
+                        || assignments.get(column).column(alias).isPresent()
+                : row.conflictColumns().contains(column);
+    }
+
     /** Returns the inserted values, the assigned values and the WHERE condition, which are all the expressions that the server evaluates. */
     public List<Expression> expressions() {
         List<Expression> expressions = new ArrayList<>(assignments.values());

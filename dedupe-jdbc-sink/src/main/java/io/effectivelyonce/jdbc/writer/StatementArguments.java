@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.writer;
 import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.config.StatementOptions;
 import io.effectivelyonce.jdbc.sql.NamedParameter;
+import io.effectivelyonce.jdbc.sql.TableStatement;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.event.EventId;
 import io.effectivelyonce.sink.json.UnavailableValue;
@@ -35,9 +36,9 @@ final class StatementArguments {
             if (statement.unavailable().isWithin(argument.value())) {
                 throw unavailable(statement, parameter);
             }
-            // The sink can't tell what a statement does with a key or a header, so each may identify a row.
             if (parameter instanceof NamedParameter.FromRecord place
-                    && isKeyOrHeader(place.selector().root())) {
+                    && mayIdentifyRow(
+                            statement, arguments.size(), place.selector().root(), argument)) {
                 LostBytes.refuseInDatabase(place.selector(), argument);
             }
             arguments.add(argument);
@@ -45,7 +46,14 @@ final class StatementArguments {
         return arguments;
     }
 
-    private static boolean isKeyOrHeader(SelectorRoot root) {
+    /** A key counts as a row's identity. So does a header, unless it is text that the statement only stores. */
+    private static boolean mayIdentifyRow(
+            StatementConfig statement, int index, SelectorRoot root, SelectedValue argument) {
+        if (root == SelectorRoot.HEADER && LostBytes.isDamagedText(argument)) {
+            return TableStatement.find(statement.sql())
+                    .filter(parsed -> parsed.onlyStores(index))
+                    .isEmpty();
+        }
         return root == SelectorRoot.KEY || root == SelectorRoot.HEADER;
     }
 

@@ -460,6 +460,7 @@ abstract class AbstractTableModeIT extends TableModePart {
             try (SinkTaskHarness task = sink.start()) {
                 task.write(keys.stream()
                         .map(key -> row(keys.indexOf(key), key, fields("v", "a")))
+                        .map(SinkRecords::withDecodedKey)
                         .toList());
                 assertThat(task.deadLetters())
                         .hasSameSizeAs(keys)

@@ -19,6 +19,8 @@ import org.apache.kafka.connect.header.ConnectHeaders;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class JdbcRecordConverterTest {
     private static final Map<String, Object> ORDER =
@@ -217,5 +219,38 @@ class JdbcRecordConverterTest {
         config.put("behavior.on.unmatched", "reject");
         assertThatThrownBy(() -> read(SinkRecords.event(0, null, "\"Paid\"", ORDER)))
                 .hasMessageContaining("quotes");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "INSERT INTO files VALUES (:no, :header.file)",
+                "INSERT INTO files (no, name) VALUES (:no, lower(:header.file)) ON CONFLICT (no) DO NOTHING",
+                "INSERT INTO files (no, name) VALUES (:no, :header.file) ON DUPLICATE KEY UPDATE name = VALUES(name)",
+                "UPDATE files SET name = :header.file WHERE no = :no"
+            })
+    void storesDamagedHeader(String sql) {
+        config.put("statements.all.sql", sql);
+        assertThat(values(event(withFile("M\uFFFDller.pdf")))).contains("M\uFFFDller.pdf");
+        assertThatThrownBy(() -> read(withFile(SinkRecords.longAsText(128)))).hasMessageContaining("header.converter");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "INSERT INTO files (name) VALUES (:header.file) ON CONFLICT (name) DO NOTHING",
+                "INSERT INTO files (name) VALUES (:header.file) ON DUPLICATE KEY UPDATE name = name",
+                "UPDATE files SET title = :header.file WHERE name = :header.file",
+                "CALL remove(:header.file)"
+            })
+    void refusesDamagedHeaderThatMayChooseRows(String sql) {
+        config.put("statements.all.sql", sql);
+        assertThatThrownBy(() -> read(withFile("M\uFFFDller.pdf"))).hasMessageContaining("header.converter");
+    }
+
+    private static SinkRecord withFile(String name) {
+        SinkRecord record = SinkRecords.event(0, SinkRecords.id(1), "Noted", ORDER);
+        record.headers().addString("file", name);
+        return record;
     }
 }

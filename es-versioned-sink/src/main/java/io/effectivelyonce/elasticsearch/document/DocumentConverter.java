@@ -15,6 +15,7 @@ import io.effectivelyonce.sink.event.VersionExtractor;
 import io.effectivelyonce.sink.filter.TypeCondition;
 import io.effectivelyonce.sink.filter.TypeMatcher;
 import io.effectivelyonce.sink.selector.IdText;
+import io.effectivelyonce.sink.selector.LostBytes;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import io.effectivelyonce.sink.selector.Selector;
 import java.util.Optional;
@@ -130,7 +131,8 @@ public final class DocumentConverter implements RecordConverter<BulkOperation> {
                         + from.hint(record) + "; set " + DocumentOptions.ROUTING_FROM
                         + " to a selector that every record has, including tombstones");
             }
-            return IdText.of(from, found);
+            // A routing value only chooses a shard, which other values share anyway.
+            return LostBytes.isDamagedText(found) ? (String) found.value() : IdText.of(from, found);
         });
     }
 

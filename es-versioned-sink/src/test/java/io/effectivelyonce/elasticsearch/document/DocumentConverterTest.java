@@ -323,4 +323,17 @@ class DocumentConverterTest {
         assertThatThrownBy(() -> read(condition, "p1", Map.of("type", new byte[] {'D'})))
                 .hasMessageContaining("value.type is of type byte[]");
     }
+
+    @Test
+    void routesByDamagedText() {
+        Map<String, String> config = Map.of(
+                "connection.url", "http://127.0.0.1:1", "version.from", "value.v", "routing.from", "header.shop");
+        SinkRecord record = SinkRecords.topic("products")
+                .key("p1")
+                .header("shop", "M\uFFFDller")
+                .value(Map.of("v", 1));
+        assertThat(lines(new DocumentConverter(new ElasticsearchSinkConfig(config), TestConfigs.INDICES)
+                        .convert(record)))
+                .contains("M\uFFFDller");
+    }
 }

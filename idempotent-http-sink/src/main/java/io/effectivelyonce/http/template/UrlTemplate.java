@@ -141,8 +141,7 @@ public final class UrlTemplate {
      * @throws RecordException if a value is missing, or can't be a part of a path
      */
     public URI render(SinkRecord record, ValueWriter values) {
-        refuseLostBytes(path, record);
-        refuseLostBytes(query, record);
+        refuseLostBytes(record);
         String rendered = values.render(path, record, UrlTemplate::segment);
         if (hasDotSegments(rendered)) {
             throw new RecordException("a part of the path would be '.' or '..', which leads to a different path");
@@ -150,9 +149,13 @@ public final class UrlTemplate {
         return URI.create(target + rendered + values.render(query, record, PercentEncoding::ofUrl));
     }
 
-    /** A URL identifies a resource, so different keys must not give the same URL. */
-    private static void refuseLostBytes(RecordTemplate template, SinkRecord record) {
-        template.placeholders().forEach(each -> LostBytes.refuse(each.selector(), each.select(record)));
+    /** Different keys must not give the same URL. The text of a header in the query is content, as it is in a body. */
+    private void refuseLostBytes(SinkRecord record) {
+        Stream<Placeholder> idsInQuery = query.placeholders()
+                .filter(each ->
+                        each.selector().root() != SelectorRoot.HEADER || !LostBytes.isDamagedText(each.select(record)));
+        Stream.concat(path.placeholders(), idsInQuery)
+                .forEach(each -> LostBytes.refuse(each.selector(), each.select(record)));
     }
 
     /** Refuses an empty value, because the path would then mean the parent resource, often a whole collection. */

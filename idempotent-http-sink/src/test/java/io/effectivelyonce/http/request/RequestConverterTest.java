@@ -292,12 +292,22 @@ class RequestConverterTest {
 
     @Test
     void refusesBinaryKeyOnlyAsIdentity() {
-        SinkRecord record = SinkRecords.keyed("M\uFFFDller", Records.of("text"));
+        SinkRecord record = new SinkRecord("orders", 0, Schema.OPTIONAL_STRING_SCHEMA, "M\uFFFDller", null, "text", 0);
         for (String url : List.of(URL + "/${key}", URL + "?id=${key?}")) {
             assertThatThrownBy(() -> request(record, "http.api.url", url)).hasMessageContaining("key.converter");
         }
         assertThatThrownBy(() -> request(record, "idempotency.key.header", "Key", "event.id.from", "topic,key"))
                 .hasMessageContaining("key.converter");
         assertThat(body(request(record))).isEqualTo("text");
+    }
+
+    @Test
+    void sendsDamagedHeaderInQuery() {
+        SinkRecord record = Records.of("text");
+        record.headers().addString("file", "M\uFFFDller");
+        assertThat(request(record, "http.api.url", URL + "?name=${header.file}").uri())
+                .hasQuery("name=M\uFFFDller");
+        assertThatThrownBy(() -> request(record, "http.api.url", URL + "/${header.file}"))
+                .hasMessageContaining("header.converter");
     }
 }

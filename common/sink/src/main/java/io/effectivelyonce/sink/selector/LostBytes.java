@@ -2,12 +2,13 @@ package io.effectivelyonce.sink.selector;
 
 import io.effectivelyonce.sink.RecordException;
 import java.util.regex.Pattern;
+import org.apache.kafka.connect.data.Schema;
 
 /**
  * Refuses text as an identity if a converter has lost bytes of it, because different keys may then have the same text.
  *
  * <p>StringConverter and the default header converter replace all bytes that aren't UTF-8 with the character U+FFFD.
- * That character is refused only in text that they may have decoded. In a field of JSON or Avro it is what the producer
+ * That character is refused only in text that they may have decoded. In JSON or Avro it is what the producer
  * wrote, so a table that has it in its primary key can be copied.
  */
 public final class LostBytes {
@@ -36,7 +37,9 @@ public final class LostBytes {
         }
         // The numbers below 128 lose no bytes. They are refused too, or the target would keep them under wrong ids.
         boolean binaryNumber = text.length() <= Long.BYTES && text.startsWith("\0");
-        if (mayBeDecoded(from, found) && (binaryNumber || text.indexOf(REPLACEMENT) >= 0)) {
+        boolean replaced =
+                text.indexOf(REPLACEMENT) >= 0 && (from.root() == SelectorRoot.HEADER || isOfStringConverter(found));
+        if (mayBeDecoded(from, found) && (binaryNumber || replaced)) {
             throw notText(from);
         }
     }
@@ -50,6 +53,22 @@ public final class LostBytes {
         if (found.value() instanceof String text && text.startsWith("\0") && mayBeDecoded(from, found)) {
             throw notText(from);
         }
+    }
+
+    /**
+     * Returns whether the value is text with U+FFFD, but without the control characters of binary data. Such text, as a
+     * file name may be, is written wherever it identifies nothing.
+     */
+    public static boolean isDamagedText(SelectedValue found) {
+        return found.value() instanceof String text
+                && text.indexOf(REPLACEMENT) >= 0
+                && text.chars().noneMatch(c -> c < ' ' && !Character.isWhitespace(c));
+    }
+
+    /** StringConverter returns this constant, whereas the converters that parse a format build schemas of their own. */
+    @SuppressWarnings("ReferenceEquality")
+    private static boolean isOfStringConverter(SelectedValue found) {
+        return found.schema() == Schema.OPTIONAL_STRING_SCHEMA;
     }
 
     /** A transform such as HoistField puts a decoded key into a field, which keeps the converter's optional schema. */

@@ -8,9 +8,12 @@ import io.effectivelyonce.sink.testing.SinkRecords;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaAndValue;
+import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.storage.StringConverter;
 import org.junit.jupiter.api.Test;
 
@@ -110,5 +113,25 @@ class IdTextTest {
                 .isEqualTo("0080");
         assertThatThrownBy(() -> IdText.ofKind(HEADER, SelectedValue.of(null, new byte[1])))
                 .hasMessageContaining("StringConverter");
+    }
+
+    @Test
+    void keepsReplacementCharacterOfParsedKey() {
+        for (Schema schema : Arrays.asList(
+                null, Schema.STRING_SCHEMA, SchemaBuilder.string().optional().build())) {
+            for (String from : List.of("key", "key.id", "value")) {
+                assertThat(IdText.of(Selector.parse(from), SelectedValue.of(schema, "M\uFFFDller")))
+                        .isEqualTo("M\uFFFDller");
+            }
+        }
+    }
+
+    @Test
+    void refusesWhatStringConverterHasReplaced() {
+        try (StringConverter converter = new StringConverter()) {
+            SchemaAndValue key = converter.toConnectData("orders", new byte[] {'M', -4});
+            assertThatThrownBy(() -> IdText.of(Selector.parse("key"), SelectedValue.of(key.schema(), key.value())))
+                    .hasMessageContaining("not UTF-8");
+        }
     }
 }

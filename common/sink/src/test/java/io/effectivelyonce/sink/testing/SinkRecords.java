@@ -228,4 +228,16 @@ public final class SinkRecords {
                 record.value(),
                 record.timestamp());
     }
+
+    /** Gives the record's key the schema that StringConverter gives it. */
+    public static SinkRecord withDecodedKey(SinkRecord record) {
+        return record.newRecord(
+                record.topic(),
+                record.kafkaPartition(),
+                Schema.OPTIONAL_STRING_SCHEMA,
+                record.key(),
+                record.valueSchema(),
+                record.value(),
+                record.timestamp());
+    }
 }
