@@ -4,7 +4,7 @@ import io.effectivelyonce.core.data.ConnectValues;
 import io.effectivelyonce.core.data.LogicalType;
 import io.effectivelyonce.database.MySqlLiterals;
 import io.effectivelyonce.jdbc.encoding.NamedValueEncoder;
-import io.effectivelyonce.jdbc.encoding.UnionStructs;
+import io.effectivelyonce.sink.selector.UnionStructs;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import java.math.BigDecimal;

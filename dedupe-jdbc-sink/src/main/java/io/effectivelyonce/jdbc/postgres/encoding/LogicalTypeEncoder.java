@@ -4,7 +4,7 @@ import io.effectivelyonce.core.data.ConnectValues;
 import io.effectivelyonce.core.data.LogicalType;
 import io.effectivelyonce.core.data.TimeValues;
 import io.effectivelyonce.jdbc.encoding.TimeEncoder;
-import io.effectivelyonce.jdbc.encoding.UnionStructs;
+import io.effectivelyonce.sink.selector.UnionStructs;
 import io.effectivelyonce.sink.RecordException;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;

@@ -1,6 +1,6 @@
-package io.effectivelyonce.jdbc.encoding;
+package io.effectivelyonce.sink.selector;
 
-import io.effectivelyonce.sink.selector.SelectedValue;
+
 import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.connect.data.Struct;
