@@ -32,13 +32,19 @@ public final class HttpTransport implements ClusterClient {
     private final NodeSelector nodes;
     private final ConnectionConfig connection;
     private final HttpSender sender;
+    private final long shortestTimeoutNanos;
 
     /**
      * @param connect how long establishing a connection may take
      * @param timeout how long a request may take from its start to the last byte of the response
      */
     public HttpTransport(List<URI> nodes, ConnectionConfig connection, Duration connect, Duration timeout) {
-        this.nodes = new NodeSelector(nodes);
+        this(new NodeSelector(nodes, System::nanoTime), connection, connect, timeout);
+    }
+
+    HttpTransport(NodeSelector nodes, ConnectionConfig connection, Duration connect, Duration timeout) {
+        this.nodes = nodes;
+        this.shortestTimeoutNanos = Math.min(connect.toNanos(), timeout.toNanos());
         this.connection = connection;
         this.sender = new HttpSender(connection.http(), connect, timeout);
     }
@@ -89,12 +95,19 @@ public final class HttpTransport implements ClusterClient {
             throws InterruptedException {
         NodeResponse response = null;
         for (URI node : inOrder) {
+            long start = System.nanoTime();
             response = exchange(node, pathAndQuery, content, atMost);
             if (response instanceof NodeResponse.Response) {
                 nodes.reachable(node);
                 return response;
             }
-            nodes.unreachable(node);
+            // The time decides, because a node that hangs in the TLS handshake fails like one that refuses connections.
+            // Half of the timeout suffices, so that a timer which rounds down is recognised too.
+            if (System.nanoTime() - start >= shortestTimeoutNanos / 2) {
+                nodes.timedOut(node);
+            } else {
+                nodes.unreachable(node);
+            }
             if (sender.isClosed() || !tryNextAfter.contains(((NodeResponse.NoResponse) response).failure())) {
                 return response;
             }

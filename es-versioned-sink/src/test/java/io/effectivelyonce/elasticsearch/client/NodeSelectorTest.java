@@ -2,15 +2,24 @@ package io.effectivelyonce.elasticsearch.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.elasticsearch.integration.TestConfigs;
+import io.effectivelyonce.httpcommon.RequestBody;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class NodeSelectorTest {
     private final URI a = URI.create("http://a:9200");
     private final URI b = URI.create("http://b:9200");
     private final URI c = URI.create("http://c:9200");
-    private final NodeSelector nodes = new NodeSelector(List.of(a, b, c));
+    private Duration now = Duration.ZERO;
+    private final NodeSelector nodes = new NodeSelector(List.of(a, b, c), () -> now.toNanos());
 
     @Test
     void requestsGoToTheNodesInTurn() {
@@ -27,5 +36,36 @@ class NodeSelectorTest {
         assertThat(nodes.inOrder()).containsExactly(b, c, a);
         nodes.reachable(a);
         assertThat(nodes.inOrder()).containsExactly(c, a, b);
+    }
+
+    @Test
+    void avoidsHungNodeForMinutes() {
+        nodes.timedOut(a);
+        nodes.unreachable(b);
+        now = Duration.ofMinutes(9);
+        assertThat(nodes.inOrder()).containsExactly(b, c, a);
+    }
+
+    @Test
+    void retriesHungNodeWithOneRequest() {
+        nodes.timedOut(a);
+        now = Duration.ofMinutes(11);
+        assertThat(Stream.generate(() -> nodes.inOrder().get(0)).limit(9)).containsOnlyOnce(a);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"http", "https"})
+    void avoidsNodeThatAcceptsAndNeverResponds(String scheme) throws Exception {
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            URI hung = URI.create(scheme + "://127.0.0.1:" + silent.getLocalPort());
+            NodeSelector selector = new NodeSelector(List.of(hung, b), () -> now.toNanos());
+            Duration timeout = Duration.ofMillis(100);
+            HttpTransport transport = new HttpTransport(selector, TestConfigs.CONFIG.connection(), timeout, timeout);
+            transport.postTo(hung, "/_bulk", RequestBody.plain(List.of(new byte[1])));
+            transport.close();
+
+            now = Duration.ofMinutes(9);
+            assertThat(selector.inOrder()).containsExactly(b, hung);
+        }
     }
 }
