@@ -66,8 +66,7 @@ final class ReplayCommand extends AbstractRepairCommand {
         plan.print(report);
         printOffsets(moved, evidence.offsets());
         if (!plan.isSafe() && !force) {
-            throw CommandException.refused(
-                    "nothing was changed; choose a later --from, or accept the above with --force");
+            throw CommandException.refused("nothing was changed; " + adviceIfUnsafe());
         }
         if (!execute.confirms(describe(moved, sink.connector().is("PAUSED")), report)) {
             return ExitCodes.OK;
@@ -86,6 +85,13 @@ final class ReplayCommand extends AbstractRepairCommand {
                         ? "Resumed. Follow it with: effectively-once status " + connector
                         : connector + " stays paused, and reads from there when you resume it.");
         return ExitCodes.OK;
+    }
+
+    private String adviceIfUnsafe() {
+        return sink.inspector().cluster().isPresent()
+                ? "to repair a restored index, replay --from beginning, because a later start can leave writes lost and"
+                        + " bring deleted documents back. Accept the above with --force"
+                : "choose a later --from, or accept the above with --force";
     }
 
     private void printOffsets(List<OffsetRange> moved, SinkOffsets offsets) {

@@ -90,11 +90,12 @@ public record RepairAdvice(RecordEvidence record) {
         if (record.state() == RecordState.FAILED) {
             return Optional.of("repair the cause and restart the task, if you can. A skipped record has no effect");
         }
-        if (record.state() == RecordState.NOT_APPLIED
-                && record.consumer().isEmpty()
-                && record.decisions().isEmpty()) {
+        if (isLostByIndex()) {
             return Optional.of(
-                    "go on only if nobody has deleted the document on purpose. An index refuses a deleted one for the time of its index.gc_deletes: wait that long, or lower it meanwhile");
+                    "go on only if nobody has deleted documents on purpose. An index refuses a deleted one for the"
+                            + " time of its index.gc_deletes: wait that long, or lower it meanwhile. The replay repairs a restored"
+                            + " index. To write only this record, run: effectively-once reapply " + connector
+                            + " --record " + record.position());
         }
         if (record.isMissing() && record.invalid().isPresent()) {
             return Optional.of(
@@ -120,9 +121,19 @@ public record RepairAdvice(RecordEvidence record) {
             command = "preview" + arguments;
         } else if (record.isOpen()) {
             command = "dead-letters redrive" + arguments;
+        } else if (isLostByIndex()) {
+            command = "replay " + connector + " --from beginning";
         } else if (record.isMissing()) {
             command = (record.invalid().isPresent() ? "dead-letters dismiss" : "reapply") + arguments;
         }
         return Optional.ofNullable(command).map(line -> "effectively-once " + line);
+    }
+
+    /** Returns whether an index lacks a write that the sink has passed, as it does after a restore from a snapshot. */
+    private boolean isLostByIndex() {
+        return record.state() == RecordState.NOT_APPLIED
+                && (record.shows(Finding.ABSENT) || record.shows(Finding.ABSENT_OR_DELETED))
+                && record.consumer().isEmpty()
+                && record.decisions().isEmpty();
     }
 }

@@ -9,11 +9,12 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-class SearchCommandsIT extends AbstractCommandIT {
+class SearchCommandsIT extends AbstractVerifyIT {
     @Test
     @Tag("slow")
     void anIndexMovesWithItsVersionsAndTheOldOneStaysUntilItsRemovalIsAskedFor() throws Exception {
@@ -122,5 +123,46 @@ class SearchCommandsIT extends AbstractCommandIT {
 
             run("trace NAME --key d449").prints("applied", name + "-2 has version 7");
         }
+    }
+
+    @Test
+    void repairsRestoredIndexAsAdvised() throws Exception {
+        searchSink();
+        set("delete.when.from=value.type", "delete.when.in=Deleted");
+        send("changed", "{\"v\":1}");
+        send("deleted", "{\"v\":1}");
+        send("late", "{\"v\":2,\"type\":\"Deleted\"}");
+        deploy();
+        awaitOffset(3);
+        inIndex("PUT", "/_block/write", "");
+        cloneIndex("", "-backup");
+        inIndex("PUT", "/_settings", "{\"index.blocks.write\":false}");
+        send("changed", "{\"v\":2}");
+        send("deleted", "{\"v\":2,\"type\":\"Deleted\"}");
+        send("late", "{\"v\":1}");
+        send("added", "{\"v\":1}");
+        awaitOffset(7);
+        inIndex("DELETE", "", "");
+        cloneIndex("-backup", "");
+        inIndex("PUT", "/_settings", "{\"index.blocks.write\":false}");
+
+        List<String> advice = run("verify NAME --json").exits(1).json().findValuesAsText("do");
+        assertThat(advice).containsOnly("effectively-once replay " + name + " --from beginning");
+        run("replay NAME --from 1h").exits(1).prints("--from beginning").hides("a later --from");
+        String replay = advice.get(0).replace("effectively-once ", "") + " --execute";
+        run(replay).exits(1).prints("--force");
+        run(replay + " --force").exits(0);
+        awaitOffset(7);
+
+        assertThat(get(name + "/_source/changed")).isEqualTo("{\"v\":2}");
+        assertThat(get(name + "/_source/added")).isEqualTo("{\"v\":1}");
+        assertThat(get(name + "/_doc/deleted")).contains("\"found\":false");
+        assertThat(get(name + "/_doc/late")).contains("\"found\":false");
+        run("verify NAME").exits(0);
+    }
+
+    /** Like a snapshot, a clone has the documents and their versions, but has forgotten the deletes. */
+    private void cloneIndex(String fromSuffix, String toSuffix) throws Exception {
+        inIndex("POST", fromSuffix + "/_clone/" + name + toSuffix + "?wait_for_active_shards=1", "");
     }
 }

@@ -100,6 +100,7 @@ class VerifyIT extends AbstractVerifyIT {
 
         inIndex("PUT", "/_settings", "{\"index.gc_deletes\":\"0s\"}");
         follow(found, "", 0);
+        awaitOffset(3);
         verify("NAME", 0, "applied=2 superseded=1");
         assertThat(get(name + "/_source/b")).isEqualTo("{\"v\":1}");
 
