@@ -10,6 +10,7 @@ import io.effectivelyonce.sink.filter.TypeMatcher;
 import io.effectivelyonce.sink.json.UnavailableValue;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import io.effectivelyonce.sink.selector.Selector;
+import io.effectivelyonce.sink.selector.UnionStructs;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -97,7 +98,7 @@ public record StatementConfig(
         if (forEach.isEmpty()) {
             return List.of(SelectedValue.missing());
         }
-        SelectedValue array = forEach.get().select(record);
+        SelectedValue array = UnionStructs.unwrap(forEach.get().select(record));
         if (!array.present()) {
             throw new RecordException(
                     "statement '" + name + "' runs for each element of " + forEach.get() + ", which is missing; "

@@ -8,6 +8,7 @@ import io.effectivelyonce.sink.config.SelectorValidator;
 import io.effectivelyonce.sink.selector.QuotedText;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import io.effectivelyonce.sink.selector.Selector;
+import io.effectivelyonce.sink.selector.UnionStructs;
 import java.time.Clock;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -105,7 +106,7 @@ public final class EventTimeExtractor {
     }
 
     private static Instant at(Selector selector, SinkRecord record) {
-        SelectedValue selected = selector.select(record);
+        SelectedValue selected = UnionStructs.unwrap(selector.select(record));
         if (!selected.hasValue()) {
             throw new RecordException("the event's time is missing in " + selector + REMEDY);
         }

@@ -12,10 +12,14 @@ import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import io.effectivelyonce.sink.testing.Unions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaBuilder;
+import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
 
@@ -468,6 +472,20 @@ abstract class AbstractTableModeIT extends TableModePart {
             }
         }
         assertThat(orders()).isEmpty();
+    }
+
+    @Test
+    void writesValueOfOneOf() {
+        db.run("CREATE TABLE orders (id int PRIMARY KEY, v text, doc json)");
+        Struct ref = Unions.textOrNumber("A-7");
+        Schema schema = SchemaBuilder.struct()
+                .field("v", ref.schema())
+                .field("doc", ref.schema())
+                .build();
+        try (SinkTaskHarness task = upserts().start()) {
+            task.write(row(0, 1, new Struct(schema).put("v", ref).put("doc", ref)));
+        }
+        assertThat(db.rows("SELECT v, doc FROM orders")).containsExactly("A-7 \"A-7\"");
     }
 
     @Test

@@ -239,7 +239,7 @@ class TableTypesIT {
         postgres.run("CREATE TABLE orders (id int PRIMARY KEY, avro text, proto numeric, doc jsonb)");
         Struct avro = union("io.confluent.connect.avro.Union", "string", Schema.OPTIONAL_STRING_SCHEMA, "a");
         Struct proto = union(
-                "io.confluent.connect.protobuf.Union",
+                "io.confluent.connect.protobuf.Union.amount",
                 "dec",
                 Decimal.builder(2).optional().build(),
                 new BigDecimal(BigInteger.TEN, 2));

@@ -20,6 +20,7 @@ import io.effectivelyonce.sink.selector.SelectedValue;
 import io.effectivelyonce.sink.selector.Selector;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
+import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -108,7 +109,9 @@ public final class DocumentConverter implements RecordConverter<BulkOperation> {
     private static Optional<String> type(Selector from, SinkRecord record) {
         SelectedValue found = from.select(record);
         return Optional.ofNullable(found.value())
-                .map(value -> ConnectValues.isBytes(value) ? IdText.ofKind(from, found) : value.toString());
+                .map(value -> value instanceof Struct || ConnectValues.isBytes(value)
+                        ? IdText.ofKind(from, found)
+                        : value.toString());
     }
 
     private void warnIfEnvelope(SinkRecord record) {

@@ -9,6 +9,7 @@ import io.effectivelyonce.sink.selector.IdText;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import io.effectivelyonce.sink.selector.Selector;
 import io.effectivelyonce.sink.selector.SelectorRoot;
+import io.effectivelyonce.sink.selector.UnionStructs;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +72,7 @@ final class DocumentIdExtractor {
     }
 
     private static String part(Selector selector, SinkRecord record) {
-        SelectedValue found = selector.select(record);
+        SelectedValue found = UnionStructs.unwrap(selector.select(record));
         boolean hasFields = found.value() instanceof Struct || found.value() instanceof Map;
         if (!hasFields || PrimaryKeyText.isDecimal(found.value())) {
             return part(selector, found, record);

@@ -2,6 +2,8 @@ package io.effectivelyonce.elasticsearch.document;
 
 import io.effectivelyonce.core.RepeatedWarning;
 import io.effectivelyonce.elasticsearch.index.MappedField;
+import io.effectivelyonce.sink.selector.SelectedValue;
+import io.effectivelyonce.sink.selector.UnionStructs;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -37,10 +39,13 @@ final class FieldRules {
 
     /** Empty if all values fit as they are, which is the usual case. */
     Optional<UnaryOperator<Object>> of(Schema struct, MappedField mapping) {
-        return ofStruct(struct, mapping, "");
+        return UnionStructs.isOneOf(struct) ? ofField(struct, mapping, "value") : ofStruct(struct, mapping, "");
     }
 
     private Optional<UnaryOperator<Object>> ofField(Schema schema, MappedField field, String path) {
+        if (UnionStructs.isOneOf(schema)) {
+            return Optional.of(union -> fitOneOf((Struct) union, field, path));
+        }
         if (schema.type() == Schema.Type.ARRAY) {
             return ofField(schema.valueSchema(), field, path)
                     .map(rule -> list -> elements((List<?>) list, schema.valueSchema(), rule));
@@ -53,6 +58,34 @@ final class FieldRules {
                 .or(() -> schema.type() == Schema.Type.STRUCT && field.isObject()
                         ? ofStruct(schema, field, path + ".")
                         : Coercion.of(schema, field).map(changes -> warnIf(changes, field, path)));
+    }
+
+    /**
+     * A {@code oneOf} keeps the converter's struct in an index that has the fields of that struct, and where an object
+     * field would refuse the value of its branch.
+     */
+    private Object fitOneOf(Struct union, MappedField field, String path) {
+        Optional<SelectedValue> branch = UnionStructs.branch(union);
+        if (branch.isEmpty()) {
+            return union;
+        }
+        Schema schema = branch.get().schema();
+        if (field.field(UnionStructs.ONE_OF).isPresent() || (field.isObject() && isScalar(schema))) {
+            Object fitted = ofStruct(union.schema(), field, path + ".")
+                    .map(rule -> rule.apply(union))
+                    .orElse(union);
+            return fitted instanceof SchemaAndValue ? fitted : LegacyFieldEncodings.members(union);
+        }
+        return ofField(schema, field, path)
+                .map(rule -> rule.apply(branch.get().value()))
+                .filter(SchemaAndValue.class::isInstance)
+                .orElse(union);
+    }
+
+    private static boolean isScalar(Schema schema) {
+        return schema.type() == Schema.Type.ARRAY
+                ? isScalar(schema.valueSchema())
+                : schema.type().isPrimitive();
     }
 
     private Optional<UnaryOperator<Object>> ofStruct(Schema schema, MappedField object, String prefix) {

@@ -68,10 +68,13 @@ final class LegacyFieldEncodings {
         return applies ? Optional.of(rule) : Optional.empty();
     }
 
-    private static Object members(Object value) {
+    static Object members(Object value) {
         Struct struct = (Struct) value;
         Map<String, Object> members = new LinkedHashMap<>();
-        struct.schema().fields().forEach(field -> members.put(field.name(), struct.getWithoutDefault(field.name())));
+        struct.schema()
+                .fields()
+                .forEach(field -> members.put(
+                        field.name(), new SchemaAndValue(field.schema(), struct.getWithoutDefault(field.name()))));
         return new SchemaAndValue(null, members);
     }
 

@@ -1,11 +1,17 @@
 package io.effectivelyonce.elasticsearch.index;
 
 import io.effectivelyonce.core.data.LogicalType;
+import io.effectivelyonce.sink.selector.UnionStructs;
 import java.math.BigInteger;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
 
 /**
@@ -18,6 +24,11 @@ final class SchemaMapping {
 
     private final boolean compactMaps;
     private final boolean hasFields;
+
+    /** The structs that are being mapped, and those that have been mapped and contain themselves. */
+    private final Set<Field> entered = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    private final Set<Field> recursive = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private SchemaMapping(boolean compactMaps, boolean hasFields) {
         this.compactMaps = compactMaps;
@@ -32,7 +43,56 @@ final class SchemaMapping {
      * @param hasFields whether the index has fields already
      */
     static MappedField of(Schema schema, boolean compactMaps, boolean hasFields) {
-        return new MappedField(Map.of("properties", new SchemaMapping(compactMaps, hasFields).properties(schema)));
+        return new MappedField(
+                new SchemaMapping(compactMaps, hasFields).struct(schema).orElse(Map.of()));
+    }
+
+    /**
+     * Maps a struct that contains itself only once, and leaves its other occurrences to dynamic mapping. A struct is
+     * recognised by its first field, because converters wrap each reference in a new schema, which may have no name.
+     */
+    private Optional<Map<String, Object>> struct(Schema schema) {
+        if (schema.fields().isEmpty()) {
+            return Optional.of(Map.of("properties", Map.of()));
+        }
+        Field first = schema.fields().get(0);
+        if (!entered.add(first)) {
+            recursive.add(first);
+            return Optional.empty();
+        }
+        Optional<Map<String, Object>> mapping =
+                UnionStructs.isOneOf(schema) ? oneOf(schema) : Optional.of(Map.of("properties", properties(schema)));
+        if (!recursive.contains(first)) {
+            entered.remove(first);
+        }
+        return mapping;
+    }
+
+    /** All branches of a {@code oneOf} share one field. A branch that is not mapped may need any type. */
+    private Optional<Map<String, Object>> oneOf(Schema union) {
+        List<Map<String, Object>> branches = union.fields().stream()
+                .flatMap(branch -> field(branch.schema()).stream())
+                .toList();
+        return branches.size() < union.fields().size()
+                ? Optional.empty()
+                : branches.stream().reduce(SchemaMapping::common);
+    }
+
+    /** Returns the field for the values of two fields. */
+    private static Map<String, Object> common(Map<?, ?> one, Map<?, ?> other) {
+        MappedField first = new MappedField(one);
+        MappedField second = new MappedField(other);
+        if (first.isObject() || second.isObject()) {
+            Map<Object, Object> properties = new LinkedHashMap<>(first.properties());
+            second.properties()
+                    .forEach((name, field) ->
+                            properties.merge(name, field, (a, b) -> common((Map<?, ?>) a, (Map<?, ?>) b)));
+            return Map.of("properties", properties);
+        }
+        if (one.equals(other) && !one.equals(text())) {
+            return type(first.type());
+        }
+        return Set.of("long", "double").containsAll(List.of(first.type(), second.type())) ? type("double") : text();
     }
 
     private Map<String, Object> properties(Schema struct) {
@@ -69,7 +129,7 @@ final class SchemaMapping {
             case BOOLEAN -> Optional.of(type("boolean"));
             case BYTES -> Optional.of(textOr("binary"));
             case STRING -> Optional.of(text());
-            case STRUCT -> Optional.of(Map.of("properties", properties(schema)));
+            case STRUCT -> struct(schema);
             case ARRAY -> field(schema.valueSchema()); // any field may have several values
             case MAP -> Optional.of(map(schema));
         };

@@ -12,6 +12,7 @@ import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.RecordException.Reaction;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
+import io.effectivelyonce.sink.testing.Unions;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -335,5 +336,14 @@ class DocumentConverterTest {
         assertThat(lines(new DocumentConverter(new ElasticsearchSinkConfig(config), TestConfigs.INDICES)
                         .convert(record)))
                 .contains("M\uFFFDller");
+    }
+
+    @Test
+    void readsIdAndVersionFromUnions() {
+        assertThat(lines(read(
+                        Map.of("version.from", "value.v"),
+                        Unions.textOrNumber("A-7"),
+                        Map.of("v", Unions.textOrNumber(3L)))))
+                .contains("\"_id\":\"A-7\"", "\"version\":3");
     }
 }

@@ -6,9 +6,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import io.effectivelyonce.sink.testing.Unions;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
@@ -148,6 +150,62 @@ class FieldTypesIT {
                         .path("count")
                         .asInt())
                 .isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"true", "false"})
+    void writesSchemasThatContainEachOther(String ignoresSchema) {
+        List<SchemaBuilder> types = Stream.generate(() -> SchemaBuilder.struct().optional())
+                .limit(12)
+                .toList();
+        for (SchemaBuilder type : types) {
+            type.field("name", Schema.OPTIONAL_STRING_SCHEMA);
+            types.forEach(other -> type.field("to" + types.indexOf(other), other));
+        }
+
+        write(
+                Map.of("schema.ignore", ignoresSchema),
+                new Struct(types.get(0).build()).put("to0", new Struct(types.get(0)).put("name", "inner")));
+
+        assertThat(source(0)).contains("\"to0\":{\"name\":\"inner\"");
+    }
+
+    @Test
+    void writesValueOfOneOf() {
+        write(Map.of(), ref(Unions.textOrNumber(7L)), ref(Unions.textOrNumber("A-7")));
+
+        assertThat(List.of(source(0), source(1))).containsExactly("{\"ref\":7}", "{\"ref\":\"A-7\"}");
+    }
+
+    @Test
+    void writesOneOfAsWholeDocument() {
+        Struct number = row("ref", Schema.INT64_SCHEMA, 7L);
+        Struct text = row("ref", Schema.STRING_SCHEMA, "A-7");
+
+        write(
+                Map.of(),
+                Unions.oneOf(0, number, number.schema(), text.schema()),
+                Unions.oneOf(1, text, number.schema(), text.schema()));
+
+        assertThat(List.of(source(0), source(1))).containsExactly("{\"ref\":7}", "{\"ref\":\"A-7\"}");
+    }
+
+    @Test
+    void keepsStructOfOneOfInOlderIndex() {
+        create("{\"ref\":{\"properties\":{\"io.confluent.connect.json.OneOf.field.0\":{\"type\":\"text\"}}}}");
+        Struct object = row("no", Schema.INT64_SCHEMA, 7L);
+
+        write(
+                Map.of(),
+                ref(Unions.oneOf(0, "A-7", Schema.STRING_SCHEMA)),
+                ref(Unions.oneOf(1, object, Schema.OPTIONAL_STRING_SCHEMA, object.schema())));
+
+        assertThat(source(0)).contains("OneOf.field.0\":\"A-7\"");
+        assertThat(source(1)).contains("OneOf.field.1\":{\"no\":7}");
+    }
+
+    private static Struct ref(Struct union) {
+        return row("ref", union.schema(), union);
     }
 
     private void create(String fields) {

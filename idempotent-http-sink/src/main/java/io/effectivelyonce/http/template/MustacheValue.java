@@ -4,6 +4,7 @@ import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.selector.Placeholder;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import io.effectivelyonce.sink.selector.Selector;
+import io.effectivelyonce.sink.selector.UnionStructs;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,9 +52,11 @@ record MustacheValue(SinkRecord record, ValueWriter values, Placeholder tag, Sel
 
     /** What a section repeats for: the elements of a list, and nothing for null, false and empty text. Empty for other values. */
     Optional<List<MustacheValue>> elements() {
-        Object value = found.value();
+        boolean isOneOf = found.schema() != null && UnionStructs.isOneOf(found.schema());
+        SelectedValue section = isOneOf ? UnionStructs.unwrap(found) : found;
+        Object value = section.value();
         if (value instanceof List<?> list) {
-            Schema schema = found.schema() == null ? null : found.schema().valueSchema();
+            Schema schema = section.schema() == null ? null : section.schema().valueSchema();
             return Optional.of(list.stream()
                     .map(element -> SelectedValue.of(schema, element))
                     .map(element -> new MustacheValue(record, values, tag, element, element))

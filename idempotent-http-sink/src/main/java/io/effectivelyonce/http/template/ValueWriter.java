@@ -10,6 +10,7 @@ import io.effectivelyonce.sink.selector.Placeholder;
 import io.effectivelyonce.sink.selector.RecordTemplate;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import io.effectivelyonce.sink.selector.SelectorRoot;
+import io.effectivelyonce.sink.selector.UnionStructs;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -127,7 +128,8 @@ public final class ValueWriter {
      *
      * @throws RecordException if it is null, an object or a list
      */
-    String text(Supplier<String> placeholder, SelectedValue found) {
+    String text(Supplier<String> placeholder, SelectedValue selected) {
+        SelectedValue found = UnionStructs.unwrap(selected);
         Object value = found.value();
         if (value == null) {
             throw new RecordException(placeholder.get() + " is null, which can't be written as text");

@@ -11,6 +11,7 @@ import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.RecordException.Reaction;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
+import io.effectivelyonce.sink.testing.Unions;
 import java.net.URL;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -309,5 +310,12 @@ class RequestConverterTest {
                 .hasQuery("name=M\uFFFDller");
         assertThatThrownBy(() -> request(record, "http.api.url", URL + "/${header.file}"))
                 .hasMessageContaining("header.converter");
+    }
+
+    @Test
+    void sendsValueOfOneOf() {
+        SinkRecord record = Records.of(Map.of("ref", Unions.textOrNumber("A-7")));
+        assertThat(body(request(record))).isEqualTo("{\"ref\":\"A-7\"}");
+        assertThat(request(record, "http.api.url", URL + "/${value.ref}").uri()).hasToString(URL + "/A-7");
     }
 }

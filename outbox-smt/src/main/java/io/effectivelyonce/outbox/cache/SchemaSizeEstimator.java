@@ -1,5 +1,8 @@
 package io.effectivelyonce.outbox.cache;
 
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Set;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
 
@@ -11,20 +14,24 @@ final class SchemaSizeEstimator {
     private SchemaSizeEstimator() {}
 
     static int of(Schema schema) {
-        return (int) Math.min(Integer.MAX_VALUE, weigh(schema));
+        return (int) Math.min(Integer.MAX_VALUE, weigh(schema, Collections.newSetFromMap(new IdentityHashMap<>())));
     }
 
-    private static long weigh(Schema schema) {
+    /** A struct counts once, because it may contain itself. */
+    private static long weigh(Schema schema, Set<Schema> seen) {
+        if (schema.type() == Schema.Type.STRUCT && !seen.add(schema)) {
+            return OF_NODE;
+        }
         long weight = OF_NODE + (schema.name() == null ? 0 : 2L * schema.name().length());
         return switch (schema.type()) {
             case STRUCT -> {
                 for (Field field : schema.fields()) {
-                    weight += 2L * field.name().length() + weigh(field.schema());
+                    weight += 2L * field.name().length() + weigh(field.schema(), seen);
                 }
                 yield weight;
             }
-            case ARRAY -> weight + weigh(schema.valueSchema());
-            case MAP -> weight + weigh(schema.keySchema()) + weigh(schema.valueSchema());
+            case ARRAY -> weight + weigh(schema.valueSchema(), seen);
+            case MAP -> weight + weigh(schema.keySchema(), seen) + weigh(schema.valueSchema(), seen);
             default -> weight;
         };
     }

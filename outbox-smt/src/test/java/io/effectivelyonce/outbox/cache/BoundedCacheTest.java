@@ -55,4 +55,13 @@ class BoundedCacheTest {
         IntStream.range(0, 1_000).forEach(field -> schema.field(document + "-" + field, Schema.OPTIONAL_STRING_SCHEMA));
         return schema.build();
     }
+
+    @Test
+    void cachesSchemaThatContainsItself() {
+        SchemaBuilder category = SchemaBuilder.struct().optional();
+        category.field("parent", category);
+        BoundedCache<String, Schema> schemas = BoundedCache.ofSchemas();
+        schemas.get("category", name -> category.build());
+        assertThat(schemas.size()).isEqualTo(1);
+    }
 }

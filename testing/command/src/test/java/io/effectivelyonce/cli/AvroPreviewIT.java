@@ -12,11 +12,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Apicurio's converter comes from the plugin path, with libraries of its own. */
 class AvroPreviewIT {
-    private static final String SCHEMA =
-            "{\"type\":\"record\",\"name\":\"Paid\",\"fields\":[{\"name\":\"amount\",\"type\":\"int\"}]}";
+    private static final String SCHEMA = """
+            {"type": "record", "name": "Paid", "fields": [
+              {"name": "amount", "type": "int"}, {"name": "before", "type": ["null", "Paid"]}]}""";
 
-    /** A zero, the schema's number in eight bytes, and 21 in Avro's zigzag encoding. */
-    private static final String VALUE = "\0\0\0\0\0\0\0\0\1*";
+    /** A zero, the schema's number in eight bytes, and two nested events of 21 in Avro's zigzag encoding. */
+    private static final String VALUE = "\0\0\0\0\0\0\0\0\1*\2*\0";
 
     @Test
     void showsTheRequestForAnAvroRecord(@TempDir Path folder) throws Exception {
@@ -33,6 +34,8 @@ class AvroPreviewIT {
                     name=hook
                     connector.class=IdempotentHttpSinkConnector
                     topics=orders
+                    when.from=value
+                    when.in=Paid
                     event.id.from=topic,partition,offset
                     idempotency.key.header=Idempotency-Key
                     http.api.url=http://localhost/orders
@@ -50,7 +53,7 @@ class AvroPreviewIT {
                             "--plugin-path="
                                     + SecuredStack.ROOT.resolve("testing/local-stack/parts/apicurio-avro/target"))
                     .exits(0)
-                    .prints("{\"amount\":21}");
+                    .prints("{\"amount\":21,\"before\":{\"amount\":21,\"before\":null}}");
         } finally {
             registry.stop(0);
         }

@@ -43,6 +43,12 @@ final class SchemaRegistry implements AutoCloseable {
         return List.copyOf(artifacts);
     }
 
+    /** Registers a schema as a producer would, and returns its number. */
+    synchronized int add(String name, String schema) {
+        artifacts.add(new Artifact(name, schema));
+        return artifacts.size();
+    }
+
     private void serve(HttpExchange exchange) throws IOException {
         try (exchange) {
             Answer answer = answer(exchange);

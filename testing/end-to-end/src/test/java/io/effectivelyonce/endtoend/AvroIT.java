@@ -19,7 +19,13 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -31,6 +37,7 @@ class AvroIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final String SCHEMA_ID = "apicurio.value.globalId";
     private static final String DEAD_LETTERS = "dead-letters.avro";
+    private static final String TYPED = "avro-typed";
 
     private final ObjectMapper json = new ObjectMapper();
     private final Checkout checkout = Checkout.find();
@@ -42,8 +49,11 @@ class AvroIT {
     }
 
     @BeforeEach
-    void createOutboxAndTables() throws IOException, SQLException {
+    void startRegistry() throws IOException {
         registry = new SchemaRegistry();
+    }
+
+    private void createOutboxAndTables() throws SQLException {
         pipeline.shop()
                 .run(
                         "create table avro_outbox (like outbox including all)",
@@ -64,6 +74,7 @@ class AvroIT {
 
     @Test
     void eventsInAvroAreAppliedOnceAndKeepTheirSchemaIds() throws Exception {
+        createOutboxAndTables();
         announce(
                 "order",
                 "o1",
@@ -99,6 +110,80 @@ class AvroIT {
         assertThat(pipeline.business().rows("select sku, quantity from avro_reserved order by 1"))
                 .containsExactly("bulb 4", "desk 1", "lamp 2");
         assertThat(lamp().path("version").asLong()).isEqualTo(2);
+    }
+
+    @Test
+    void choosesRecursiveEventsBySchemaName() throws Exception {
+        int paid = registry.add("paid", """
+                {"type": "record", "name": "shop.Paid", "fields": [
+                  {"name": "category", "type": {"type": "record", "name": "Category", "fields": [
+                    {"name": "name", "type": "string"}, {"name": "parent", "type": ["null", "Category"]}]}},
+                  {"name": "by", "type": ["string",
+                    {"type": "record", "name": "Card", "fields": [{"name": "brand", "type": "string"}]}]}]}""");
+        int refunded = registry.add("refunded", "{\"type\": \"record\", \"name\": \"shop.Refunded\", \"fields\": []}");
+        // Avro writes the length of a string and the index of a branch as twice that number.
+        String category = "\2a\2\2b\0";
+        pipeline.stack().kafka().createTopic(TYPED, 1);
+        try (Producer<String, byte[]> producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", pipeline.stack().kafka().bootstrapServers()),
+                new StringSerializer(),
+                new ByteArraySerializer())) {
+            producer.send(event("o1", paid, category + "\2\2V")).get();
+            producer.send(event("o2", paid, category + "\0\2x")).get();
+            producer.send(event("o2", refunded, "")).get();
+        }
+        pipeline.business().run("create table avro_cards (brand text, category json)");
+        Map<String, String> rows = orders(TYPED);
+        rows.keySet().removeIf(key -> key.startsWith("statements"));
+        rows.putAll(Map.of(
+                "when.from",
+                "value",
+                "when.in",
+                "shop.Paid",
+                "statements",
+                "card",
+                "statements.card.when.from",
+                "value.by",
+                "statements.card.when.in",
+                "shop.Card",
+                "behavior.on.unmatched",
+                "ignore",
+                "statements.card.sql",
+                "insert into avro_cards values (:value.by.brand, :category)"));
+        Map<String, String> documents = products();
+        documents.putAll(Map.of(
+                "topics",
+                TYPED,
+                "index.name.format",
+                TYPED,
+                "version.from",
+                "offset",
+                "delete.when.from",
+                "value",
+                "delete.when.in",
+                "shop.Refunded",
+                "delete.mode",
+                "hard"));
+
+        register("avro-cards", rows);
+        register("avro-payments", documents);
+        topic(TYPED).awaitReadBy("avro-cards");
+        topic(TYPED).awaitReadBy("avro-payments");
+
+        String written = "{\"name\":\"a\",\"parent\":{\"name\":\"b\",\"parent\":null}}";
+        assertThat(pipeline.business().rows("select * from avro_cards")).containsExactly("V " + written);
+        pipeline.search().request("POST", "/" + TYPED + "/_refresh");
+        assertThat(pipeline.search().request("GET", "/" + TYPED + "/_search").findValues("_source"))
+                .map(document -> document.path("category").toString())
+                .containsExactly(written);
+    }
+
+    private static ProducerRecord<String, byte[]> event(String key, int schema, String avro) {
+        ProducerRecord<String, byte[]> record = new ProducerRecord<>(TYPED, key, avro.getBytes(StandardCharsets.UTF_8));
+        record.headers()
+                .add(SCHEMA_ID, ByteBuffer.allocate(Long.BYTES).putLong(schema).array())
+                .add("id", UUID.randomUUID().toString().getBytes(StandardCharsets.UTF_8));
+        return record;
     }
 
     private void assertDeadLetterKeepsValueAndSchemaId() {

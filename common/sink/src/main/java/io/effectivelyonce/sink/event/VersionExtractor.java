@@ -8,6 +8,7 @@ import io.effectivelyonce.sink.selector.QuotedText;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import io.effectivelyonce.sink.selector.Selector;
 import io.effectivelyonce.sink.selector.SelectorRoot;
+import io.effectivelyonce.sink.selector.UnionStructs;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.DateTimeException;
@@ -45,7 +46,7 @@ public final class VersionExtractor {
     }
 
     public long of(SinkRecord record) {
-        SelectedValue found = from.select(record);
+        SelectedValue found = UnionStructs.unwrap(from.select(record));
         if (!found.hasValue()) {
             throw invalid("is missing or null" + from.hint(record));
         }

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.effectivelyonce.core.data.ConnectValues;
 import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.selector.SelectedValue;
+import io.effectivelyonce.sink.selector.UnionStructs;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
@@ -28,6 +30,7 @@ import org.apache.kafka.connect.errors.DataException;
  *   <li>Decimals are numbers with all their digits.
  *   <li>{@link LogicalValueFormatter} converts Connect's dates and Debezium's types.
  *   <li>Bytes are base64.
+ *   <li>A {@code oneOf} of JSON Schema is the value of its branch.
  *   <li>A null field is null, even if its schema has a default.
  *   <li>A map with string keys becomes an object if the {@link ValueFormat} says so. Any other map becomes a list of entries, each with a
  *       {@code key} and a {@code value}. Without a schema the keys of the whole map decide.
@@ -187,6 +190,11 @@ public final class ConnectJsonWriter {
     }
 
     private void struct(Struct struct) throws IOException {
+        if (UnionStructs.isOneOf(struct.schema())) {
+            SelectedValue branch = UnionStructs.branch(struct).orElse(SelectedValue.missing());
+            value(branch.schema(), branch.value());
+            return;
+        }
         json.writeStartObject();
         for (Field field : struct.schema().fields()) {
             json.writeFieldName(field.name());

@@ -1,10 +1,12 @@
 package io.effectivelyonce.sink.selector;
 
 import io.effectivelyonce.core.data.ConnectValues;
+import io.effectivelyonce.core.data.LogicalType;
 import io.effectivelyonce.sink.RecordException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.Struct;
 
 /**
  * Converts an id to text. Ids are compared as text, so two different ids must never become equal. An id in a header that the
@@ -19,11 +21,12 @@ public final class IdText {
      * hexadecimal digits.
      *
      * @param selector where the id came from
-     * @param found a value that is not null
+     * @param selected a value that is not null
      * @throws RecordException if the value is not text, bytes or a whole number, is a number from a header, or has
      *     {@linkplain LostBytes lost bytes}
      */
-    public static String of(Selector selector, SelectedValue found) {
+    public static String of(Selector selector, SelectedValue selected) {
+        SelectedValue found = UnionStructs.unwrap(selected);
         Object value = found.value();
         if (value instanceof String text) {
             LostBytes.refuse(selector, found);
@@ -55,12 +58,18 @@ public final class IdText {
 
     /**
      * Returns the type of an event as text, so that it can be compared with the types that the configuration lists. Unlike
-     * an id, the value may also be a boolean or a decimal.
+     * an id, the value may also be a boolean, a decimal, or a struct, whose type is the name of its schema.
      */
-    public static String ofKind(Selector selector, SelectedValue found) {
+    public static String ofKind(Selector selector, SelectedValue selected) {
+        SelectedValue found = UnionStructs.unwrap(selected);
         Object value = found.value();
         if (value instanceof String text) {
             return text;
+        }
+        if (value instanceof Struct struct
+                && struct.schema().name() != null
+                && LogicalType.of(struct.schema()) == LogicalType.NONE) {
+            return struct.schema().name();
         }
         boolean decimal = value instanceof Double || value instanceof Float || value instanceof BigDecimal;
         return value instanceof Boolean || (decimal && selector.root() != SelectorRoot.HEADER)

@@ -151,7 +151,9 @@ public final class Selector {
             Field field = struct.schema().field(name);
             // a null field stays null: the default of its schema would be a guess, and the same one for every record
             return field == null
-                    ? SelectedValue.missing()
+                    ? UnionStructs.branch(struct)
+                            .map(branch -> child(branch, name))
+                            .orElse(SelectedValue.missing())
                     : SelectedValue.of(field.schema(), struct.getWithoutDefault(field.name()));
         }
         if (parent.value() instanceof Map<?, ?> map && map.containsKey(name)) {

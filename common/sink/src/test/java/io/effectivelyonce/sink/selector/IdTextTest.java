@@ -14,6 +14,7 @@ import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.data.SchemaBuilder;
+import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.storage.StringConverter;
 import org.junit.jupiter.api.Test;
 
@@ -132,6 +133,22 @@ class IdTextTest {
             SchemaAndValue key = converter.toConnectData("orders", new byte[] {'M', -4});
             assertThatThrownBy(() -> IdText.of(Selector.parse("key"), SelectedValue.of(key.schema(), key.value())))
                     .hasMessageContaining("not UTF-8");
+        }
+    }
+
+    @Test
+    void readsBranchOfEachKindOfUnion() {
+        Schema paid = SchemaBuilder.struct().name("shop.Paid").optional().build();
+        for (SchemaBuilder union : List.of(
+                SchemaBuilder.struct().name("io.confluent.connect.avro.Union"),
+                SchemaBuilder.struct().name("io.confluent.connect.protobuf.Union.event"),
+                SchemaBuilder.struct().name("io.confluent.connect.json.OneOf"),
+                SchemaBuilder.struct().name("event").parameter("org.apache.kafka.connect.data.Union", "event"))) {
+            union.field("text", Schema.OPTIONAL_STRING_SCHEMA).field("paid", paid);
+            assertThat(IdText.of(FIELD, SelectedValue.of(union, new Struct(union).put("text", "A-7"))))
+                    .isEqualTo("A-7");
+            assertThat(IdText.ofKind(FIELD, SelectedValue.of(union, new Struct(union).put("paid", new Struct(paid)))))
+                    .isEqualTo("shop.Paid");
         }
     }
 }
