@@ -18,6 +18,7 @@ class HttpReferencePageTest {
 
             Set `connector.class` to `CLASS`.
             [The guide](../guides/http.md) has a complete configuration, and [the rules](http-rules.md) cover rare cases.
+            Options and messages call your service the receiver.
             You can also [migrate a configuration of Confluent's or Aiven's sink](../guides/migrating.md#from-another-http-sink).
 
             Connect's own options, such as `topics`, `tasks.max`, the converters and the [dead letter queue](../operating/production-checklist.md#dead-letter-queues), work as with any sink.
