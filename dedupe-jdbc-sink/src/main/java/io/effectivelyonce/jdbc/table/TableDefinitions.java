@@ -235,8 +235,8 @@ public final class TableDefinitions {
             throw new RecordException("table " + table + " has no column "
                     + ColumnValue.quoted(undescribed.get().column().name())
                     + " for a field of the record; "
-                    + LowerCaseNameHints.remedy(
-                            definition(table).folded(undescribed.get().column().name()))
+                    + SimilarColumnHints.remedy(
+                            definition(table), undescribed.get().column().name())
                     + "correct the record, add the column, or name the fields to write with "
                     + TableModeOptions.FIELDS_WHITELIST);
         }
@@ -244,15 +244,14 @@ public final class TableDefinitions {
             throw DatabaseException.configuration("table " + table + " has no column "
                     + ColumnValue.quoted(missing.get(0).column().name())
                     + " for a field of the records' schema; "
-                    + LowerCaseNameHints.remedy(
-                            definition(table).folded(missing.get(0).column().name()))
+                    + SimilarColumnHints.remedy(
+                            definition(table), missing.get(0).column().name())
                     + "add the column, set " + TableModeOptions.AUTO_EVOLVE
                     + "=true, or name the fields to write with " + TableModeOptions.FIELDS_WHITELIST);
         }
         for (MissingColumn added : missing) {
-            LowerCaseNameHints.warnOfSecond(
-                    "column " + added.column().name() + " of table " + table,
-                    definition(table).folded(added.column().name()));
+            SimilarColumnHints.warnOfSecond(
+                    table, definition(table), added.column().name());
         }
         add(table, missing.stream().map(MissingColumn::column).toList());
         for (MissingColumn added : missing) {

@@ -48,9 +48,9 @@ final class TableRequirements {
             if (!definition.has(column)) {
                 return problem(
                         TableModeOptions.PK_FIELDS,
-                        "table " + table + " has no column " + ColumnValue.quoted(column)
-                                + " for the key; " + LowerCaseNameHints.remedy(definition.folded(column))
-                                + "add it, or name others with " + TableModeOptions.PK_FIELDS);
+                        "table " + table + " has no column " + ColumnValue.quoted(column) + " for the key; "
+                                + SimilarColumnHints.remedy(definition, column) + "add the column, or name others with "
+                                + TableModeOptions.PK_FIELDS);
             }
             if (config.remembersDeleted() && !definition.column(column).deterministic()) {
                 return problem(

@@ -47,13 +47,8 @@ public record JdbcEvent(
         return time.map(at -> LocalDate.ofInstant(at, ZoneOffset.UTC));
     }
 
-    /** Returns the error with the event's id before its message. */
+    /** Returns the error with the event's id before its message, if the event has one. */
     RecordException named(RecordException error) {
-        return error.withContext(name());
-    }
-
-    /** Returns a name for the event in messages. The name contains none of the event's values. */
-    String name() {
-        return id.map(known -> "event " + known.text()).orElse("event without id");
+        return id.map(known -> error.withContext("event " + known.text())).orElse(error);
     }
 }

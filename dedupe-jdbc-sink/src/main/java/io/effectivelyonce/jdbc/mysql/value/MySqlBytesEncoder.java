@@ -33,7 +33,8 @@ final class MySqlBytesEncoder {
         if (!ConnectValues.isBytes(value)) {
             throw type.refusal(
                     "a value other than bytes, whose encoding is unknown,",
-                    "use a converter that keeps schemas, or decode it in a statement, as in from_base64(:name) or unhex(:name)");
+                    "use a converter that keeps schemas, or make the column text. A statement can also decode it, as"
+                            + " in from_base64(:name) or unhex(:name)");
         }
         byte[] bytes = ConnectValues.bytes(value);
         boolean fits = switch (type.name()) {

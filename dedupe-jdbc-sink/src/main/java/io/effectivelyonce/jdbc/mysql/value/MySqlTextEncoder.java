@@ -66,7 +66,9 @@ final class MySqlTextEncoder {
             }
             if (ConnectValues.isBytes(value)) {
                 throw type.refusal(
-                        "bytes", "make the column a blob, or encode them in a statement, as in to_base64(:name)");
+                        "bytes",
+                        "make the column a blob, or convert them to Base64 with Kafka's transform Cast"
+                                + " (spec=NAME:string). A statement can also encode them, as in to_base64(:name)");
             }
             if (!(value instanceof Struct || value instanceof Map || value instanceof List)) {
                 return value.toString();

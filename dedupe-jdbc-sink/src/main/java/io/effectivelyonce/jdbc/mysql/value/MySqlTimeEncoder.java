@@ -38,7 +38,9 @@ final class MySqlTimeEncoder {
                 && !LogicalType.of(selected.schema()).isTemporal()) {
             throw type.refusal(
                     "a bare number, whose unit is unknown,",
-                    "use a converter that keeps schemas, or state the unit in a statement, as in from_unixtime(:name) for seconds"
+                    "use a converter that keeps schemas, or convert it with Kafka's transform TimestampConverter"
+                            + " (field=NAME, target.type=Timestamp, and unix.precision unless it is in milliseconds). A"
+                            + " statement can also state the unit, as in from_unixtime(:name) for seconds"
                             + " with or without a fraction, or from_unixtime(:name / 1000) for milliseconds");
         }
         try {

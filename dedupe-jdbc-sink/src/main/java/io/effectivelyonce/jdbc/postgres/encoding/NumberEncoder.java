@@ -43,10 +43,14 @@ final class NumberEncoder {
     }
 
     private static RecordException withoutUnit(PostgresType type) {
+        String remedy = type.name().equals("interval")
+                ? "send it as text, as in PT90S. A statement can also state the unit, as in :name * interval '1 microsecond'"
+                : "convert it with Kafka's transform TimestampConverter (field=NAME, target.type=Timestamp, and"
+                        + " unix.precision unless it is in milliseconds). A statement can also state the unit, as in"
+                        + " to_timestamp(:name) for seconds with or without a fraction, or to_timestamp(:name / 1000.0)"
+                        + " for milliseconds";
         return new RecordException("a bare number can't be bound where the database expects " + type.name()
-                + ", because its unit is unknown; use a converter that keeps schemas, or state the unit in the statement, as"
-                + " in to_timestamp(:name) for seconds with or without a fraction, to_timestamp(:name / 1000.0) for milliseconds,"
-                + " or :name * interval '1 microsecond' for a duration");
+                + ", because its unit is unknown; use a converter that keeps schemas, or " + remedy);
     }
 
     /** Removes a zero fraction or an exponent from a whole number, because the server's integer types accept neither. */

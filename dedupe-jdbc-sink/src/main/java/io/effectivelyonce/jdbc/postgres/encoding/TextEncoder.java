@@ -52,8 +52,8 @@ final class TextEncoder {
         }
         throw new RecordException(
                 "a string can't be bound where the database expects bytea, because its encoding is unknown; use a"
-                        + " converter that keeps schemas, or decode it in the statement, as in decode(:name, 'base64') or"
-                        + " decode(:name, 'hex')");
+                        + " converter that keeps schemas, or make the column text. A statement can also decode it, as"
+                        + " in decode(:name, 'base64') or decode(:name, 'hex')");
     }
 
     /**

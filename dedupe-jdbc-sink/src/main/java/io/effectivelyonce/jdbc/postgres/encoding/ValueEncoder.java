@@ -80,7 +80,8 @@ public final class ValueEncoder {
     private static String hex(byte[] bytes, PostgresType type) {
         if (!type.bytes()) {
             throw new RecordException("bytes can't be bound where the database expects " + type.name()
-                    + "; make the column bytea, or encode them in the statement, as in encode(:name, 'base64')");
+                    + "; make the column bytea, or convert them to Base64 with Kafka's transform Cast"
+                    + " (spec=NAME:string). A statement can also encode them, as in encode(:name, 'base64')");
         }
         return "\\x" + HexFormat.of().formatHex(bytes);
     }

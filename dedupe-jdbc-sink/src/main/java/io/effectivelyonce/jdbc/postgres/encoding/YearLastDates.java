@@ -30,8 +30,9 @@ final class YearLastDates {
         }
         if (isAmbiguous(date)) {
             throw new RecordException(
-                    "a date such as 04.03.2026 can be read in two ways; send it as 2026-03-04, or state its order in a"
-                            + " statement, as in to_date(:name, 'DD.MM.YYYY')");
+                    "a date such as 04.03.2026 can be read in two ways; send it as 2026-03-04, or read it with"
+                            + " Kafka's transform TimestampConverter (field=NAME, target.type=Date, format=dd.MM.yyyy). A"
+                            + " statement can also state its order, as in to_date(:name, 'DD.MM.YYYY')");
         }
         int first = Integer.parseInt(date.group(1));
         int second = Integer.parseInt(date.group(3));
