@@ -3,14 +3,23 @@ package io.effectivelyonce.jdbc.config;
 import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.sink.event.EventIdOptions;
 import io.effectivelyonce.sink.filter.EventFilter;
+import io.effectivelyonce.sink.selector.ForeignPlaceholders;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Finds likely mistakes in a valid configuration. */
 final class ConfigWarnings {
     /** Matches an SQL string literal that contains only a parameter name, or a LIKE pattern around a parameter name. */
     private static final Pattern QUOTED_PARAMETER = Pattern.compile("'%?(:[\\p{L}_][\\p{L}\\p{N}_.]*)%?'");
+
+    /** Matches a parameter as .NET writes it. MySQL reads it as a user variable, which is null unless it was set. */
+    private static final Pattern AT_PARAMETER = Pattern.compile("[(,=]\\s*@(\\w+)");
+
+    private static final Pattern SETS_VARIABLE = Pattern.compile("(?i):=|\\binto\\s+@|\\bcall\\b");
 
     private ConfigWarnings() {}
 
@@ -39,9 +48,31 @@ final class ConfigWarnings {
                     .results()
                     .forEach(quoted -> warnings.add(key + " has " + quoted.group(1)
                             + " in quotes, where it is plain text; remove them to use the record's value"));
+            aboutForeignPlaceholders(statement, config).ifPresent(warnings::add);
+        }
+        if (ForeignPlaceholders.TEXT.occurIn(values.text(TableModeOptions.TABLE_NAME_FORMAT))) {
+            warnings.add(TableModeOptions.TABLE_NAME_FORMAT
+                    + " has a placeholder of another tool, which is plain text here; write ${topic} or ${topic.table}");
         }
         warnings.addAll(aboutIgnoredOptions(config, values));
         return warnings;
+    }
+
+    private static Optional<String> aboutForeignPlaceholders(StatementConfig statement, JdbcSinkConfig config) {
+        String key = StatementOptions.sqlOf(statement.name());
+        String withoutComments = statement.sql().tokens().stream()
+                .map(token -> (token.gap().isEmpty() ? "" : " ") + token.source())
+                .collect(Collectors.joining());
+        Matcher variable = AT_PARAMETER.matcher(withoutComments);
+        if (variable.find()
+                && config.statements().stream()
+                        .noneMatch(each ->
+                                SETS_VARIABLE.matcher(each.sql().toString()).find())) {
+            return Optional.of(key + " has @" + variable.group(1)
+                    + ", which is not a parameter here; for a value from the record, write :value."
+                    + variable.group(1));
+        }
+        return ForeignPlaceholders.SQL.warning(key, withoutComments);
     }
 
     private static List<String> aboutIgnoredOptions(JdbcSinkConfig config, OptionValues values) {

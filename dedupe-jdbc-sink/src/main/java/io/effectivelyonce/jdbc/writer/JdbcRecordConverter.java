@@ -18,10 +18,12 @@ import io.effectivelyonce.sink.filter.FilteredTypeWarning;
 import io.effectivelyonce.sink.filter.TypeMatcher;
 import io.effectivelyonce.sink.selector.QuotedText;
 import io.effectivelyonce.sink.selector.SelectedValue;
+import io.effectivelyonce.sink.selector.ShadowedFieldWarning;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /** Converts a record to the statements that match it, with their arguments, or in table mode to the change of a row. */
@@ -36,6 +38,7 @@ public final class JdbcRecordConverter implements RecordConverter<JdbcEvent> {
     private final boolean needsTime;
     private final Reaction onMissingId;
     private final Optional<Reaction> onUnmatched;
+    private final ShadowedFieldWarning shadowed;
     private final FilteredTypeWarning filtered = new FilteredTypeWarning("statements.NAME.when.in");
 
     public JdbcRecordConverter(JdbcSinkConfig config) {
@@ -48,6 +51,8 @@ public final class JdbcRecordConverter implements RecordConverter<JdbcEvent> {
         this.needsTime = config.claims().flatMap(ClaimsConfig::retention).isPresent();
         this.onMissingId = config.onMissingId();
         this.onUnmatched = config.onUnmatched();
+        this.shadowed = new ShadowedFieldWarning(
+                ":%s", statements.stream().map(each -> each.sql().toString()).collect(Collectors.joining(" ")));
     }
 
     @Override
@@ -71,11 +76,19 @@ public final class JdbcRecordConverter implements RecordConverter<JdbcEvent> {
         for (StatementConfig statement : matching) {
             for (SelectedValue item : statement.items(record)) {
                 List<SelectedValue> arguments = StatementArguments.of(statement, record, item, id);
+                warnOfShadowedFields(statement, arguments, record);
                 runs.add(new StatementRun(statement, arguments, statement.sortKey(record, item)));
             }
         }
         JdbcEvent event = new JdbcEvent(id, time(record, id), runs, row);
         return new Converted<>(event, event.memory());
+    }
+
+    private void warnOfShadowedFields(StatementConfig statement, List<SelectedValue> arguments, SinkRecord record) {
+        List<NamedParameter> parameters = statement.sql().parameters();
+        for (int i = 0; i < parameters.size(); i++) {
+            shadowed.check(parameters.get(i).toString(), arguments.get(i), record);
+        }
     }
 
     private List<StatementConfig> matching(SinkRecord record) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import io.effectivelyonce.jdbc.config.JdbcSinkOptions;
 import io.effectivelyonce.sink.RecordConverter;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.RecordException.Reaction;
@@ -20,6 +21,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class JdbcRecordConverterTest {
@@ -252,5 +254,36 @@ class JdbcRecordConverterTest {
         SinkRecord record = SinkRecords.event(0, SinkRecords.id(1), "Noted", ORDER);
         record.headers().addString("file", name);
         return record;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"key", "value", "topic", "partition", "offset", "timestamp", "event.id", "header.id"})
+    void warnsOnceOfAShadowedField(String name) {
+        Object value = Map.of(name.replace(".id", ""), name.endsWith(".id") ? Map.of("id", "secret") : "secret");
+
+        assertThat(logOf(":" + name, value))
+                .containsOnlyOnce("write :value." + name)
+                .doesNotContain("secret");
+        assertThat(logOf(":" + name + ", :value." + name, value)).doesNotContain("stands for");
+        assertThat(logOf(":" + name, Map.of("key", "key"))).doesNotContain("stands for");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            quoteCharacter = '`',
+            value = {"'${key}', :key", "'{{no}}', :value.no", "'#{no}', :value.no", "@no, :value.no"})
+    void warnsOfAForeignPlaceholder(String foreign, String right) {
+        assertThat(logOf(foreign, ORDER)).containsOnlyOnce("for a value from the record, write " + right);
+        assertThat(logOf("1 /* (" + foreign + ") */", ORDER)).doesNotContain("for a value from the record");
+    }
+
+    private String logOf(String values, Object value) {
+        config.put("statements.all.sql", "INSERT INTO log VALUES (" + values + ")");
+        JdbcRecordConverter converter = new JdbcRecordConverter(JdbcSinkConfig.of(config));
+        return LogCapture.during(() -> {
+            JdbcSinkOptions.INSTANCE.logWarnings(JdbcSinkOptions.INSTANCE.parse(config));
+            converter.convert(SinkRecords.event(0, SinkRecords.id(1), "Noted", value));
+            converter.convert(SinkRecords.event(1, SinkRecords.id(2), "Noted", value));
+        });
     }
 }

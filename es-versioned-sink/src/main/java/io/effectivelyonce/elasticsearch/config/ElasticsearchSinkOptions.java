@@ -6,7 +6,9 @@ import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.elasticsearch.client.AwsOptions;
 import io.effectivelyonce.elasticsearch.client.SecurityOptions;
 import io.effectivelyonce.elasticsearch.index.IndexOptions;
+import io.effectivelyonce.sink.selector.ForeignPlaceholders;
 import io.effectivelyonce.sink.task.SinkOptions;
+import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.config.ConfigDef;
 
@@ -40,7 +42,11 @@ public final class ElasticsearchSinkOptions extends SinkOptions {
 
     @Override
     protected List<String> ownWarnings(OptionValues values) {
-        return ConfigValidator.warnings(values);
+        List<String> warnings = new ArrayList<>(ConfigValidator.warnings(values));
+        for (String option : List.of(DocumentOptions.INDEX, WriteOnceOptions.DATASET, WriteOnceOptions.NAMESPACE)) {
+            ForeignPlaceholders.TEXT.warning(option, values.text(option)).ifPresent(warnings::add);
+        }
+        return warnings;
     }
 
     @Override

@@ -1,7 +1,12 @@
 package io.effectivelyonce.elasticsearch.config;
 
 import io.effectivelyonce.core.config.OptionValues;
+import io.effectivelyonce.sink.selector.Placeholder;
+import io.effectivelyonce.sink.selector.RecordTemplate;
+import io.effectivelyonce.sink.selector.SelectorRoot;
+import io.effectivelyonce.sink.selector.ShadowedFieldWarning;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -11,12 +16,22 @@ import org.apache.kafka.connect.sink.SinkRecord;
 public final class IndexNames {
     private final Map<String, String> byTopic;
     private final IndexNameFormat format;
+    private final List<Placeholder> configured;
+    private final ShadowedFieldWarning shadowed;
 
     /** @throws IllegalArgumentException if one of the options is invalid */
     IndexNames(OptionValues values) {
         byTopic = parse(values.text(DocumentOptions.TOPIC_MAP));
         format = IndexNameFormat.parse(
                 WriteOnceOptions.dataStreamName(values).orElse(values.text(DocumentOptions.INDEX)));
+        // The default, ${topic}, is not a mistake, whatever fields the documents have.
+        String own = values.is(DocumentOptions.INDEX, "${topic}") ? "" : values.text(DocumentOptions.INDEX);
+        configured = RecordTemplate.parse(own)
+                .placeholders()
+                .filter(each -> each.selector().root() != SelectorRoot.VALUE
+                        && each.timeFormat().isEmpty())
+                .toList();
+        shadowed = new ShadowedFieldWarning("${%s} in " + DocumentOptions.INDEX, own);
     }
 
     static Map<String, String> parse(String pairs) {
@@ -36,7 +51,12 @@ public final class IndexNames {
 
     public String of(SinkRecord record) {
         String mapped = byTopic.get(record.topic());
-        return mapped == null ? format.of(record) : mapped;
+        if (mapped != null) {
+            return mapped;
+        }
+        String index = format.of(record);
+        configured.forEach(each -> shadowed.check(each, each.select(record), record));
+        return index;
     }
 
     /** The name for all records of a topic; empty if it depends on the record. */

@@ -17,8 +17,8 @@ final class WriteOnceOptions {
     static final String METHOD = "write.method";
     static final String TIMESTAMP_FIELD = "data.stream.timestamp.field";
     static final String TYPE = "data.stream.type";
-    private static final String DATASET = "data.stream.dataset";
-    private static final String NAMESPACE = "data.stream.namespace";
+    static final String DATASET = "data.stream.dataset";
+    static final String NAMESPACE = "data.stream.namespace";
 
     private static final String DEFAULT_NAMESPACE = "${topic}";
     private static final String UPSERTS =

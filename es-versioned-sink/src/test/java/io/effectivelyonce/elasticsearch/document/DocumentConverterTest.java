@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkConfig;
+import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkOptions;
 import io.effectivelyonce.elasticsearch.integration.TestConfigs;
 import io.effectivelyonce.sink.RecordConverter.Conversion;
 import io.effectivelyonce.sink.RecordConverter.Converted;
@@ -27,6 +28,8 @@ import org.apache.kafka.connect.data.Timestamp;
 import org.apache.kafka.connect.header.ConnectHeaders;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DocumentConverterTest {
     @Test
@@ -345,5 +348,26 @@ class DocumentConverterTest {
                         Unions.textOrNumber("A-7"),
                         Map.of("v", Unions.textOrNumber(3L)))))
                 .contains("\"_id\":\"A-7\"", "\"version\":3");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "index.name.format, posts-${topic}, write ${value.topic}",
+        "index.name.format, posts-%{region}, write ${value.region}",
+        "version.from, timestamp, write version.from=value.timestamp"
+    })
+    void warnsOfMistakenNames(String option, String text, String advice) {
+        Map<String, String> props =
+                new HashMap<>(Map.of("connection.url", "http://localhost", "version.from", "header.version"));
+        props.put(option, text);
+        SinkRecord post = SinkRecords.timestamped(
+                7, SinkRecords.newTopic().product("a", 1, Map.of("topic", "cars", "timestamp", 5)));
+
+        String log = LogCapture.during(() -> {
+            ElasticsearchSinkOptions.INSTANCE.logWarnings(ElasticsearchSinkOptions.INSTANCE.parse(props));
+            new DocumentConverter(new ElasticsearchSinkConfig(props), TestConfigs.INDICES).convert(post);
+        });
+
+        assertThat(log).containsOnlyOnce("WARN").contains(advice);
     }
 }

@@ -5,8 +5,10 @@ import io.effectivelyonce.http.auth.CredentialOptions;
 import io.effectivelyonce.http.config.RequestConfig.BodyFormat;
 import io.effectivelyonce.http.config.RequestConfig.NullValues;
 import io.effectivelyonce.sink.event.EventIdOptions;
+import io.effectivelyonce.sink.selector.ForeignPlaceholders;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Warnings about valid but risky configurations. They are logged when a configuration is validated and when a task starts. */
 final class ConfigWarnings {
@@ -57,8 +59,34 @@ final class ConfigWarnings {
             warnings.add(CredentialOptions.BEARER_TOKEN
                     + " begins with the word Bearer, which the sink adds itself; remove it");
         }
+        warnings.addAll(aboutPlaceholders(values));
         warnings.addAll(aboutDeduplication(config, values));
         return warnings;
+    }
+
+    private static List<String> aboutPlaceholders(OptionValues values) {
+        List<String> warnings = new ArrayList<>();
+        for (String option : TemplateOptions.withPlaceholders()) {
+            foreignPlaceholder(option, values.text(option)).ifPresent(warnings::add);
+        }
+        for (String option : List.of(RequestOptions.PREFIX, RequestOptions.SUFFIX)) {
+            if (values.text(option).contains("${") || ForeignPlaceholders.TEXT.occurIn(values.text(option))) {
+                warnings.add(option + " takes no placeholders; write the whole body in " + RequestOptions.BODY
+                        + ", as in {\"id\": \"${key}\", \"data\": \"${value}\"}");
+            }
+        }
+        return warnings;
+    }
+
+    private static Optional<String> foreignPlaceholder(String option, String text) {
+        if (option.startsWith("template.")) {
+            return ForeignPlaceholders.MUSTACHE.warning(option, text);
+        }
+        if (option.equals(RequestOptions.BODY)) {
+            boolean isGraphQl = text.contains("\"query\"") || text.startsWith("mutation");
+            return (isGraphQl ? ForeignPlaceholders.GRAPHQL : ForeignPlaceholders.TEXT).warning(option, text);
+        }
+        return ForeignPlaceholders.TEXT.warningForSecret(option, text);
     }
 
     private static List<String> aboutDeduplication(HttpSinkConfig config, OptionValues values) {

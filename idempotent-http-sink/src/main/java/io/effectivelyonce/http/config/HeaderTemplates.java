@@ -23,6 +23,9 @@ final class HeaderTemplates {
     static final Set<String> OTHER_SINK_KEYS =
             Set.of(AUTHORIZATION, CONTENT_TYPE, ADDITIONAL, SENSITIVE, SENSITIVE_SEPARATOR);
 
+    static final List<String> WITH_PLACEHOLDERS =
+            List.of(RequestOptions.HEADERS, AUTHORIZATION, CONTENT_TYPE, ADDITIONAL, SENSITIVE);
+
     /** Headers that the HTTP client sets for each request, or that concern the connection. */
     private static final Set<String> RESERVED = Set.of(
             "accept-encoding",

@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigException;
 
 /** The parsed and validated configuration of a connector. */
@@ -49,6 +50,11 @@ public final class HttpSinkConfig {
     /** The connector's name. */
     public String name() {
         return name;
+    }
+
+    /** Returns the text of all options that have placeholders. It may contain secrets. */
+    public String templateTexts() {
+        return TemplateOptions.withPlaceholders().stream().map(values::text).collect(Collectors.joining(" "));
     }
 
     public ReceiverConfig receiver() {

@@ -5,7 +5,9 @@ import io.effectivelyonce.core.config.OptionRules;
 import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.http.template.Markup;
 import io.effectivelyonce.http.template.MustacheTemplate;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -40,6 +42,18 @@ final class TemplateOptions {
                 markup.option(),
                 Importance.MEDIUM,
                 documentation + " Its result is placed where request.body has ${" + markup.option() + "}.");
+    }
+
+    /** Returns all options whose text is filled with values of the record. */
+    static List<String> withPlaceholders() {
+        List<String> options = new ArrayList<>(HeaderTemplates.WITH_PLACEHOLDERS);
+        options.addAll(List.of(
+                RequestOptions.URL,
+                RequestOptions.BODY,
+                DeliveryOptions.RECONCILE_URL,
+                DeliveryOptions.RECONCILE_TEXT));
+        Arrays.stream(Markup.values()).map(Markup::option).forEach(options::add);
+        return options;
     }
 
     /** The templates that are set, by their options. */

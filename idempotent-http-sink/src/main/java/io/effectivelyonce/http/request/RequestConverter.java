@@ -41,7 +41,8 @@ public final class RequestConverter implements RecordConverter<DeliveryRequest> 
     public RequestConverter(HttpSinkConfig config) {
         this.config = config.request();
         this.identity = new RequestIdentity(config);
-        this.values = new ValueWriter(this.config.values(), this.config.templates(), identity::requiredEventId);
+        this.values = new ValueWriter(
+                this.config.values(), this.config.templates(), identity::requiredEventId, config.templateTexts());
         this.body = new RequestBodyRenderer(this.config, config.idempotency().bodyField(), values);
         this.headers = new RequestHeaders(this.config, config.idempotency(), config.credentials(), values);
     }

@@ -47,7 +47,7 @@ record MustacheValue(SinkRecord record, ValueWriter values, Placeholder tag, Sel
     private SelectedValue find(Placeholder inner, Selector inItem) {
         SelectedValue ofItem = inItem.select(record, item);
         boolean meansItem = item.present() && inner.isShort() && !inner.name().equals(ValueWriter.EVENT_ID);
-        return ofItem.present() || meansItem ? ofItem : values.find(inner, record);
+        return ofItem.present() || meansItem ? ofItem : values.findTag(inner, record);
     }
 
     /** What a section repeats for: the elements of a list, and nothing for null, false and empty text. Empty for other values. */

@@ -104,7 +104,8 @@ public final class UrlTemplate {
             new URI(target + samplePath + sampleQuery);
         } catch (URISyntaxException e) {
             throw new IllegalArgumentException(
-                    "has a character in its path or query that must be percent-encoded, such as a space (%20)");
+                    "has a character in its path or query that must be percent-encoded, such as a space (%20);"
+                            + " a placeholder is written as in ${value.id}");
         }
         if (hasDotSegments(samplePath)) {
             throw new IllegalArgumentException("must not have '.' or '..' as a part of its path");

@@ -10,6 +10,7 @@ import io.effectivelyonce.sink.selector.Placeholder;
 import io.effectivelyonce.sink.selector.RecordTemplate;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import io.effectivelyonce.sink.selector.SelectorRoot;
+import io.effectivelyonce.sink.selector.ShadowedFieldWarning;
 import io.effectivelyonce.sink.selector.UnionStructs;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -38,13 +39,23 @@ public final class ValueWriter {
     private final ValueFormat format;
     private final Map<String, MustacheTemplate> templates;
     private final Function<SinkRecord, String> eventIds;
+    private final ShadowedFieldWarning shadowed;
+    private final ShadowedFieldWarning shadowedInMustache;
 
-    /** @param templates by the names of their placeholders */
+    /**
+     * @param templates by the names of their placeholders
+     * @param configured the text of all options that have placeholders
+     */
     public ValueWriter(
-            ValueFormat format, Map<String, MustacheTemplate> templates, Function<SinkRecord, String> eventIds) {
+            ValueFormat format,
+            Map<String, MustacheTemplate> templates,
+            Function<SinkRecord, String> eventIds,
+            String configured) {
         this.format = format;
         this.templates = Map.copyOf(templates);
         this.eventIds = eventIds;
+        this.shadowed = new ShadowedFieldWarning("${%s}", configured);
+        this.shadowedInMustache = new ShadowedFieldWarning("{{%s}}", configured);
     }
 
     /** The value as JSON. */
@@ -74,6 +85,7 @@ public final class ValueWriter {
     SelectedValue select(Placeholder placeholder, SinkRecord record) {
         MustacheTemplate template = templates.get(placeholder.name());
         SelectedValue found = template == null ? find(placeholder, record) : template.render(record, this);
+        shadowed.check(placeholder, found, record);
         if (!found.present() && placeholder.isRequired()) {
             throw new RecordException(placeholder + " is missing; "
                     + placeholder
@@ -85,8 +97,15 @@ public final class ValueWriter {
         return found;
     }
 
+    /** Returns the value of a Mustache tag that doesn't belong to the item of a section. */
+    SelectedValue findTag(Placeholder tag, SinkRecord record) {
+        SelectedValue found = find(tag, record);
+        shadowedInMustache.check(tag, found, record);
+        return found;
+    }
+
     /** The value in the record. A field {@code event.id} of the value comes before the event id, because released templates mean that. */
-    SelectedValue find(Placeholder placeholder, SinkRecord record) {
+    private SelectedValue find(Placeholder placeholder, SinkRecord record) {
         SelectedValue found = placeholder.select(record);
         if (!found.present() && placeholder.isRequired() && placeholder.name().equals(EVENT_ID)) {
             return SelectedValue.ofText(eventIds.apply(record));

@@ -85,6 +85,10 @@ class StartPageIT {
 
         assertThat(typed(blocks.get(last).text()))
                 .isEqualToIgnoringWhitespace(blocks.get(last + 1).text());
+        assertThat(Files.readAllLines(worker.log()))
+                .filteredOn(line -> line.contains("io.effectivelyonce."))
+                .isNotEmpty()
+                .noneMatch(line -> line.contains("WARN"));
     }
 
     /** Types each block of commands. One that is followed by its output is repeated until it prints that output. */

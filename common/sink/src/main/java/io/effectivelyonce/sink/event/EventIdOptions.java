@@ -3,6 +3,7 @@ package io.effectivelyonce.sink.event;
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.sink.RecordException.Reaction;
+import io.effectivelyonce.sink.selector.ForeignPlaceholders;
 import io.effectivelyonce.sink.selector.Selector;
 import java.util.List;
 import java.util.Optional;
@@ -64,7 +65,7 @@ public final class EventIdOptions {
 
     /** Warns of a placeholder in an option that sets ids apart, such as a consumer name, because it isn't replaced. */
     public static Optional<String> placeholderWarning(OptionValues values, String key) {
-        return values.text(key).contains("${")
+        return values.text(key).contains("${") || ForeignPlaceholders.TEXT.occurIn(values.text(key))
                 ? Optional.of(key + " takes no placeholders and is the same for all records, so events with equal ids"
                         + " count as duplicates. If ids are unique only within a topic or a tenant, add its selector to "
                         + FROM)

@@ -8,6 +8,7 @@ import io.effectivelyonce.sink.selector.QuotedText;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import io.effectivelyonce.sink.selector.Selector;
 import io.effectivelyonce.sink.selector.SelectorRoot;
+import io.effectivelyonce.sink.selector.ShadowedFieldWarning;
 import io.effectivelyonce.sink.selector.UnionStructs;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -39,6 +40,7 @@ public final class VersionExtractor {
 
     private final Selector from;
     private final Reaction reaction;
+    private final ShadowedFieldWarning shadowed = new ShadowedFieldWarning("version.from=%s", "");
 
     public VersionExtractor(Selector from, Reaction reaction) {
         this.from = from;
@@ -47,6 +49,9 @@ public final class VersionExtractor {
 
     public long of(SinkRecord record) {
         SelectedValue found = UnionStructs.unwrap(from.select(record));
+        if (from.root() == SelectorRoot.TIMESTAMP) {
+            shadowed.check(from.toString(), found, record);
+        }
         if (!found.hasValue()) {
             throw invalid("is missing or null" + from.hint(record));
         }

@@ -1,0 +1,93 @@
+package io.effectivelyonce.sink.selector;
+
+import io.effectivelyonce.core.config.Misspellings;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/**
+ * Finds placeholders in the syntax of other tools, which a sink would send or store as plain text. Each constant is
+ * a kind of template, with the forms that have no other usual meaning in it.
+ */
+public enum ForeignPlaceholders {
+    /** In a string of SQL, a name in single braces is usually an array or a JSON path. */
+    SQL(":%s, outside of any quotes", Forms.DOLLAR_BRACES, Forms.DOUBLE_BRACES, Forms.DOLLAR),
+    TEXT("${%s}", Forms.DOUBLE_BRACES, Forms.BRACES, Forms.DOLLAR, Forms.COLON_AS_VALUE, Forms.JSON_PATH),
+    /** GraphQL has its own use for single braces and for variables with a dollar sign. */
+    GRAPHQL("${%s}", Forms.DOUBLE_BRACES),
+    MUSTACHE("{{%s}}", Forms.BRACES, Forms.DOLLAR);
+
+    /** Each of these regular expressions has the placeholder's name as its only group. */
+    private static final class Forms {
+        private static final String NAME = "([\\p{L}_](?:[.-]?[\\p{L}\\p{N}_]){0,100}+)";
+        private static final String SELECTOR = "((?:key|value|header)\\.[\\w.]++)";
+
+        static final String DOLLAR_BRACES = "\\$\\{ *" + NAME + "[^{}]*}";
+        static final String DOUBLE_BRACES = "\\{\\{[ #.$]*" + NAME + " *(?:\\|[^{}]*)?}}";
+        static final String BRACES = "(?<![${])\\{" + NAME + "}";
+        static final String DOLLAR = "(?<=[\"'=: >])\\$" + NAME + "(?![$=]|\"\\s*:)";
+        static final String COLON_AS_VALUE = "(?<=[\"/=]):" + NAME + "(?=[\"/&?]|$)";
+        static final String JSON_PATH = "(?<=[\"=])\\$\\." + NAME;
+
+        static final List<String> EVERYWHERE = List.of(
+                "[#%@]\\{[ \\[]*" + NAME + "[ \\]]*}",
+                "[$%]\\(" + NAME + "\\)",
+                "<%= *" + NAME + " *%>",
+                "(?<![${])\\{" + SELECTOR + "}",
+                "\\$" + SELECTOR,
+                "(?<=^|[/_-])\\$(key|topic)\\b");
+    }
+
+    private final String syntax;
+    private final Pattern forms;
+
+    ForeignPlaceholders(String syntax, String... own) {
+        this.syntax = syntax;
+        this.forms = Pattern.compile(String.join("|", Forms.EVERYWHERE) + "|" + String.join("|", own));
+    }
+
+    public boolean occurIn(String text) {
+        return find(text).isPresent();
+    }
+
+    /** Returns a warning that quotes the first foreign placeholder in an option's text, and shows its right form. */
+    public Optional<String> warning(String option, String text) {
+        return find(text).map(found -> message(option, found.group(), nameOf(found)));
+    }
+
+    /** Returns the warning for an option that may contain a secret, of which it quotes nothing. */
+    public Optional<String> warningForSecret(String option, String text) {
+        return occurIn(text) ? Optional.of(message(option, "a placeholder of another tool", "name")) : Optional.empty();
+    }
+
+    /** Beside working placeholders, a word such as $pageview is probably the receiver's own. */
+    private Optional<MatchResult> find(String text) {
+        boolean hasOwn = text.contains(this == MUSTACHE ? "{{" : "${");
+        return forms.matcher(text)
+                .results()
+                .filter(found ->
+                        !hasOwn || hasRoot(nameOf(found)) || !found.group().equals("$" + nameOf(found)))
+                .findFirst();
+    }
+
+    private static String nameOf(MatchResult found) {
+        return IntStream.rangeClosed(1, found.groupCount())
+                .mapToObj(found::group)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static boolean hasRoot(String name) {
+        return name.equals("event.id")
+                || SelectorRoot.of(Misspellings.firstWord(name)).isPresent();
+    }
+
+    private String message(String option, String found, String name) {
+        return option + " has " + found + ", which is plain text here; for a value from the record, write "
+                + syntax.formatted(hasRoot(name) ? name : "value." + name);
+    }
+}
