@@ -249,6 +249,16 @@ groups:
           summary: Nearly every record of {{ $labels.connector }} is older than what is there; the target may be frozen
           runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#nearlyeverythingstale
 
+      - alert: ConflictingVersions
+        # A counter that is seen for the first time counts whole, as for DeadLetters.
+        expr: |
+          sum by (connector) (increase(kafka_connect_plugins_conflicting_versions_total[10m])) > 0
+            or sum by (connector) (kafka_connect_plugins_conflicting_versions_total unless kafka_connect_plugins_conflicting_versions_total offset 10m) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $labels.connector }} drops changes that have the version of an earlier change'
+          runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#conflictingversions
+
       - alert: ClaimsShorterThanReplay
         expr: |
           max by (connector) (kafka_connect_plugins_claims_horizon_ms)

@@ -297,6 +297,28 @@ tests:
               runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#reusedoffsets
       - {eval_time: 20m, alertname: ReusedOffsets, exp_alerts: []}
 
+  - name: changes with equal versions, before the first scrape and later
+    interval: 1m
+    input_series:
+      - {series: 'kafka_connect_plugins_conflicting_versions_total{connector="c", task="0"}', values: '_ _ _ 5x15 6x4'}
+      - {series: 'kafka_connect_plugins_conflicting_versions_total{connector="other", task="0"}', values: '0x23'}
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: ConflictingVersions
+        exp_alerts:
+          - exp_labels: {severity: warning, connector: c}
+            exp_annotations:
+              summary: "c drops changes that have the version of an earlier change"
+              runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#conflictingversions
+      - {eval_time: 16m, alertname: ConflictingVersions, exp_alerts: []}
+      - eval_time: 22m
+        alertname: ConflictingVersions
+        exp_alerts:
+          - exp_labels: {severity: warning, connector: c}
+            exp_annotations:
+              summary: "c drops changes that have the version of an earlier change"
+              runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#conflictingversions
+
   - name: an outbox that keeps up, and then falls behind
     interval: 1m
     input_series:

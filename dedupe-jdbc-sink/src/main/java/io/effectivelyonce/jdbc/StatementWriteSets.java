@@ -91,7 +91,7 @@ final class StatementWriteSets {
      * Returns the side of a comparison that has to be lower; empty for any other condition. Each character of an operator is
      * a separate token.
      */
-    private static Expression lowerSide(Expression comparison) {
+    static Expression lowerSide(Expression comparison) {
         int sign = comparison.find("<", ">");
         if (comparison.has(sign, ">") && !comparison.has(sign - 1, "-")) {
             return comparison.part(sign + (comparison.has(sign + 1, "=") ? 2 : 1), comparison.size());

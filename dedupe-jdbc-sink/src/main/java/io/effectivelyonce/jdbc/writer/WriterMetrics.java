@@ -12,6 +12,7 @@ import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.sink.BatchMetrics;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.WriteResult;
+import io.effectivelyonce.sink.event.SharedVersionWarning;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -52,8 +53,15 @@ public final class WriterMetrics {
                     + " partitions.");
 
     /** Lists the metrics that this sink has in addition to the metrics of all sinks. */
-    static final List<Metric> METRICS =
-            BatchMetrics.and(RETRIES, DEADLOCKS, TIES, EVENT_TO_COMMIT_AVG, EVENT_TO_COMMIT_MAX, HORIZON, OLDEST_DAY);
+    static final List<Metric> METRICS = BatchMetrics.and(
+            RETRIES,
+            DEADLOCKS,
+            TIES,
+            SharedVersionWarning.CONFLICTS,
+            EVENT_TO_COMMIT_AVG,
+            EVENT_TO_COMMIT_MAX,
+            HORIZON,
+            OLDEST_DAY);
 
     private final BatchMetrics batches;
     private final LongAdder deadlocks = new LongAdder();

@@ -99,6 +99,10 @@ abstract class AbstractVersionGuardIT extends TableModePart {
             assertThat(task.metric("version-ties-total"))
                     .as("without claims it may be the same event")
                     .isEqualTo(0L);
+            task.write(at(1, log.get(0)));
+            assertThat(task.metric("conflicting-versions-total")).isEqualTo(0L);
+            task.write(at(2, log.get(1)));
+            assertThat(task.metric("conflicting-versions-total")).isEqualTo(1L);
         }
     }
 

@@ -8,6 +8,7 @@ import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.core.metrics.WaitCause;
 import io.effectivelyonce.core.metrics.WindowedStat;
 import io.effectivelyonce.sink.BatchMetrics;
+import io.effectivelyonce.sink.event.SharedVersionWarning;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +35,8 @@ public final class BulkMetrics {
                     + " operation or its request; none if there was no response.");
 
     /** The metrics that only this sink has. */
-    static final List<Metric> METRICS = BatchMetrics.and(BATCH_BYTES_AVG, BYTES, IN_FLIGHT, SUPERSEDED, RETRIES);
+    static final List<Metric> METRICS =
+            BatchMetrics.and(BATCH_BYTES_AVG, BYTES, IN_FLIGHT, SUPERSEDED, SharedVersionWarning.CONFLICTS, RETRIES);
 
     private final BatchMetrics batches;
     private final LongAdder bytes = new LongAdder();

@@ -11,6 +11,8 @@ import java.util.Map;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Guarantee 5: versions only increase. Guarantee 7: a duplicate is a success. */
 class VersionsIT {
@@ -36,6 +38,18 @@ class VersionsIT {
         }
         assertThat(server.nameOf(topic.name(), "p1")).isEqualTo("v4");
         assertThat(server.versionOf(topic.name(), "p1")).isEqualTo(4);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"external, 2", "external_gte, 0"})
+    void countsDroppedChangesWithOneVersion(String versionType, long conflicts) {
+        try (SinkTaskHarness task = TestConfigs.start(server.url(), Map.of("version.type", versionType))) {
+            task.write(topic.product("p1", 2), topic.product("p1", 2), topic.product("p1", 1), topic.product("p2", 2));
+            assertThat(task.metric("conflicting-versions-total")).isEqualTo(0L);
+
+            task.write(topic.product("p1", 2, Map.of("name", "b")), topic.product("p1", 2, Map.of("name", "c")));
+            assertThat(task.metric("conflicting-versions-total")).isEqualTo(conflicts);
+        }
     }
 
     @Test

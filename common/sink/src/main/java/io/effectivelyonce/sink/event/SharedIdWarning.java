@@ -3,12 +3,8 @@ package io.effectivelyonce.sink.event;
 import io.effectivelyonce.core.RepeatedWarning;
 import io.effectivelyonce.sink.Coordinates;
 import java.time.InstantSource;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.header.Header;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.slf4j.Logger;
@@ -25,7 +21,6 @@ public final class SharedIdWarning {
     private static final Logger LOG = LoggerFactory.getLogger(SharedIdWarning.class);
     private static final int REMEMBERED = 4_096;
     private static final int ONE_ID_IN = 251;
-    private static final int DEEPEST = 20;
 
     private final String places;
     private final Map<EventId, Integer> contents = new LinkedHashMap<>();
@@ -56,25 +51,7 @@ public final class SharedIdWarning {
     /** Returns a hash of the record's value and event type, which is the same for each delivery of one event. */
     public static int contentOf(SinkRecord record) {
         Header type = record.headers().lastWithName("eventType");
-        return 31 * hash(record.value(), 0) + (type == null ? 0 : hash(type.value(), 0));
-    }
-
-    /** Unlike {@code hashCode()}, this hash reads the bytes of arrays and leaves schemas out. */
-    private static int hash(Object value, int depth) {
-        if (depth > DEEPEST) {
-            return 0;
-        }
-        if (value instanceof Struct struct) {
-            return hash(struct.schema().fields().stream().map(struct::get).toList(), depth);
-        }
-        if (value instanceof Map<?, ?> map) {
-            return map.entrySet().stream()
-                    .mapToInt(entry -> (hash(entry.getKey(), depth + 1) | 1) * (hash(entry.getValue(), depth + 1) + 1))
-                    .sum();
-        }
-        if (value instanceof List<?> list) {
-            return list.stream().mapToInt(item -> hash(item, depth + 1)).reduce(1, (sum, item) -> 31 * sum + item);
-        }
-        return value instanceof byte[] bytes ? Arrays.hashCode(bytes) : Objects.hashCode(value);
+        return Long.hashCode(Fingerprint.combine(
+                Fingerprint.of(record.value()), Fingerprint.of(type == null ? null : type.value())));
     }
 }

@@ -177,8 +177,8 @@ final class FailureScenarios {
     }
 
     /**
-     * Causes the problems: an invalid record, a replay, versions that start at 1 again, a task that stops at a record, and a request with
-     * an unknown result.
+     * Causes the problems: an invalid record, a replay, versions that start at 1 again, two changes with one version, a
+     * task that stops at a record, and a request with an unknown result.
      */
     void begin() throws Exception {
         List<String> events =
@@ -188,6 +188,7 @@ final class FailureScenarios {
         for (long version = 1; version <= 50; version++) {
             flow.sendProduct(name("frozen"), "lamp", version);
         }
+        flow.send(name("frozen"), "lamp", "{}", Map.of("version", "50"));
         flow.send(name("broken"), "lamp", "{}", Map.of());
         flow.sendMail(name("doubtful"), MailServer.UNKNOWN, UUID.randomUUID().toString());
         flow.sendOrder(name("forgetful"), "too-old", uuidv7(Duration.ofDays(3)));

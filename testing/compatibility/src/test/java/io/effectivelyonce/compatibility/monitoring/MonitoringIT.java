@@ -152,6 +152,7 @@ class MonitoringIT {
             expected.add(new Raised("DuplicatesJump", each.name("troubled")));
             expected.add(new Raised("UnknownRequests", each.name("doubtful")));
             expected.add(new Raised("NearlyEverythingStale", each.name("frozen")));
+            expected.add(new Raised("ConflictingVersions", each.name("frozen")));
             expected.add(new Raised("ClaimsShorterThanReplay", each.name("forgetful")));
             expected.add(new Raised("ExpiredClaimsStay", each.name("forgetful")));
             expected.add(new Raised("TooOldRecords", each.name("forgetful")));

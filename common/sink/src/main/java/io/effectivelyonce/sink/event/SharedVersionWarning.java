@@ -1,0 +1,121 @@
+package io.effectivelyonce.sink.event;
+
+import io.effectivelyonce.core.metrics.Metric;
+import io.effectivelyonce.core.metrics.TaskMetrics;
+import io.effectivelyonce.sink.Coordinates;
+import io.effectivelyonce.sink.RecordConverter;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiFunction;
+import java.util.regex.Pattern;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Counts the records that have the key and the version of a recent record but other contents, and warns of the first.
+ * The target drops such a record as a duplicate, and its response doesn't tell the two cases apart. This class passes
+ * every conversion on unchanged. Only the task thread uses it.
+ *
+ * @param <E> what a record is converted to
+ */
+public final class SharedVersionWarning<E> implements RecordConverter<E> {
+    public static final Metric CONFLICTS = Metric.of(
+            "conflicting-versions-total",
+            "Records with the key and the version of a recent record, but with other contents. Their changes are"
+                    + " dropped. A busy task finds only some of them.");
+
+    private static final Logger LOG = LoggerFactory.getLogger(SharedVersionWarning.class);
+    private static final int SLOTS = 8_192;
+    private static final int NOT_HASHED = 0;
+
+    /** Beyond this rate, contents are hashed only once their key and version come again, which saves processor time. */
+    private static final int HASHED_PER_SECOND = 500;
+
+    /** Matches the options with which a transform gives even a true duplicate other contents. */
+    private static final Pattern ADDS_POSITION_OR_TIME =
+            Pattern.compile("transforms\\..*\\.((offset|timestamp)\\.field=.+|add\\.fields=(.*[ ,])?ts_[mun]s.*)");
+
+    private final RecordConverter<E> converter;
+    private final BiFunction<SinkRecord, E, Optional<VersionedWrite>> writes;
+    private final LongAdder conflicts;
+    private final long[] identities = new long[SLOTS];
+    private final int[] contents = new int[SLOTS];
+    private long second;
+    private int hashedInSecond;
+
+    private SharedVersionWarning(
+            RecordConverter<E> converter,
+            BiFunction<SinkRecord, E, Optional<VersionedWrite>> writes,
+            LongAdder conflicts) {
+        this.converter = converter;
+        this.writes = writes;
+        this.conflicts = conflicts;
+    }
+
+    /**
+     * Registers the metric, and returns a converter that also checks each record.
+     *
+     * @param writes returns the write of a record, if the target would drop it for an equal version
+     */
+    public static <E> RecordConverter<E> around(
+            RecordConverter<E> converter,
+            BiFunction<SinkRecord, E, Optional<VersionedWrite>> writes,
+            Map<String, String> props,
+            TaskMetrics metrics) {
+        LongAdder conflicts = new LongAdder();
+        metrics.show(CONFLICTS, conflicts::sum);
+        boolean duplicatesDiffer = props.entrySet().stream()
+                .map(option -> option.getKey() + "=" + option.getValue())
+                .anyMatch(ADDS_POSITION_OR_TIME.asMatchPredicate());
+        return duplicatesDiffer ? converter : new SharedVersionWarning<>(converter, writes, conflicts);
+    }
+
+    @Override
+    public Conversion<E> convert(SinkRecord record) {
+        Conversion<E> conversion = converter.convert(record);
+        if (conversion instanceof Converted<E> converted) {
+            writes.apply(record, converted.event()).ifPresent(write -> check(write, record));
+        }
+        return conversion;
+    }
+
+    private void check(VersionedWrite write, SinkRecord record) {
+        long identity = write.identity();
+        int slot = Math.floorMod(identity, SLOTS);
+        if (identities[slot] != identity) {
+            identities[slot] = identity;
+            contents[slot] = tryCountHash() ? hash(write) : NOT_HASHED;
+        } else if (contents[slot] == NOT_HASHED) {
+            contents[slot] = hash(write);
+        } else if (contents[slot] != hash(write)) {
+            report(record);
+        }
+    }
+
+    private static int hash(VersionedWrite write) {
+        // An odd number can't be mistaken for NOT_HASHED.
+        return (Long.hashCode(write.contents().getAsLong()) << 1) | 1;
+    }
+
+    private boolean tryCountHash() {
+        long now = System.currentTimeMillis() / 1_000;
+        hashedInSecond = now == second ? hashedInSecond + 1 : 1;
+        second = now;
+        return hashedInSecond <= HASHED_PER_SECOND;
+    }
+
+    private void report(SinkRecord record) {
+        conflicts.increment();
+        if (conflicts.sum() == 1) {
+            LOG.warn(
+                    "{}: an earlier record had the same key and the same version, but other contents, so this change is"
+                            + " dropped, unless it repairs a rejected record. Set version.from, or the version that a"
+                            + " statement compares, to a number that rises with each change; the version of the event's"
+                            + " format is not one. The metric {} counts further such records.",
+                    Coordinates.of(record),
+                    CONFLICTS.name());
+        }
+    }
+}

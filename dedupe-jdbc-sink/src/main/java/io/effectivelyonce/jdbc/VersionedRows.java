@@ -1,0 +1,72 @@
+package io.effectivelyonce.jdbc;
+
+import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import io.effectivelyonce.jdbc.config.StatementConfig;
+import io.effectivelyonce.jdbc.row.ColumnValue;
+import io.effectivelyonce.jdbc.row.RowChange;
+import io.effectivelyonce.jdbc.sql.TableStatement;
+import io.effectivelyonce.jdbc.statement.StatementRun;
+import io.effectivelyonce.jdbc.writer.JdbcEvent;
+import io.effectivelyonce.sink.event.Fingerprint;
+import io.effectivelyonce.sink.event.VersionedWrite;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Finds the row that an event writes under a version from its producer, in table mode or with a guarded statement. */
+final class VersionedRows {
+    private final boolean inTableMode;
+
+    /** The guards by the positions of their statements. */
+    private final Map<Integer, VersionGuard> guards = new HashMap<>();
+
+    VersionedRows(JdbcSinkConfig config) {
+        inTableMode = config.table()
+                .filter(table -> table.guard().isPresent() && !table.offsetsAreVersions())
+                .isPresent();
+        // A row that a statement has deleted may rightly begin again with a version that it has had.
+        List<String> deletedFrom = config.statements().stream()
+                .flatMap(statement -> TableStatement.find(statement.sql()).stream())
+                .filter(TableStatement::deletes)
+                .map(TableStatement::table)
+                .toList();
+        for (StatementConfig statement : config.statements()) {
+            TableStatement.find(statement.sql())
+                    .filter(parsed -> deletedFrom.stream().noneMatch(parsed.table()::equalsIgnoreCase))
+                    .flatMap(VersionGuard::of)
+                    .ifPresent(guard -> guards.put(statement.position(), guard));
+        }
+    }
+
+    boolean exist() {
+        return inTableMode || !guards.isEmpty();
+    }
+
+    /** Returns the event's first write that has a version. */
+    Optional<VersionedWrite> writeOf(JdbcEvent event) {
+        if (inTableMode) {
+            return event.row().map(VersionedRows::ofRow);
+        }
+        for (StatementRun run : event.runs()) {
+            VersionGuard guard = guards.get(run.statement().position());
+            if (guard != null) {
+                return guard.writeOf(run);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static VersionedWrite ofRow(RowChange row) {
+        long target = Fingerprint.combine(Fingerprint.of(row.table().parts()), fingerprint(row.key()));
+        return new VersionedWrite(target, row.version().orElseThrow(), () -> fingerprint(row.others()));
+    }
+
+    private static long fingerprint(List<ColumnValue> columns) {
+        long hash = 1;
+        for (ColumnValue column : columns) {
+            hash += Fingerprint.ofField(column.name(), column.value().value());
+        }
+        return hash;
+    }
+}

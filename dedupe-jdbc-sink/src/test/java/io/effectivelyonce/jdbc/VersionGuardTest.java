@@ -1,0 +1,47 @@
+package io.effectivelyonce.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.effectivelyonce.database.IdentifierSyntax;
+import io.effectivelyonce.jdbc.sql.ParsedSql;
+import io.effectivelyonce.jdbc.sql.TableStatement;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class VersionGuardTest {
+    private static final String INSERT = "insert into t (id, a, version) values (:id, :a, :v) ";
+    private static final String UPSERT =
+            INSERT + "on conflict (id) do update set a = excluded.a, version = excluded.version";
+    private static final String UPDATE = "update t set a = :a, version = :v where id = :id and ";
+
+    @Test
+    void findsKeyAndVersion() {
+        assertThat(guard(UPSERT + " where t.version < excluded.version")).contains(new VersionGuard(List.of(0), 2));
+        assertThat(guard(UPDATE + ":v > version")).contains(new VersionGuard(List.of(2), 1));
+        assertThat(guard(INSERT + "on duplicate key update a = if(values(version) > version, values(a), a),"
+                        + " version = greatest(version, values(version))"))
+                .contains(new VersionGuard(List.of(0), 2));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                INSERT,
+                UPSERT,
+                UPSERT + " where t.version <= excluded.version",
+                UPDATE + "version < :v and a = 'open'",
+                UPDATE + "version < :v or true",
+                "update t set a = :a, score = :v where id = :id and score < :v"
+            })
+    void ignoresStatementsThatAllowEqualValues(String sql) {
+        assertThat(guard(sql)).isEmpty();
+    }
+
+    private static Optional<VersionGuard> guard(String sql) {
+        IdentifierSyntax syntax = sql.contains("duplicate") ? IdentifierSyntax.MYSQL : IdentifierSyntax.POSTGRES;
+        return VersionGuard.of(TableStatement.find(ParsedSql.parse(sql, syntax)).orElseThrow());
+    }
+}

@@ -1,0 +1,52 @@
+package io.effectivelyonce.elasticsearch;
+
+import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkConfig;
+import io.effectivelyonce.elasticsearch.config.VersionType;
+import io.effectivelyonce.elasticsearch.document.BulkOperation;
+import io.effectivelyonce.elasticsearch.document.DocumentKey;
+import io.effectivelyonce.sink.event.Fingerprint;
+import io.effectivelyonce.sink.event.VersionedWrite;
+import io.effectivelyonce.sink.selector.Selector;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.kafka.connect.sink.SinkRecord;
+
+/** Finds the document that a record writes under a version from its producer. */
+final class VersionedDocuments {
+    private final boolean hasVersions;
+    private final boolean dropsEqualVersions;
+    private final Optional<Selector> deleteWhenFrom;
+    private final Set<String> deleteWhenIn;
+
+    VersionedDocuments(ElasticsearchSinkConfig config) {
+        this.hasVersions = !config.target().writesOnce() && !config.hasOffsetsAsVersions();
+        this.dropsEqualVersions = config.versionType() == VersionType.EXTERNAL;
+        this.deleteWhenFrom = config.deleteWhenFrom();
+        this.deleteWhenIn = config.deleteWhenIn();
+    }
+
+    Optional<VersionedWrite> writeOf(SinkRecord record, BulkOperation operation) {
+        if (!hasVersions) {
+            return Optional.empty();
+        }
+        DocumentKey key = operation.key();
+        long document =
+                Fingerprint.of(List.of(key.index(), key.id(), key.routing().orElse("")));
+        return Optional.of(new VersionedWrite(document, operation.version(), () -> contents(record)));
+    }
+
+    /** Returns the write only if the server would drop it for an equal version. */
+    Optional<VersionedWrite> strictWriteOf(SinkRecord record, BulkOperation operation) {
+        return dropsEqualVersions ? writeOf(record, operation) : Optional.empty();
+    }
+
+    /** A delete event writes the same as its tombstone, whatever its value is. */
+    private long contents(SinkRecord record) {
+        boolean deletes = deleteWhenFrom
+                .map(from -> String.valueOf(from.select(record).value()))
+                .filter(deleteWhenIn::contains)
+                .isPresent();
+        return Fingerprint.of(deletes ? null : record.value());
+    }
+}
