@@ -43,6 +43,14 @@ class PreviewTest {
     }
 
     @Test
+    void namesWhenFromIfTheTypeIsMissing() throws IOException {
+        preview("when.in=OrderPaid")
+                .exits(0)
+                .prints("no type at header.eventType; set when.from")
+                .hides("in no when.in");
+    }
+
+    @Test
     void aSourceIsWrongUsage() throws IOException {
         preview("connector.class=PollingOutboxSourceConnector").exits(2).prints("is for the sinks", "use status");
     }

@@ -7,11 +7,16 @@ import io.effectivelyonce.jdbc.claims.StoredClaims;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.JdbcSinkOptions;
 import io.effectivelyonce.jdbc.config.OffsetOptions;
+import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.dialect.Dialect;
 import io.effectivelyonce.jdbc.offsets.PartitionStarts;
+import io.effectivelyonce.jdbc.row.RowChange;
+import io.effectivelyonce.jdbc.table.RowPreview;
 import io.effectivelyonce.jdbc.writer.JdbcEvent;
 import io.effectivelyonce.jdbc.writer.JdbcRecordConverter;
+import io.effectivelyonce.sink.event.VersionedWrite;
+import io.effectivelyonce.sink.filter.TypeCondition;
 import io.effectivelyonce.sink.inspect.DedupeTable;
 import io.effectivelyonce.sink.inspect.Effect;
 import io.effectivelyonce.sink.inspect.Evidence;
@@ -63,12 +68,14 @@ public final class JdbcInspector extends SinkInspector<JdbcEvent> {
     private final JdbcSinkConfig config;
     private final OnDemandConnection database;
     private final StatementWriteSets statements;
+    private final VersionedRows versioned;
     private final Optional<StoredClaims> claims;
 
     private JdbcInspector(Map<String, String> props, JdbcSinkConfig config) {
         super(props, new JdbcRecordConverter(config), Optional.of(config.eventId()));
         this.config = config;
         this.statements = new StatementWriteSets(config.statements());
+        this.versioned = new VersionedRows(config);
         this.database = new OnDemandConnection(config.connection());
         JdbcSinkConfig claiming = JdbcSinkConfig.of(withoutOffsets(props));
         Dialect dialect = Dialects.of(claiming);
@@ -137,6 +144,34 @@ public final class JdbcInspector extends SinkInspector<JdbcEvent> {
                                         .isPresent())
                         .withVersion(row.version()))
                 .orElseGet(() -> statements.of(read.record(), read.event().runs()));
+    }
+
+    @Override
+    protected List<TypeCondition> conditions() {
+        return config.statements().stream().map(StatementConfig::when).toList();
+    }
+
+    @Override
+    protected Optional<VersionedWrite> versionedWriteOf(ConvertedRecord<JdbcEvent> read) {
+        return versioned.writeOf(read.event());
+    }
+
+    @Override
+    public boolean hasVersionedRows() {
+        return versioned.exist();
+    }
+
+    @Override
+    protected boolean haveNewerRows(List<JdbcEvent> events) {
+        List<RowChange> rows =
+                events.stream().flatMap(event -> event.row().stream()).toList();
+        return !rows.isEmpty()
+                && database.run(
+                        "reading the versions of rows",
+                        connection -> new RowPreview(
+                                        rows.get(0).table(),
+                                        others -> Dialects.of(config).tables(connection, others))
+                                .areAllStale(rows));
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.effectivelyonce.elasticsearch.document.DocumentAdapter;
 import io.effectivelyonce.elasticsearch.document.DocumentConverter;
 import io.effectivelyonce.elasticsearch.document.DocumentKey;
 import io.effectivelyonce.elasticsearch.index.IndexRegistry;
+import io.effectivelyonce.sink.event.VersionedWrite;
 import io.effectivelyonce.sink.inspect.Effect;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.InspectorProvider;
@@ -80,6 +81,7 @@ public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
     private final ElasticsearchSinkConfig config;
     private final HttpTransport transport;
     private final IndexRegistry indices;
+    private final VersionedDocuments versioned;
 
     private ElasticsearchInspector(
             Map<String, String> props, ElasticsearchSinkConfig config, HttpTransport transport, IndexRegistry indices) {
@@ -87,6 +89,7 @@ public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
         this.config = config;
         this.transport = transport;
         this.indices = indices;
+        this.versioned = new VersionedDocuments(config);
     }
 
     @Override
@@ -144,6 +147,11 @@ public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
     protected WriteSet writeSetOf(ConvertedRecord<BulkOperation> read) {
         Set<Object> document = Set.of(read.event().key());
         return new WriteSet(document, document, OptionalLong.of(read.event().version()));
+    }
+
+    @Override
+    protected Optional<VersionedWrite> versionedWriteOf(ConvertedRecord<BulkOperation> read) {
+        return versioned.writeOf(read.record(), read.event());
     }
 
     @Override

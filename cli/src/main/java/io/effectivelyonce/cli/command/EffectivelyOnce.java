@@ -96,6 +96,7 @@ public final class EffectivelyOnce {
     private EffectivelyOnce() {}
 
     public static void main(String[] arguments) {
+        System.setErr(new DistinctWarningsStream(System.err));
         KafkaClassPreloader.preloadProtocol();
         System.exit(run(new PrintWriter(System.out, true, UTF_8), new PrintWriter(System.err, true, UTF_8), arguments));
     }

@@ -70,6 +70,8 @@ final class PreviewCommand extends AbstractCommand {
                 .map(file -> fromFile(sink, file))
                 .or(() -> position.map(sink.reader()::at))
                 .orElseGet(() -> newest(sink));
+        // Validation logs the warnings about the configuration.
+        sink.problems(false);
         report.field("record", RecordPosition.of(record));
         report.field("id", sink.records().id(record));
         try {
@@ -93,12 +95,13 @@ final class PreviewCommand extends AbstractCommand {
         }
     }
 
+    @Override
+    boolean showsWarningsOfSinks() {
+        return true;
+    }
+
     private static String whyFiltered(Sink sink, ConsumerRecord<byte[], byte[]> record) {
-        return sink.records()
-                .decode(record)
-                .map(decoded -> "its type, which when.from selects, is in no when.in"
-                        + (decoded.value() == null ? ", or the sink ignores this tombstone" : ""))
-                .orElse("a transform drops it");
+        return sink.records().decode(record).map(sink.inspector()::whyFiltered).orElse("a transform drops it");
     }
 
     private static ReportRow row(Header header) {

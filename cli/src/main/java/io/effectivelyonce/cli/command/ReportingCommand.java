@@ -27,12 +27,23 @@ abstract class ReportingCommand implements Callable<Integer> {
     /** Returns the exit code. */
     abstract int run(Report report);
 
+    /** Returns whether the warnings that a sink would log on a worker are printed even without --verbose. */
+    boolean showsWarningsOfSinks() {
+        return false;
+    }
+
     @Override
     public final Integer call() {
         // This logger warns about each response for a partition that the consumer is no longer assigned.
         System.setProperty(
                 "org.slf4j.simpleLogger.log.org.apache.kafka.clients.consumer.internals.OffsetFetcherUtils", "off");
         System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", verbose ? "warn" : "off");
+        if (showsWarningsOfSinks()) {
+            String level = "org.slf4j.simpleLogger.log.io.effectivelyonce";
+            System.setProperty(level, "warn");
+            // The report already shows the rejected records.
+            System.setProperty(level + ".sink.DeadLetterReporter", "off");
+        }
         try (Report report =
                 new Report(spec.commandLine().getOut(), spec.commandLine().getErr(), json)) {
             try {

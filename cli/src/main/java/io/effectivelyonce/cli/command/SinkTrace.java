@@ -4,6 +4,7 @@ import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.evidence.RecordEvidence;
 import io.effectivelyonce.cli.evidence.RecordState;
 import io.effectivelyonce.cli.evidence.RepairAdvice;
+import io.effectivelyonce.cli.evidence.SharedVersionComparison;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.ReportRow;
@@ -46,7 +47,9 @@ record SinkTrace(Sink sink, EventSearch search, boolean values) {
         evidence.queue().originals().forEach(original -> records.putIfAbsent(RecordPosition.of(original), original));
         List<ReportRow> rows = new ArrayList<>();
         Set<String> otherIds = new LinkedHashSet<>(search.ids(sink.records()));
-        for (RecordEvidence each : assess(evidence, records)) {
+        List<RecordEvidence> assessed = assess(evidence, records);
+        new SharedVersionComparison(sink, evidence).compareWithEarlier(assessed);
+        for (RecordEvidence each : assessed) {
             Optional<String> unreadable = each.inspected().unreadable();
             ReportRow row = row(Optional.of(each.position()), each)
                     .below("invalid", unreadable.filter(why -> !each.why().contains(why)))

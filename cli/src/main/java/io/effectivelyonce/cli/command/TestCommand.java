@@ -92,7 +92,6 @@ final class TestCommand extends ReportingCommand {
 
     @Override
     int run(Report report) {
-        showWarningsOfTheSink();
         try (Cluster cluster = new Cluster(ClusterOptions.withoutServers(workerConfig, pluginPath), report)) {
             Sink configured = cluster.requireSink(new Connector(ConfigFiles.connector(config), Optional.empty()));
             Sink sink = cluster.requireSink(new Connector(testOptions(configured), Optional.empty()));
@@ -101,11 +100,9 @@ final class TestCommand extends ReportingCommand {
         }
     }
 
-    /** Only a logged warning shows a misspelt type in when.in, or why a record waits. The result table already shows rejections. */
-    private static void showWarningsOfTheSink() {
-        String level = "org.slf4j.simpleLogger.log.io.effectivelyonce";
-        System.setProperty(level, "warn");
-        System.setProperty(level + ".sink.DeadLetterReporter", "off");
+    @Override
+    boolean showsWarningsOfSinks() {
+        return true;
     }
 
     private Map<String, String> testOptions(Sink configured) {

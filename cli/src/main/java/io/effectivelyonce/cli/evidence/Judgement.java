@@ -26,7 +26,9 @@ public record Judgement(RecordState state, String why, Gap gap) {
     }
 
     static Judgement of(RecordEvidence record) {
-        return byTarget(record)
+        return record.context()
+                .bySharedVersion
+                .or(() -> byTarget(record))
                 .or(() -> byDecisions(record))
                 .or(() -> byOffsets(record))
                 .orElseGet(() -> ofPassed(record));

@@ -49,6 +49,9 @@ public record RecordEvidence(
         /** {@link SharedIdComparison} sets this if that earlier record can have made the claim. */
         boolean comparedWithFirst;
 
+        /** {@link SharedVersionComparison} sets this if an earlier change of the row has the same version. */
+        Optional<Judgement> bySharedVersion = Optional.empty();
+
         /** {@link LaterRecordSearch} sets this for a record whose order among the records of its key matters. */
         boolean overwrites;
 

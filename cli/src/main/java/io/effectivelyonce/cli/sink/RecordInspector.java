@@ -6,6 +6,7 @@ import io.effectivelyonce.core.data.ConnectValues;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.event.SharedIdWarning;
+import io.effectivelyonce.sink.event.VersionedWrite;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.Finding;
 import io.effectivelyonce.sink.inspect.SinkInspector;
@@ -149,6 +150,11 @@ public final class RecordInspector {
     /** Returns the rows, documents or resources that a record writes, or empty if it is filtered or invalid. */
     public Optional<WriteSet> writeSet(ConsumerRecord<byte[], byte[]> raw) {
         return RecordDecoder.unlessInvalid(() -> decoder.decode(raw)).flatMap(inspector::writeSet);
+    }
+
+    /** Returns what a valid record writes under a version from its producer. */
+    public Optional<VersionedWrite> versionedWrite(ConsumerRecord<byte[], byte[]> raw) {
+        return RecordDecoder.unlessInvalid(() -> decoder.decode(raw)).flatMap(inspector::versionedWrite);
     }
 
     /** Explains why the sink took a producer's retry for a new event. The retry differs from the record only in its offset. */

@@ -74,7 +74,10 @@ public final class ConnectorStatus {
                 .cell("tasks", connector.status().map(known -> running))
                 .cell("lag", lag)
                 .cell("since", health.since());
-        if (withAdvice || !isFine() || notices.values().stream().anyMatch(Notice::isAlwaysShown)) {
+        if (withAdvice
+                || !isFine()
+                || health.isAlwaysShown()
+                || notices.values().stream().anyMatch(Notice::isAlwaysShown)) {
             row.below("why", health.why()).below("do", health.remedy());
             notices.values().stream()
                     .filter(notice -> withAdvice || notice.isAlwaysShown() || notice.kind() == Notice.Kind.RATE)

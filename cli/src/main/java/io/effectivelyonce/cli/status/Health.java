@@ -8,8 +8,9 @@ import java.util.Optional;
  *
  * @param since the time at which the state began, if that is known
  * @param remedy empty if the state needs no attention
+ * @param isAlwaysShown whether the cause is printed without {@code --verbose} even if there is no remedy
  */
-public record Health(State state, String why, String remedy, Optional<Instant> since) {
+public record Health(State state, String why, String remedy, Optional<Instant> since, boolean isAlwaysShown) {
     /** The states that {@code status} prints. RUNNING is Connect's word, for a connector whose progress the CLI can't see. */
     public enum State {
         MOVING,
@@ -23,6 +24,10 @@ public record Health(State state, String why, String remedy, Optional<Instant> s
         FAILED,
         PAUSED,
         STOPPED
+    }
+
+    Health(State state, String why, String remedy, Optional<Instant> since) {
+        this(state, why, remedy, since, false);
     }
 
     Health(State state, String why, String remedy) {
@@ -39,6 +44,6 @@ public record Health(State state, String why, String remedy, Optional<Instant> s
     }
 
     Health withSince(Instant time) {
-        return new Health(state, why, remedy, Optional.of(time));
+        return new Health(state, why, remedy, Optional.of(time), isAlwaysShown);
     }
 }

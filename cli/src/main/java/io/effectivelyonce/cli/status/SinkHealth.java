@@ -166,10 +166,9 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unsettle
         }
         if (allHave(notes, TaskNote.State.ALL_FILTERED)) {
             // This needs no attention, because it is normal for a sink that takes only a rare type of event.
-            String why =
-                    "every record was filtered since the tasks started; if you expected effects, check when.in with:"
-                            + " effectively-once preview " + sink.name();
-            return new Health(state, why, "", notes.get(0).map(TaskNote::since));
+            String why = "every record was filtered since the tasks started; if you expected effects, check when.from"
+                    + " and when.in with: effectively-once preview " + sink.name();
+            return new Health(state, why, "", notes.get(0).map(TaskNote::since), true);
         }
         if (allHave(notes, TaskNote.State.ALL_REJECTED) && !unsettled.areDeadLettersSettled) {
             String why = "records were rejected, and none applied, since the tasks started";

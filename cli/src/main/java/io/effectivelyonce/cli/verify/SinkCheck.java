@@ -6,6 +6,7 @@ import io.effectivelyonce.cli.evidence.Judgement;
 import io.effectivelyonce.cli.evidence.RecordEvidence;
 import io.effectivelyonce.cli.evidence.RecordState;
 import io.effectivelyonce.cli.evidence.RepairAdvice;
+import io.effectivelyonce.cli.evidence.SharedVersionComparison;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
@@ -86,7 +87,7 @@ final class SinkCheck {
                         .filter(whole -> whole.partition().equals(period.partition()))
                         .map(whole -> widened(period, whole, evidence)))
                 .toList();
-        new FirstRecordSearch(sink, evidence, since).read(ranges, this::count);
+        checkPeriod(ranges, evidence);
         Predicate<RecordPosition> older = position -> ranges.stream().noneMatch(range -> range.contains(position));
         evidence.deadLetters().stream()
                 .filter(each -> each.isOpen() && older.test(each.position()))
@@ -127,6 +128,18 @@ final class SinkCheck {
             run.compare(followed.get(topic), Optional.of(keys).filter(few -> few.size() < MOST_KEYS));
         });
         return all.stream().anyMatch(range -> range.until() > 0);
+    }
+
+    private void checkPeriod(List<OffsetRange> ranges, SinkEvidence evidence) {
+        SharedVersionComparison versions = new SharedVersionComparison(sink, evidence);
+        versions.readBefore(ranges, run.rate::acquire);
+        StalePeriodCheck stale = new StalePeriodCheck(sink, versions);
+        new FirstRecordSearch(sink, evidence, since).read(ranges, record -> {
+            versions.compare(record);
+            stale.add(record);
+            count(record);
+        });
+        stale.settle(ranges, tally);
     }
 
     /** Returns the source table of a topic if the sink copies it into a database without claims, so that only comparing rows can check it. */

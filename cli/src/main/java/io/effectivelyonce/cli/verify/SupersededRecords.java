@@ -94,12 +94,6 @@ final class SupersededRecords {
             search(sink.ranges().stream()
                     .map(all -> all.before(starts.getOrDefault(all.partition(), 0L)))
                     .toList());
-            if (!isAnyExplained) {
-                tally.fail(
-                        "whether its stale records are late events",
-                        "It has applied no record of the period, and no record in Kafka explains the higher versions of"
-                                + " their documents. Check that the versions of version.from have not become smaller");
-            }
         }
         if (!held.isEmpty()) {
             tally.add(Grade.PENDING, RecordState.SUPERSEDED, held.size());

@@ -5,10 +5,12 @@ import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.row.RowChange;
+import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.inspect.Effect;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,6 +55,20 @@ public final class RowPreview {
                                 new CaseInsensitiveKeyWarning(access).warning(table, change))
                         .flatMap(Optional::stream)
                         .collect(Collectors.joining(" ")));
+    }
+
+    /** Returns whether the row of each change has had a higher version than that change. */
+    public boolean areAllStale(List<RowChange> changes) throws SQLException, DatabaseException {
+        Map<TableName, TableDefinition> tables = new HashMap<>();
+        for (RowChange change : changes) {
+            if (!tables.containsKey(change.table())) {
+                tables.put(change.table(), definition(change));
+            }
+            if (!access.outcomeIfLate(tables.get(change.table()), change).equals(Optional.of(Outcome.STALE))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private Effect planned(String action, TableDefinition table, RowChange change) throws SQLException {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -88,6 +89,50 @@ class ConnectorTesterIT extends AbstractCommandIT {
         test(payment + payment.replace("first", "free").replace("5", "0"), database("--target"))
                 .exits(1)
                 .prints("empty target", "Unexpected outcomes: 1");
+    }
+
+    @Test
+    void printsEachWarningOnceAsPreviewDoes() throws Exception {
+        jdbcSink();
+        set("statements.pay.sql=insert into NAME values (:partition + length('${key}'))");
+        String value = "{\"partition\": 5}";
+        String records = stack.file("{\"value\": " + value + "}");
+
+        for (String line : List.of(
+                "preview " + configFile() + " --value-file " + stack.file(value),
+                "test " + configFile() + " --no-retry --records " + records + " " + database("--target"))) {
+            ProcessBuilder cli = stack.unpacked(line);
+            cli.command().removeIf(argument -> line.startsWith("test") && argument.startsWith("--connect"));
+            Process process = cli.redirectErrorStream(true).start();
+            String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+
+            assertThat(process.waitFor()).as(output).isZero();
+            assertThat(output).containsOnlyOnce("write :value.partition").containsOnlyOnce("write :key");
+        }
+    }
+
+    @Test
+    void advisesTransformsThatFitFieldsToColumns() throws Exception {
+        useDatabase("connection.");
+        sql("create table NAME (id text primary key, first_name text, seen timestamptz)");
+        set("connector.class=DedupeJdbcSink", "insert.mode=upsert", "pk.mode=record_key", "pk.fields=id");
+        set("dedupe.mode=none");
+        String user = "{\"key\": \"a\", \"value\": {\"firstName\": \"Ada\", \"seen\": 1741082400000}}";
+        String target = database("--target") + " --no-retry";
+
+        test(user, target)
+                .exits(1)
+                .prints("ReplaceField (renames=firstName:first_name)")
+                .hides("without id");
+        set("transforms=name", "transforms.name.renames=firstName:first_name");
+        set("transforms.name.type=org.apache.kafka.connect.transforms.ReplaceField$Value");
+        test(user, target).exits(1).prints("TimestampConverter (field=NAME, target.type=Timestamp");
+        set("transforms=name,time", "transforms.time.field=seen", "transforms.time.target.type=Timestamp");
+        set("transforms.time.type=org.apache.kafka.connect.transforms.TimestampConverter$Value");
+        test(user, target).exits(0);
+
+        assertThat(stack.database.rows("select first_name from " + name + " where seen = '2025-03-04T10:00Z'"))
+                .containsExactly("Ada");
     }
 
     @Test

@@ -93,7 +93,7 @@ class StatusIT extends AbstractCommandIT {
         run("status NAME").exits(1).prints("skipped records that are not settled");
         run("dead-letters dismiss NAME --record NAME:0:0 --execute").exits(0);
         awaitStatus("every record was filtered");
-        run("status NAME").exits(0).hides("when.in");
+        run("status NAME").exits(0).prints("every record was filtered", "when.from");
     }
 
     @Test

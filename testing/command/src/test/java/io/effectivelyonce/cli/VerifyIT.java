@@ -139,7 +139,7 @@ class VerifyIT extends AbstractVerifyIT {
         awaitOffset(2);
 
         run("verify NAME").exits(0).prints("2 correct, 0 wrong, 0 not checked");
-        run("verify NAME --since 1h").exits(0).prints("1 correct, 0 wrong, 0 not checked");
+        run("verify NAME --since 1h").exits(1).prints("Kafka has no earlier copy");
 
         removeBefore(name, 1);
         run("verify NAME --since 1h").exits(1).prints("It has applied no record of the period");
@@ -147,6 +147,92 @@ class VerifyIT extends AbstractVerifyIT {
         send("b", "{\"v\":1}");
         awaitOffset(3);
         run("verify NAME --since 1h").exits(0).prints("1 correct, 0 wrong, 1 not checked", "a late event or an edit");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"table", "statement", "index"})
+    void findsRestartedAndSharedVersions(String target) throws Exception {
+        versionedSink(target);
+        long friday = Instant.now().minus(Duration.ofDays(3)).toEpochMilli();
+        stack.producer
+                .send(new ProducerRecord<>(name, 0, friday, "a", change(499, 1)))
+                .get();
+        stack.producer
+                .send(new ProducerRecord<>(name, 0, friday, "a", change(500, 2)))
+                .get();
+        deploy();
+        awaitOffset(2);
+        if (!target.equals("index")) {
+            sql("update NAME_claims set processed_at = processed_at - interval '3 days'");
+        }
+
+        // The producer repeats an old event, and then its versions begin again.
+        send("a", change(499, 1));
+        awaitOffset(3);
+        run("verify NAME --since 26h").exits(0);
+        send("a", change(1, 3));
+        awaitOffset(4);
+        run("verify NAME --since 26h").exits(1).prints("Kafka has no earlier copy");
+
+        // Beside an applied record, the stale record counts as a late event.
+        send("b", change(1, 4));
+        awaitOffset(5);
+        run("verify NAME --since 26h").exits(0);
+
+        send("a", change(500, 5));
+        awaitOffset(6);
+        run("verify NAME --since 26h").exits(1).prints("1 conflicting", name + ":0:5");
+        assertThat(trace("--record NAME:0:5")).containsExactly("conflicting");
+    }
+
+    @Test
+    void readsRowVersionsThatNoRecordExplains() throws Exception {
+        versionedSink("table");
+        sql("insert into NAME values ('a', 0, 500)");
+        send("a", change(1, 1));
+        send("a", change(2, 2));
+        deploy();
+        awaitOffset(2);
+
+        run("verify NAME").exits(1).prints("Kafka has no earlier copy");
+    }
+
+    @Test
+    void findsSharedVersionsWithoutClaims() throws Exception {
+        versionedSink("table");
+        set("dedupe.mode=none");
+        send("a", change(1, 1));
+        send("a", change(1, 1));
+        send("a", change(1, 2));
+        deploy();
+        awaitOffset(3);
+
+        run("verify NAME").exits(1).prints("1 conflicting", name + ":0:2");
+    }
+
+    private void versionedSink(String target) throws SQLException {
+        if (target.equals("index")) {
+            searchSink();
+            set("behavior.on.null.values=ignore");
+            return;
+        }
+        useDatabase("connection.");
+        sql("create table NAME (id text primary key, amount int, version bigint)");
+        set("connector.class=DedupeJdbcSink", "event.id.from=topic,partition,offset", "dedupe.table.name=NAME_claims");
+        if (target.equals("table")) {
+            set("insert.mode=upsert", "pk.mode=record_key", "pk.fields=id", "fields.whitelist=amount");
+            set("version.from=value.v", "version.column=version");
+        } else {
+            set(
+                    "statements=save",
+                    "statements.save.sql=insert into NAME (id, amount, version) values (:key, :amount, :v)"
+                            + " on conflict (id) do update set amount = excluded.amount, version = excluded.version"
+                            + " where NAME.version < excluded.version");
+        }
+    }
+
+    private static String change(int version, int amount) {
+        return "{\"v\":" + version + ",\"amount\":" + amount + "}";
     }
 
     @Test

@@ -50,14 +50,18 @@ public final class EventFilter<E> implements RecordConverter<E> {
      * itself.
      */
     public static <E> RecordConverter<E> around(Map<String, String> props, RecordConverter<E> converter) {
+        TypeCondition condition = condition(props);
+        return condition.in().isEmpty() ? converter : new EventFilter<>(condition, converter);
+    }
+
+    /** Returns the connector's own {@code when.from} and {@code when.in}. */
+    public static TypeCondition condition(Map<String, String> props) {
         ConfigDef definitions = new ConfigDef();
         define(new OptionGroup(definitions, ""));
         OptionValues values = OptionValues.parse(definitions, props);
         Set<String> types = Set.copyOf(values.getList(IN));
         String from = values.optional(FROM).orElse(DEFAULT_FROM);
-        return types.isEmpty()
-                ? converter
-                : new EventFilter<>(new TypeCondition(Selector.parse(from), types), converter);
+        return new TypeCondition(Selector.parse(from), types);
     }
 
     @Override

@@ -58,4 +58,18 @@ public record TypeCondition(Selector from, Optional<Selector> fallback, Set<Stri
                 .orElse("");
         return found + " at " + selector + type.map(QuotedText::hint).orElse("") + precedence;
     }
+
+    /** Says why the condition doesn't choose the record. The result is empty for a tombstone without a type. */
+    public Optional<String> whyNotChosen(SinkRecord record) {
+        if (in.isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<String> type = typeOf(record);
+        if (type.isEmpty() && record.value() != null) {
+            return Optional.of("it has no type at " + selectorFor(record)
+                    + selectorFor(record).hint(record) + "; set when.from to where its type is, such as value.type");
+        }
+        return type.filter(name -> !in.contains(name))
+                .map(name -> "it has " + describe(record) + ", which is in no when.in");
+    }
 }

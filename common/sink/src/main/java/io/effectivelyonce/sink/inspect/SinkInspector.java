@@ -6,7 +6,9 @@ import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.config.RedriveOptions;
 import io.effectivelyonce.sink.event.EventId;
 import io.effectivelyonce.sink.event.EventIdExtractor;
+import io.effectivelyonce.sink.event.VersionedWrite;
 import io.effectivelyonce.sink.filter.EventFilter;
+import io.effectivelyonce.sink.filter.TypeCondition;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
 import io.effectivelyonce.sink.task.DetachedTask;
 import java.util.ArrayList;
@@ -16,6 +18,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
@@ -46,6 +49,25 @@ public abstract class SinkInspector<E> implements AutoCloseable {
     protected abstract WriteSet writeSetOf(ConvertedRecord<E> read);
 
     protected abstract DetachedTask newTask(Map<String, String> props);
+
+    /** Returns the conditions by which the sink chooses records after the connector's own {@code when.in} has. */
+    protected List<TypeCondition> conditions() {
+        return List.of();
+    }
+
+    protected Optional<VersionedWrite> versionedWriteOf(ConvertedRecord<E> read) {
+        return Optional.empty();
+    }
+
+    /** Returns whether the sink compares versions in a database, where a claim doesn't show that a row was written. */
+    public boolean hasVersionedRows() {
+        return false;
+    }
+
+    /** Returns true only if the database shows that the row of each event has a higher version than that event. */
+    protected boolean haveNewerRows(List<E> events) {
+        return false;
+    }
 
     public Optional<DedupeTable> table() {
         return Optional.empty();
@@ -98,6 +120,23 @@ public abstract class SinkInspector<E> implements AutoCloseable {
         }
     }
 
+    /** Returns what a valid record writes under a version from its producer. This needs no server. */
+    public final Optional<VersionedWrite> versionedWrite(SinkRecord record) {
+        try {
+            return read(record).flatMap(this::versionedWriteOf);
+        } catch (RecordException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns whether the rows in the database show that all of these valid records are stale. */
+    public final boolean areAllStale(List<SinkRecord> records) {
+        return haveNewerRows(records.stream()
+                .flatMap(record -> read(record).stream())
+                .map(ConvertedRecord::event)
+                .toList());
+    }
+
     /** Returns whether the configuration filters a record out. This needs no server. */
     public final boolean filters(SinkRecord record) {
         try {
@@ -105,6 +144,14 @@ public abstract class SinkInspector<E> implements AutoCloseable {
         } catch (RecordException e) {
             return false;
         }
+    }
+
+    /** Says why the sink filters this record. */
+    public final String whyFiltered(SinkRecord record) {
+        return Stream.concat(Stream.of(EventFilter.condition(props)), conditions().stream())
+                .flatMap(condition -> condition.whyNotChosen(original(record)).stream())
+                .findFirst()
+                .orElse("the sink ignores this tombstone");
     }
 
     /** Returns the form in which the sink stores an id that an operator has typed. */

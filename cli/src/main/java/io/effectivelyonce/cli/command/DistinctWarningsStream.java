@@ -1,0 +1,25 @@
+package io.effectivelyonce.cli.command;
+
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Prints each warning of the log only once. A subcommand may validate a configuration twice, and convert a record both
+ * to inspect it and to write it.
+ */
+final class DistinctWarningsStream extends PrintStream {
+    private final Set<String> printed = ConcurrentHashMap.newKeySet();
+
+    DistinctWarningsStream(PrintStream target) {
+        super(target, true, StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public void println(String line) {
+        if (line == null || !line.contains("WARN ") || printed.add(line)) {
+            super.println(line);
+        }
+    }
+}

@@ -1,0 +1,136 @@
+package io.effectivelyonce.cli.evidence;
+
+import io.effectivelyonce.cli.kafka.OffsetRange;
+import io.effectivelyonce.cli.kafka.RecordPosition;
+import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.sink.event.VersionedWrite;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntConsumer;
+import java.util.function.Predicate;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * Compares the records that give one row the same version. The JDBC sink claims all of them and writes only the first,
+ * so only the records themselves show that a change was dropped.
+ */
+public final class SharedVersionComparison {
+    /** This many offsets before the records in question are read too. */
+    private static final int EARLIER_OFFSETS = 100_000;
+
+    private static final int REMEMBERED = 2 * EARLIER_OFFSETS;
+
+    private record First(RecordPosition position, WrittenContents contents) {}
+
+    private final Sink sink;
+    private final SinkEvidence evidence;
+    private final Map<Long, First> firstByIdentity = new LinkedHashMap<>();
+    private final Map<Long, Long> highestByRow = new LinkedHashMap<>();
+
+    public SharedVersionComparison(Sink sink, SinkEvidence evidence) {
+        this.sink = sink;
+        this.evidence = evidence;
+    }
+
+    /**
+     * Reads the records that precede a period.
+     *
+     * @param beforeLookUp gets the number of records whose claims are about to be read
+     */
+    public void readBefore(List<OffsetRange> period, IntConsumer beforeLookUp) {
+        if (sink.inspector().hasVersionedRows()) {
+            evidence.source().read(before(OffsetRange.starts(period)), batch -> {
+                beforeLookUp.accept(batch.size());
+                evidence.gather(batch).forEach(this::compare);
+            });
+        }
+    }
+
+    /** Compares a few chosen records with each other, and with the records that precede them. */
+    public void compareWithEarlier(List<RecordEvidence> chosen) {
+        Set<Long> identities = new HashSet<>();
+        Map<TopicPartition, Long> ends = new HashMap<>();
+        for (RecordEvidence record : chosen) {
+            writeOf(record).ifPresent(write -> {
+                identities.add(write.identity());
+                ends.merge(record.position().partition(), record.position().offset(), Math::min);
+            });
+        }
+        if (identities.isEmpty()) {
+            return;
+        }
+        Predicate<ConsumerRecord<byte[], byte[]>> related = raw -> sink.records()
+                .versionedWrite(raw)
+                .filter(write -> identities.contains(write.identity()))
+                .isPresent();
+        evidence.source()
+                .read(
+                        before(ends),
+                        batch -> evidence.gather(batch.stream().filter(related).toList())
+                                .forEach(this::compare));
+        chosen.stream()
+                .sorted(Comparator.comparingLong(record -> record.position().offset()))
+                .forEach(this::compare);
+    }
+
+    private List<OffsetRange> before(Map<TopicPartition, Long> ends) {
+        List<OffsetRange> ranges = new ArrayList<>();
+        for (OffsetRange whole : sink.ranges()) {
+            Long end = ends.get(whole.partition());
+            if (end != null) {
+                ranges.add(whole.before(end).notBefore(end - EARLIER_OFFSETS / ends.size()));
+            }
+        }
+        return ranges;
+    }
+
+    /** Adds to the record's evidence whether an earlier record has its row and its version, but other contents. */
+    public void compare(RecordEvidence record) {
+        Optional<VersionedWrite> found = writeOf(record);
+        if (found.isEmpty()) {
+            return;
+        }
+        VersionedWrite write = found.get();
+        WrittenContents contents = WrittenContents.of(record.raw(), write);
+        First first = firstByIdentity.putIfAbsent(write.identity(), new First(record.position(), contents));
+        highestByRow.merge(write.target(), write.version(), Math::max);
+        forgetOldest(firstByIdentity);
+        forgetOldest(highestByRow);
+        if (first != null && !first.contents().matches(contents)) {
+            record.context().bySharedVersion = Judgement.is(
+                    RecordState.CONFLICTING,
+                    "it was dropped, because " + first.position() + " has its key and its version with other contents;"
+                            + " the version must be a number that rises with each change");
+        }
+    }
+
+    /** Returns whether a compared record has given the same row a higher version. */
+    public boolean knowsHigherVersion(VersionedWrite write) {
+        return highestByRow.getOrDefault(write.target(), write.version()) > write.version();
+    }
+
+    /** Only a record that a task has written in its turn counts. A rejected record leaves its version to its repair. */
+    private Optional<VersionedWrite> writeOf(RecordEvidence record) {
+        if (!sink.inspector().hasVersionedRows()
+                || record.rejection().isPresent()
+                || !record.decisions().isEmpty()) {
+            return Optional.empty();
+        }
+        boolean isWritten = record.consumer().isPresent() ? record.state() == RecordState.APPLIED : record.isPassed();
+        return isWritten ? sink.records().versionedWrite(record.raw()) : Optional.empty();
+    }
+
+    private static void forgetOldest(Map<Long, ?> remembered) {
+        if (remembered.size() > REMEMBERED) {
+            remembered.remove(remembered.keySet().iterator().next());
+        }
+    }
+}

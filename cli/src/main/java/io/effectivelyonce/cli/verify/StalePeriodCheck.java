@@ -1,0 +1,126 @@
+package io.effectivelyonce.cli.verify;
+
+import io.effectivelyonce.cli.evidence.RecordEvidence;
+import io.effectivelyonce.cli.evidence.RecordState;
+import io.effectivelyonce.cli.evidence.SharedVersionComparison;
+import io.effectivelyonce.cli.evidence.WrittenContents;
+import io.effectivelyonce.cli.kafka.OffsetRange;
+import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.sink.event.VersionedWrite;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.sink.SinkRecord;
+
+/**
+ * Fails a period in which the sink has dropped every record as stale, unless those records repeat earlier ones. That is
+ * what happens when the producer's versions have begun again, and the target gets no more updates.
+ */
+final class StalePeriodCheck {
+    private static final int MOST_CHANGES = 100_000;
+    private static final int ROWS_PER_LOOKUP = 100;
+
+    private record Change(long target, long version, WrittenContents contents) {}
+
+    private final Sink sink;
+    private final SharedVersionComparison versions;
+
+    /** The changes of the period, by their {@link VersionedWrite#identity}. */
+    private final Map<Long, Change> dropped = new HashMap<>();
+
+    /** For these records only the version of the row can tell whether they were written. */
+    private final Map<Long, SinkRecord> unchecked = new HashMap<>();
+
+    private boolean mayHaveEffect;
+    private boolean hasUnreadableRows;
+
+    StalePeriodCheck(Sink sink, SharedVersionComparison versions) {
+        this.sink = sink;
+        this.versions = versions;
+    }
+
+    /** Must be called for every record of the period. */
+    void add(RecordEvidence record) {
+        if (mayHaveEffect || !(record.hasNewerDocument() || record.state() == RecordState.APPLIED)) {
+            return;
+        }
+        ConsumerRecord<byte[], byte[]> raw = record.corrected();
+        Optional<VersionedWrite> found = sink.records().versionedWrite(raw);
+        if (found.isEmpty() || !(record.hasNewerDocument() || record.isClaimed())) {
+            mayHaveEffect = true;
+            return;
+        }
+        VersionedWrite write = found.get();
+        if (dropped.size() < MOST_CHANGES) {
+            dropped.put(write.identity(), new Change(write.target(), write.version(), WrittenContents.of(raw, write)));
+        }
+        if (record.isClaimed() && !versions.knowsHigherVersion(write)) {
+            unchecked.put(write.target(), sink.records().decode(raw).orElseThrow());
+        }
+        if (unchecked.size() == ROWS_PER_LOOKUP) {
+            checkRows();
+        }
+    }
+
+    private void checkRows() {
+        try {
+            mayHaveEffect |= !unchecked.isEmpty() && !sink.inspector().areAllStale(List.copyOf(unchecked.values()));
+        } catch (ConnectException e) {
+            // A login that may read only the claims can still check everything else.
+            hasUnreadableRows = true;
+            mayHaveEffect = true;
+        }
+        unchecked.clear();
+    }
+
+    void settle(List<OffsetRange> period, Tally tally) {
+        checkRows();
+        if (hasUnreadableRows) {
+            tally.leaveOut("the versions of its rows, which could not be read");
+        }
+        if (mayHaveEffect || dropped.isEmpty()) {
+            return;
+        }
+        removeOvertaken(OffsetRange.ends(period));
+        removeCopies(OffsetRange.starts(period));
+        if (!dropped.isEmpty()) {
+            tally.fail(
+                    "whether its stale records are late events",
+                    "It has applied no record of the period, and Kafka has no earlier copy of records that it dropped as"
+                            + " stale. Check that the versions have not become smaller; if the records are only late,"
+                            + " begin earlier with --since");
+        }
+    }
+
+    /** A record that has arrived during the check may have replaced one that was applied. */
+    private void removeOvertaken(Map<TopicPartition, Long> ends) {
+        Map<Long, Long> highest = new HashMap<>();
+        read(
+                all -> all.notBefore(ends.getOrDefault(all.partition(), 0L)),
+                (raw, write) -> highest.merge(write.target(), write.version(), Math::max));
+        dropped.values().removeIf(change -> highest.getOrDefault(change.target(), 0L) > change.version());
+    }
+
+    private void removeCopies(Map<TopicPartition, Long> starts) {
+        read(all -> all.before(starts.getOrDefault(all.partition(), 0L)), (raw, write) -> {
+            Change change = dropped.get(write.identity());
+            if (change != null && change.contents().matches(WrittenContents.of(raw, write))) {
+                dropped.remove(write.identity());
+            }
+        });
+    }
+
+    private void read(
+            UnaryOperator<OffsetRange> part, BiConsumer<ConsumerRecord<byte[], byte[]>, VersionedWrite> action) {
+        sink.reader().readWhile(sink.ranges().stream().map(part).toList(), batch -> {
+            batch.forEach(raw -> sink.records().versionedWrite(raw).ifPresent(write -> action.accept(raw, write)));
+            return !dropped.isEmpty();
+        });
+    }
+}
