@@ -480,12 +480,12 @@ abstract class AbstractTableModeIT extends TableModePart {
         Struct ref = Unions.textOrNumber("A-7");
         Schema schema = SchemaBuilder.struct()
                 .field("v", ref.schema())
-                .field("doc", ref.schema())
+                .field("doc", SchemaBuilder.array(ref.schema()).build())
                 .build();
         try (SinkTaskHarness task = upserts().start()) {
-            task.write(row(0, 1, new Struct(schema).put("v", ref).put("doc", ref)));
+            task.write(row(0, 1, new Struct(schema).put("v", ref).put("doc", List.of(ref))));
         }
-        assertThat(db.rows("SELECT v, doc FROM orders")).containsExactly("A-7 \"A-7\"");
+        assertThat(db.rows("SELECT v, doc FROM orders")).containsExactly("A-7 [\"A-7\"]");
     }
 
     @Test
