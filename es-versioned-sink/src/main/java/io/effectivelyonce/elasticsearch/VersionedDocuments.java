@@ -3,6 +3,7 @@ package io.effectivelyonce.elasticsearch;
 import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkConfig;
 import io.effectivelyonce.elasticsearch.config.VersionType;
 import io.effectivelyonce.elasticsearch.document.BulkOperation;
+import io.effectivelyonce.elasticsearch.document.DocumentConverter;
 import io.effectivelyonce.elasticsearch.document.DocumentKey;
 import io.effectivelyonce.sink.event.Fingerprint;
 import io.effectivelyonce.sink.event.VersionedWrite;
@@ -44,7 +45,7 @@ final class VersionedDocuments {
     /** A delete event writes the same as its tombstone, whatever its value is. */
     private long contents(SinkRecord record) {
         boolean deletes = deleteWhenFrom
-                .map(from -> String.valueOf(from.select(record).value()))
+                .flatMap(from -> DocumentConverter.type(from, record))
                 .filter(deleteWhenIn::contains)
                 .isPresent();
         return Fingerprint.of(deletes ? null : record.value());

@@ -106,7 +106,7 @@ public final class DocumentConverter implements RecordConverter<BulkOperation> {
     }
 
     /** Bytes are refused, because they would equal no listed type, and the document would never be deleted. */
-    private static Optional<String> type(Selector from, SinkRecord record) {
+    public static Optional<String> type(Selector from, SinkRecord record) {
         SelectedValue found = from.select(record);
         return Optional.ofNullable(found.value())
                 .map(value -> value instanceof Struct || ConnectValues.isBytes(value)
