@@ -63,7 +63,7 @@ final class ConfigWarnings {
         String withoutComments = statement.sql().tokens().stream()
                 .map(token -> (token.gap().isEmpty() ? "" : " ") + token.source())
                 .collect(Collectors.joining());
-        Matcher variable = AT_PARAMETER.matcher(withoutComments);
+        Matcher variable = AT_PARAMETER.matcher(withoutComments.replaceAll("'[^']*'", "''"));
         if (variable.find()
                 && config.statements().stream()
                         .noneMatch(each ->

@@ -55,7 +55,14 @@ public enum ForeignPlaceholders {
 
     /** Returns a warning that quotes the first foreign placeholder in an option's text, and shows its right form. */
     public Optional<String> warning(String option, String text) {
-        return find(text).map(found -> message(option, found.group(), nameOf(found)));
+        return find(text).map(found -> {
+            String name = nameOf(found);
+            // A word without closing brackets may be the beginning of a secret that a config provider has inserted.
+            boolean mayBeSecret = found.group().endsWith(name) && !hasRoot(name);
+            return mayBeSecret
+                    ? message(option, "a word of the form " + found.group().replace(name, "name"), "name")
+                    : message(option, found.group(), name);
+        });
     }
 
     /** Returns the warning for an option that may contain a secret, of which it quotes nothing. */

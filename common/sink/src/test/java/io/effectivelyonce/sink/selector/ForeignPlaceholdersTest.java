@@ -2,6 +2,7 @@ package io.effectivelyonce.sink.selector;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,5 +44,14 @@ class ForeignPlaceholdersTest {
             """)
     void ignoresTheSyntaxOfReceivers(ForeignPlaceholders kind, String text) {
         assertThat(kind.warning("option", text)).isEmpty();
+    }
+
+    @Test
+    void hidesAWordThatMayBeASecret() {
+        assertThat(ForeignPlaceholders.TEXT
+                        .warning("body", "{\"token\": \"$live_7a\"}")
+                        .orElseThrow())
+                .contains("$name")
+                .doesNotContain("live");
     }
 }
