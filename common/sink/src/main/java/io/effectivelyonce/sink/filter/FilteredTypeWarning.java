@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Warns once about each type of record that is filtered, so that a new or misspelt type is noticed. Only the task thread
- * uses this class.
+ * Logs each type of record that is filtered once. That is no warning, because most sinks want only some types;
+ * {@link TypeMatcher} warns of a missing or misspelt type. Only the task thread uses this class.
  */
 public final class FilteredTypeWarning {
     private static final Logger LOG = LoggerFactory.getLogger(FilteredTypeWarning.class);
@@ -40,7 +40,7 @@ public final class FilteredTypeWarning {
         }
         String found = condition.describe(record);
         if (logged.add(found)) {
-            LOG.warn(
+            LOG.info(
                     "{}: the record is counted as filtered, because it has {}, so {} doesn't choose it. {} not logged.",
                     Coordinates.of(record),
                     found,

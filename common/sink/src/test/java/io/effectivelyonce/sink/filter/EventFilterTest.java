@@ -28,7 +28,7 @@ class EventFilterTest {
         String log = logOf(Stream.of("Cancelled", "Shipped", "Cancelled", "Paid", "ann@example.com"));
 
         assertThat(log)
-                .contains("WARN")
+                .doesNotContain("WARN")
                 .containsOnlyOnce("'Cancelled' at value.type")
                 .containsOnlyOnce("'Shipped'")
                 .doesNotContain("Paid", "ann@");
