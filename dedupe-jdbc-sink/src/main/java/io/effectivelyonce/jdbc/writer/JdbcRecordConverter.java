@@ -14,7 +14,7 @@ import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.RecordException.Reaction;
 import io.effectivelyonce.sink.event.EventId;
 import io.effectivelyonce.sink.event.EventIdExtractor;
-import io.effectivelyonce.sink.filter.FilteredTypeWarning;
+import io.effectivelyonce.sink.filter.FilteredTypeLog;
 import io.effectivelyonce.sink.filter.TypeMatcher;
 import io.effectivelyonce.sink.selector.QuotedText;
 import io.effectivelyonce.sink.selector.SelectedValue;
@@ -39,7 +39,7 @@ public final class JdbcRecordConverter implements RecordConverter<JdbcEvent> {
     private final Reaction onMissingId;
     private final Optional<Reaction> onUnmatched;
     private final ShadowedFieldWarning shadowed;
-    private final FilteredTypeWarning filtered = new FilteredTypeWarning("statements.NAME.when.in");
+    private final FilteredTypeLog filtered = new FilteredTypeLog("statements.NAME.when.in");
 
     public JdbcRecordConverter(JdbcSinkConfig config) {
         this.statements = config.statements();

@@ -21,7 +21,7 @@ public final class EventFilter<E> implements RecordConverter<E> {
     private final TypeCondition condition;
     private final TypeMatcher matcher;
     private final RecordConverter<E> converter;
-    private final FilteredTypeWarning filtered = new FilteredTypeWarning(IN);
+    private final FilteredTypeLog filtered = new FilteredTypeLog(IN);
 
     private EventFilter(TypeCondition condition, RecordConverter<E> converter) {
         this.condition = condition;

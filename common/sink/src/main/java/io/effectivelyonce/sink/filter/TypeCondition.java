@@ -49,7 +49,7 @@ public record TypeCondition(Selector from, Optional<Selector> fallback, Set<Stri
     String describe(SinkRecord record) {
         Selector selector = selectorFor(record);
         Optional<String> type = typeOf(record);
-        String found = type.map(name -> FilteredTypeWarning.isTypeName(name)
+        String found = type.map(name -> FilteredTypeLog.isTypeName(name)
                         ? "the type '" + name + "'"
                         : "a text that is no name of a type")
                 .orElse("no value");

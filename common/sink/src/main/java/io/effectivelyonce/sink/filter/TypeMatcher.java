@@ -70,7 +70,7 @@ public final class TypeMatcher {
     }
 
     private void warnOfSimilarTypes(String type, SinkRecord record) {
-        if (!FilteredTypeWarning.isTypeName(type) || !compared.add(type)) {
+        if (!FilteredTypeLog.isTypeName(type) || !compared.add(type)) {
             return;
         }
         for (String listed : unseen.stream()

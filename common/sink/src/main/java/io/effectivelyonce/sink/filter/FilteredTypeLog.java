@@ -13,8 +13,8 @@ import org.slf4j.LoggerFactory;
  * Logs each type of record that is filtered once. That is no warning, because most sinks want only some types;
  * {@link TypeMatcher} warns of a missing or misspelt type. Only the task thread uses this class.
  */
-public final class FilteredTypeWarning {
-    private static final Logger LOG = LoggerFactory.getLogger(FilteredTypeWarning.class);
+public final class FilteredTypeLog {
+    private static final Logger LOG = LoggerFactory.getLogger(FilteredTypeLog.class);
     private static final int MAX_TYPES = 50;
 
     /** Only a type that matches this pattern is logged, because other text may be personal data or contain a line break. */
@@ -24,7 +24,7 @@ public final class FilteredTypeWarning {
     private final Set<String> logged = new HashSet<>();
 
     /** @param option the option that lists the wanted types */
-    public FilteredTypeWarning(String option) {
+    public FilteredTypeLog(String option) {
         this.option = option;
     }
 
