@@ -1,6 +1,7 @@
 package io.effectivelyonce.site;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Locale;
@@ -14,7 +15,8 @@ import java.util.stream.Collectors;
 /**
  * The parts of pages that hold measured figures. Each stands between {@code <!-- figures: NAME -->} and
  * {@code <!-- end -->}, in its page and in a template. There {@code {jdbc/claims}} stands for that value of the report
- * {@code jdbc}, and {@code {jdbc/claims : jdbc/events}} for the quotient of two values.
+ * {@code jdbc}, and {@code {jdbc/claims : jdbc/events}} for the quotient of two values. A path that ends with
+ * {@code ?} may be missing from its report.
  */
 final class FigureBlocks {
     private static final Pattern BLOCK = Pattern.compile("<!-- figures: (\\S+) -->\n.*?<!-- end -->\n", Pattern.DOTALL);
@@ -58,7 +60,11 @@ final class FigureBlocks {
 
     private JsonNode value(String path) {
         int slash = path.indexOf('/');
-        JsonNode value = reports.apply(path.substring(0, slash)).at(path.substring(slash));
+        JsonNode value =
+                reports.apply(path.substring(0, slash)).at(path.substring(slash).replace("?", ""));
+        if (value.isMissingNode() && path.endsWith("?")) {
+            return TextNode.valueOf("not measured");
+        }
         if (!value.isValueNode()) {
             throw new IllegalArgumentException("The recorded run has no " + path);
         }

@@ -49,6 +49,14 @@ class FiguresTest {
     }
 
     @Test
+    void printsOptionalFiguresIfRecorded() {
+        JsonNode report = new ObjectMapper().createObjectNode().put("old", 120.0);
+        String block = "<!-- figures: rates -->\n{run/old?}, {run/new?}\n<!-- end -->\n";
+
+        assertThat(new FigureBlocks(block, name -> report).renew(block)).contains("120, not measured");
+    }
+
+    @Test
     void theFlowchartMatchesItsSource() throws IOException {
         assertContent(
                 DOCS.resolve("event-path.svg"),

@@ -62,6 +62,7 @@ final class Candidates {
                 insert,
                 insertInto("orders_stamped", "ours-stamped-insert"),
                 fewer(3, insertInto("orders_audited", "ours-audited-insert")),
+                sharedTransactions(insertInto("orders_audited", "ours-audited-insert-shared")),
                 WithTables.after(fillStock("stock"), plain),
                 WithTables.after(fillStock("stock_with_trigger"), trigger),
                 WithTables.after(fillStock("stock"), guard),
@@ -265,6 +266,11 @@ final class Candidates {
     private static SinkConnector fewer(int divisor, SinkConnector all) {
         return new SinkConnector(
                 all.name(), all.table(), all.topic().part(divisor), all.roundTripMillis(), all.config());
+    }
+
+    private static SinkConnector sharedTransactions(SinkConnector plain) {
+        plain.config().put("transaction.per.event", "never");
+        return plain;
     }
 
     private static SinkConnector exact(SinkConnector plain) {
