@@ -90,19 +90,27 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
         started.open(partitions);
     }
 
-    /** Connect doesn't call {@link #open} if the connector is paused while the consumer looks up the positions of its new partitions. */
-    private void openForgotten() {
+    /**
+     * Connect doesn't call {@link #open} if the connector is paused while the consumer looks up the positions of its
+     * new partitions. Only a record shows that this has happened, because with {@code group.protocol=consumer} the
+     * assignment still lists partitions that Connect has just closed.
+     */
+    private void openForgotten(Collection<SinkRecord> records) {
         Set<TopicPartition> assigned = context.assignment();
-        if (!opened.containsAll(assigned)) {
-            open(assigned.stream()
-                    .filter(partition -> !opened.contains(partition))
-                    .toList());
+        if (opened.containsAll(assigned)) {
+            return;
+        }
+        for (SinkRecord record : records) {
+            TopicPartition partition = new TopicPartition(record.originalTopic(), record.originalKafkaPartition());
+            if (assigned.contains(partition) && !opened.contains(partition)) {
+                open(Set.of(partition));
+            }
         }
     }
 
     @Override
     public final void put(Collection<SinkRecord> records) {
-        openForgotten();
+        openForgotten(records);
         refreshIfRefused(() -> options.normalize(context.configs()));
         if (!records.isEmpty()) {
             started.setAverageFetched(fetchedSize.average());

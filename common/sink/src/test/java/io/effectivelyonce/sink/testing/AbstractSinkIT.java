@@ -117,6 +117,21 @@ public abstract class AbstractSinkIT {
         assertThat(effectsIn(target)).isEqualTo(1);
     }
 
+    @Test
+    void leavesRevokedPartitionClosed() {
+        try (SinkTaskHarness running = SinkTaskHarness.start(task, config)) {
+            SinkRecord record = event(1, "Placed");
+            running.write(record).commit();
+
+            running.beginRevocation(FakeCluster.partitionOf(record));
+
+            assertThat(running.context().commitRequested())
+                    .as("opening a partition requests a commit")
+                    .isFalse();
+            assertThat(running.preCommit()).isEmpty();
+        }
+    }
+
     /** If {@code put} throws a RetriableException here, Connect drops the records at the rebalance and commits their offsets. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})

@@ -57,6 +57,11 @@ public abstract class ClusterConsumer extends MockConsumer<byte[], byte[]> {
         remove(partitions);
     }
 
+    /** Tells Connect of a revocation. With {@code group.protocol=consumer}, the assignment changes only later. */
+    final void announceRevocation(Collection<TopicPartition> partitions) {
+        listener.onPartitionsRevoked(partitions);
+    }
+
     /** Takes partitions away that the group has already given to another member. */
     public final void lose(Collection<TopicPartition> partitions) {
         listener.onPartitionsLost(partitions);

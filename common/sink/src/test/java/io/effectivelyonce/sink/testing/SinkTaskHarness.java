@@ -82,6 +82,14 @@ public final class SinkTaskHarness extends SinkTaskResults implements AutoClosea
         });
     }
 
+    /** Closes partitions that the consumer still lists in the next {@code put}, as the new group protocol does. */
+    public void beginRevocation(TopicPartition... partitions) {
+        iterate(false, () -> {
+            consumer.announceRevocation(List.of(partitions));
+            return List.of();
+        });
+    }
+
     public void revokeAll() {
         revoke(consumer.assignment().toArray(TopicPartition[]::new));
     }
