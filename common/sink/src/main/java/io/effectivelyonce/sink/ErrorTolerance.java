@@ -87,7 +87,7 @@ public final class ErrorTolerance {
     }
 
     String whyStopped(RecordException error) {
-        return error.reaction() == RecordException.Reaction.FAIL ? "the connector is configured to fail here" : whyNot;
+        return error.reaction() == RecordException.Reaction.FAIL ? "errors.tolerance does not cover this" : whyNot;
     }
 
     /** Returns whether rejected records go to a dead letter queue, and not only to the log. */

@@ -314,7 +314,7 @@ class DeadLetterReporterTest {
 
         assertThatThrownBy(() -> scenario.worker.poll())
                 .hasMessageContaining("must stop here")
-                .hasMessageContaining("configured to fail here");
+                .hasMessageContaining("errors.tolerance does not cover this");
         assertThat(scenario.reporter.reports()).isEmpty();
     }
 
