@@ -128,11 +128,12 @@ public abstract class OffsetsTable extends OwnTable {
                         partition.partition(),
                         entry.getValue());
             }
-            // A sink that reads again must not go back to skipped records. A lower offset skips nothing, and may be the
-            // translation for another cluster. A sink that stops keeps its mark, because its ids or versions remain.
-            if (policy.readsAgain() && (removed || before == null || entry.getValue() > before.offset())) {
+            // A replay may deliver records that the sink has never seen. They could contradict the mark, and a scan
+            // would then apply records from before the operator's offset. A sink that stops never scans, and keeps its
+            // mark, because its ids or versions remain.
+            if (policy.readsAgain()) {
                 clearMark(connection, partition);
-                if (!removed && before != null) {
+                if (!removed && before != null && entry.getValue() > before.offset()) {
                     warnOfSkip(partition, before, entry.getValue());
                 }
             }

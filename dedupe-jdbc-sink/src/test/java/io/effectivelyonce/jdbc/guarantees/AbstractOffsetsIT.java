@@ -155,14 +155,27 @@ abstract class AbstractOffsetsIT extends SuitePart {
     }
 
     @Test
-    void clearsTheMarkOnlyAtASkip() {
+    void replaysNothingBeforeOperatorsOffset() {
+        // A transform has dropped the records at the offsets 1 to 3, which are newer than the others.
+        runFrom(0, new FakeCluster().append(timedPayment(0, 0), timedPayment(4, 1)));
+        FakeCluster unfiltered = new FakeCluster().append(timedPayment(0, 0));
+        IntStream.range(1, 4).forEach(n -> unfiltered.append(timedPayment(n, n + 1)));
+        unfiltered.append(timedPayment(4, 1));
+
+        assertThat(logOfSettingOffset(3)).doesNotContain("set forward");
+        assertThat(runFrom(3, unfiltered)).doesNotContain("may belong to another Kafka cluster");
+
+        eachAppliedOnce(3);
+    }
+
+    @Test
+    void clearsMarkAtSkip() {
         runFrom(0, new FakeCluster().append(timedPayment(0, 0), timedPayment(1, 1)));
-        assertThat(logOfSettingOffset(1)).doesNotContain("set forward");
         String mark =
                 "SELECT next_offset FROM processed_offsets WHERE topic IN ('orders (read until)', 'orders (newest)') ORDER BY 1";
         assertThat(db.rows(mark)).containsExactly("2", "1700000000001");
 
-        assertThat(logOfSettingOffset(5)).contains("WARN", "set forward from 1 to 5", "translated");
+        assertThat(logOfSettingOffset(5)).contains("WARN", "set forward from 2 to 5", "translated");
 
         assertThat(db.rows(mark)).containsExactly("0", "0");
     }

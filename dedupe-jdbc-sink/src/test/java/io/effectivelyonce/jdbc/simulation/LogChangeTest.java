@@ -32,9 +32,6 @@ class LogChangeTest {
             log.consume(10);
             log.restore(backup);
             log.mirror(List.of(0, 0, 30, 55, 200).get(log.random.nextInt(5)), log.random.nextInt(4) > 0);
-            if (log.cluster.committed(PARTITION) < FIRST && log.random.nextBoolean()) {
-                log.alterOffset(log.cluster.committed(PARTITION));
-            }
             log.produce(log.random.nextInt(2));
             log.start();
             log.disturb();

@@ -49,6 +49,12 @@ final class LogHistory implements SimulatedSink {
     /** The lowest offset that a task has got since the last start. */
     long lowestDelivered;
 
+    /** The offsets to which tasks went back although both the stored and the committed offset were higher. */
+    final List<Long> rewindsBelowStored = new ArrayList<>();
+
+    /** The records that the connector's transform drops. */
+    private final List<SinkRecord> dropped = new ArrayList<>();
+
     private final Map<String, Long> seen = new HashMap<>();
     private final Protection protection;
     private final Setup setup;
@@ -113,6 +119,39 @@ final class LogHistory implements SimulatedSink {
         }
     }
 
+    /**
+     * Sends events of two kinds, with markers of transactions between them. A transform drops the frequent kind, and
+     * the other kind arrives up to an hour late. Each event's number is its offset.
+     */
+    void produceMixed(int count) {
+        for (int i = 0; i < count; i++) {
+            run.scheduler.sleep(SECOND / 100);
+            int n = (int) cluster.end(PARTITION);
+            SinkRecord record = event(n).record(n, setup.mode());
+            switch (random.nextInt(4)) {
+                case 0 -> cluster.appendGap(PARTITION);
+                case 1 ->
+                    cluster.append(SinkRecords.timestamped(run.scheduler.millis() - random.nextInt(3_600_000), record));
+                default -> {
+                    dropped.add(SinkRecords.timestamped(run.scheduler.millis(), record));
+                    cluster.appendDroppedByConnect(PARTITION);
+                }
+            }
+        }
+    }
+
+    void removeTransform() {
+        dropped.forEach(record -> cluster.log(PARTITION).set((int) record.kafkaOffset(), record));
+    }
+
+    /** Returns the offsets of the records that the transform lets pass, but whose effect the database lacks. */
+    List<Integer> unapplied() {
+        return IntStream.range(FIRST, (int) cluster.end(PARTITION))
+                .filter(n -> cluster.log(PARTITION).get(n) != null && !isApplied(n))
+                .boxed()
+                .toList();
+    }
+
     /** Appends a copy of a record that was sent, with its timestamp. */
     void append(SinkRecord record) {
         cluster.append(SinkRecords.timestamped(
@@ -130,9 +169,8 @@ final class LogHistory implements SimulatedSink {
 
     /** Sets the offset as the REST API does. */
     void alterOffset(long offset) {
-        boolean skips = offset > ((OffsetUpdates.Row) run.database.get(PARTITION)).next();
         run.database.rows().put(PARTITION, new OffsetUpdates.Row(offset, run.scheduler.millis()));
-        if (skips && protection != Protection.OFFSET_VERSIONS) {
+        if (protection != Protection.OFFSET_VERSIONS) {
             removeMark();
         }
         cluster.commit(PARTITION, offset);
@@ -179,6 +217,13 @@ final class LogHistory implements SimulatedSink {
             run.scheduler.await(() -> run.history.steps() >= due, 15 * SECOND);
             run.inject(faults.get(random.nextInt(faults.size())), random.nextInt(8));
         }
+    }
+
+    /** Makes a task get the partition anew, and lets that task run for up to five seconds. */
+    void reassign() {
+        List<Fault.Kind> faults = List.of(Fault.Kind.REBALANCE, Fault.Kind.RESTART, Fault.Kind.CRASH);
+        run.inject(faults.get(random.nextInt(faults.size())), random.nextInt(8));
+        run.scheduler.sleep(random.nextLong(5 * SECOND));
     }
 
     /** Waits for longer than the sink needs to check an idle partition, unless the task fails. */
@@ -237,6 +282,13 @@ final class LogHistory implements SimulatedSink {
     @Override
     public void taskFailed(Throwable error) {
         failures.add(error);
+    }
+
+    @Override
+    public void wentBelowCommitted(TopicPartition partition, long offset) {
+        if (offset < run.storedOffset(partition)) {
+            rewindsBelowStored.add(offset);
+        }
     }
 
     @Override

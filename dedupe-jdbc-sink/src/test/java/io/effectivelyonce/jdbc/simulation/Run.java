@@ -84,6 +84,14 @@ final class Run {
         }
     }
 
+    boolean mayLoseCommits() {
+        return scenario.faults().stream().anyMatch(fault -> fault.kind() == Fault.Kind.FAILOVER);
+    }
+
+    long storedOffset(TopicPartition partition) {
+        return database.get(partition) instanceof OffsetUpdates.Row row ? row.next() : 0;
+    }
+
     /** A run that keeps the text of its history. */
     static Run of(Scenario scenario) {
         SimulatedScheduler scheduler = new SimulatedScheduler(scenario.schedule());

@@ -27,6 +27,11 @@ public interface SimulatedSink {
     /** A task reads the partition from a committed offset, because it has been assigned or because Connect has gone back. */
     default void begunAnew(TopicPartition partition) {}
 
+    /** A task seeks to an offset below the committed one at which it got the partition. Most sinks never may. */
+    default void wentBelowCommitted(TopicPartition partition, long offset) {
+        throw new AssertionError("a task goes back without a reason: " + partition + " to " + offset);
+    }
+
     /** A worker has died, and its machine has closed its connections. This is not called if the machine has gone too. */
     default void disconnected(SimulatedScheduler.Jvm jvm) {}
 }
