@@ -51,6 +51,7 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
     private final Map<PartitionAssignment, PartitionOffsetState<E>> partitions = new LinkedHashMap<>();
     private final Map<PartitionAssignment, Long> rewinds = new HashMap<>();
     private final LostCommitDetector lostCommits = new LostCommitDetector();
+    private final Map<TopicPartition, StoredMark> lastFound = new HashMap<>();
     private long lastWrite;
     private long lastCheck;
 
@@ -150,7 +151,11 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
             }
         }
         if (!isRewinding(assignment)) {
-            lostCommits.resumed(assignment.partition(), offset);
+            TopicPartition name = assignment.partition();
+            lostCommits
+                    .resumed(name, offset)
+                    .ifPresent(to -> rewind(
+                            stateOf(assignment, offset), logChanges.checkMarkBefore(name, lastFound.get(name), to)));
         }
         return false;
     }
@@ -399,8 +404,9 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
             return to;
         }
         logChanges.forgetScan(name);
+        lastFound.put(name, stored);
         // A record that still waits for its dead letter must not be passed over.
-        boolean mayBeRestored = check != RowCheck.RAISED_BY_OTHER_TASK && to == lostFrom;
+        boolean mayBeRestored = check == RowCheck.BELOW_CONFIRMED && to == lostFrom;
         return mayBeRestored ? logChanges.checkMarkBefore(name, stored, to) : lostFrom;
     }
 

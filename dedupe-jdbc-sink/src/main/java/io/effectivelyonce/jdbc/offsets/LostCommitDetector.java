@@ -127,11 +127,12 @@ final class LostCommitDetector {
     }
 
     /** Notes that a record is written after a rewind. The first such record shows whether commits were lost. */
-    void resumed(TopicPartition partition, long offset) {
+    OptionalLong resumed(TopicPartition partition, long offset) {
         Rewind rewind = undecided.remove(partition);
         if (rewind != null && offset < rewind.from()) {
-            logLoss(partition, rewind.from(), rewind.to());
+            return handleLoss(partition, rewind.from(), rewind.to());
         }
+        return OptionalLong.empty();
     }
 
     private static void logLoss(TopicPartition partition, long known, long to) {

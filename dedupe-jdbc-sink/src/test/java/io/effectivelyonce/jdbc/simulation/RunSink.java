@@ -70,6 +70,13 @@ final class RunSink implements SimulatedSink {
     }
 
     @Override
+    public void wentBelowCommitted(TopicPartition partition, long offset) {
+        if (!run.mayLoseCommits() && offset < run.storedOffset(partition)) {
+            SimulatedSink.super.wentBelowCommitted(partition, offset);
+        }
+    }
+
+    @Override
     public void disconnected(SimulatedScheduler.Jvm jvm) {
         run.database.disconnect(jvm);
     }

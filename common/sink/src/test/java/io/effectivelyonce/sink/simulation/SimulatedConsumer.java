@@ -7,6 +7,7 @@ import io.effectivelyonce.sink.testing.SinkRecords;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -43,6 +44,7 @@ final class SimulatedConsumer extends ClusterConsumer {
     private final int task;
     private final String name;
     private final Deque<Response> responses = new ArrayDeque<>();
+    private final Map<TopicPartition, Long> assignedAt = new HashMap<>();
     private boolean wokenUpInRebalance;
 
     SimulatedConsumer(SimulatedConnect connect, int task, String name) {
@@ -139,6 +141,7 @@ final class SimulatedConsumer extends ClusterConsumer {
         List<TopicPartition> added = leaving ? List.of() : group.take(this, task);
         for (TopicPartition partition : added) {
             history.note(name, "is assigned", partition + " at " + cluster.committed(partition));
+            assignedAt.put(partition, cluster.committed(partition));
             connect.sink.begunAnew(partition);
         }
         completeRebalance(added);
@@ -147,6 +150,9 @@ final class SimulatedConsumer extends ClusterConsumer {
     @Override
     public void seek(TopicPartition partition, long offset) {
         history.note(name, "rewinds", partition + " to " + offset);
+        if (offset < assignedAt.get(partition)) {
+            scheduler.check(() -> connect.sink.wentBelowCommitted(partition, offset));
+        }
         super.seek(partition, offset);
     }
 

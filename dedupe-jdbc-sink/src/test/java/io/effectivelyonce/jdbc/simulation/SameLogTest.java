@@ -1,0 +1,58 @@
+package io.effectivelyonce.jdbc.simulation;
+
+import static io.effectivelyonce.jdbc.simulation.LogHistory.FIRST;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.effectivelyonce.jdbc.simulation.LogHistory.Protection;
+import io.effectivelyonce.sink.simulation.WithoutLog;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * A sink that never leaves its cluster pays nothing for the detection of another log. These histories run under Kafka's
+ * task runtime, with a transform that drops records, markers of transactions, and timestamps out of order.
+ */
+@ExtendWith(WithoutLog.class)
+class SameLogTest {
+
+    @ParameterizedTest
+    @EnumSource
+    void readsNothingBelowStoredOffsetAfterRebalance(Protection protection) {
+        LogHistory.check(protection, log -> {
+            log.start();
+            for (int round = 0; round < 8; round++) {
+                log.produceMixed(log.random.nextInt(16));
+                log.reassign();
+            }
+            log.stop();
+
+            assertThat(log.rewindsBelowStored).isEmpty();
+            assertThat(log.failures).isEmpty();
+            assertThat(log.unapplied()).isEmpty();
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void appliesNothingBeforeOperatorsOffset(Protection protection) {
+        LogHistory.check(protection, log -> {
+            log.produceMixed(40);
+            log.drain();
+            log.produceMixed(10);
+            log.removeTransform();
+            // An offset among the last ten is a skip, and a lower one is a replay.
+            int start = FIRST + log.random.nextInt(50);
+
+            log.alterOffset(start);
+            log.start();
+            log.disturb();
+            log.reassign();
+            log.stop();
+
+            assertThat(log.failures).isEmpty();
+            assertThat(log.lowestDelivered).isGreaterThanOrEqualTo(start);
+            assertThat(log.unapplied()).allMatch(offset -> offset < start);
+        });
+    }
+}
