@@ -1,5 +1,6 @@
 package io.effectivelyonce.sink;
 
+import io.effectivelyonce.sink.limit.LogRateLimiter;
 import io.effectivelyonce.core.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.effectivelyonce.sink;
+package io.effectivelyonce.sink.limit;
 
 import java.time.Duration;
 import java.util.function.LongSupplier;
@@ -6,7 +6,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Limits the number of log lines about rejected records per minute, and logs how many were left out. */
-final class LogRateLimiter {
+public final class LogRateLimiter {
     private static final Logger LOG = LoggerFactory.getLogger(LogRateLimiter.class);
 
     static final int A_MINUTE = 20;
@@ -17,7 +17,7 @@ final class LogRateLimiter {
     private long since;
     private long lines;
 
-    LogRateLimiter() {
+    public LogRateLimiter() {
         this(System::nanoTime);
     }
 
@@ -27,7 +27,7 @@ final class LogRateLimiter {
     }
 
     /** Counts a rejected record, and returns whether that record may be logged. */
-    boolean tryAcquire() {
+    public boolean tryAcquire() {
         long now = nanoTime.getAsLong();
         if (now - since >= MINUTE) {
             if (lines > A_MINUTE) {

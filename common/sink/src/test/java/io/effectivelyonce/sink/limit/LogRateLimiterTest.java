@@ -1,4 +1,4 @@
-package io.effectivelyonce.sink;
+package io.effectivelyonce.sink.limit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
