@@ -1,7 +1,7 @@
 package io.effectivelyonce.sink;
 
-import io.effectivelyonce.sink.limit.LogRateLimiter;
 import io.effectivelyonce.core.Scheduler;
+import io.effectivelyonce.sink.limit.LogRateLimiter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -22,17 +22,14 @@ final class MarkCheck {
     private static final Logger LOG = LoggerFactory.getLogger(MarkCheck.class);
 
     private final ReadPosition mark;
-    private final long from;
     private boolean begun;
     private boolean reached;
     private boolean lastIsOld;
     private long lastPoll;
     private long spentNanos;
 
-    /** @param from the offset at which the check begins, and at which the task continues afterwards */
-    MarkCheck(ReadPosition mark, long from, long nanoTime) {
+    MarkCheck(ReadPosition mark, long nanoTime) {
         this.mark = mark;
-        this.from = from;
         this.lastPoll = nanoTime;
     }
 
@@ -62,6 +59,15 @@ final class MarkCheck {
         return reached && lastIsOld;
     }
 
+    void logBegin(TopicPartition partition) {
+        LOG.info(
+                "{}: a record is newer than those that the sink has read up to offset {}. Reading ahead to that"
+                        + " offset for at most {} s, to see whether the topic is still the same.",
+                partition,
+                mark.offset(),
+                TIME_LIMIT.toSeconds());
+    }
+
     void logResult(TopicPartition partition) {
         if (confirmsMark()) {
             LOG.info(
@@ -82,9 +88,5 @@ final class MarkCheck {
 
     ReadPosition mark() {
         return mark;
-    }
-
-    long from() {
-        return from;
     }
 }

@@ -7,7 +7,8 @@ import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
  * Offsets that the server stores together with the data. The offset that is committed to Kafka is never higher than the
- * server's offset. So if the server's offset is lower later, the server has lost commits, and their records are read again.
+ * server's offset. So if the server's offset is lower later, the server has lost commits, and the store
+ * {@linkplain PartitionAssignment#requestRewind requests a rewind}.
  *
  * <p>All methods are called by the task thread and don't wait.
  *
@@ -28,20 +29,8 @@ public interface OffsetStore<E> {
      */
     OptionalLong storedOffset(PartitionAssignment assignment);
 
-    /**
-     * Returns the assignments whose commits the server has lost, each with the offset to rewind to. The task goes further
-     * back if an earlier record has no outcome. Each assignment is returned only once. The next task detects the same loss
-     * again, because this task may die before the rewound offset is committed.
-     */
-    Map<PartitionAssignment, Long> lostCommits();
-
-    /**
-     * Returns whether a record is delivered only because the store is looking for its place in the partition. Such a
-     * record has had its outcome, so it is neither converted nor counted. The task asks only after a rewind.
-     */
-    default boolean passesOver(PartitionAssignment assignment, SinkRecord record) {
-        return false;
-    }
+    /** Shows the first record after a rewind before the task converts it. The store may request a further rewind. */
+    default void checkFirstRecord(PartitionAssignment assignment, SinkRecord record) {}
 
     /** Returns whether a stored offset is ahead of the delivered records, and the store waits for Kafka to catch up. */
     default boolean awaitsRecords() {

@@ -65,9 +65,9 @@ final class OffsetTracker<E> {
         return begin(new PartitionAssignment(partition));
     }
 
-    /** Begins an assignment at {@code offset}, after a rewind. Ends and returns the previous assignment. */
-    Optional<PartitionAssignment> rewind(TopicPartition partition, long offset) {
-        return begin(states.get(partition).assignment.afterRewindTo(offset));
+    /** Begins the assignment that follows a rewind. Ends and returns the previous assignment. */
+    Optional<PartitionAssignment> rewind(PartitionAssignment assignment, Rewind rewind) {
+        return begin(assignment.after(rewind));
     }
 
     private Optional<PartitionAssignment> begin(PartitionAssignment assignment) {
@@ -96,6 +96,10 @@ final class OffsetTracker<E> {
         return Optional.ofNullable(states.get(partition)).map(state -> state.assignment);
     }
 
+    List<PartitionAssignment> assignments() {
+        return states.values().stream().map(state -> state.assignment).toList();
+    }
+
     Set<TopicPartition> partitions() {
         return Set.copyOf(states.keySet());
     }
@@ -105,6 +109,10 @@ final class OffsetTracker<E> {
      */
     boolean hasSeen(PartitionAssignment assignment, long offset) {
         return offset <= states.get(assignment.partition()).lastDelivered;
+    }
+
+    boolean hasSeenAny(PartitionAssignment assignment) {
+        return states.get(assignment.partition()).lastDelivered != UNKNOWN;
     }
 
     /** Records the delivery of a record that has no outcome to wait for. */
@@ -129,7 +137,8 @@ final class OffsetTracker<E> {
      */
     void advanceTo(PartitionAssignment assignment, long next) {
         PartitionState<E> state = states.get(assignment.partition());
-        if (state.begin == UNKNOWN && next <= assignment.rewoundTo().orElse(UNKNOWN)) {
+        if (state.begin == UNKNOWN
+                && next <= assignment.begunBy().map(Rewind::target).orElse(UNKNOWN)) {
             return;
         }
         state.begin = state.begin == UNKNOWN ? next : state.begin;

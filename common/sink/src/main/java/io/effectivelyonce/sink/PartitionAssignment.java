@@ -2,7 +2,6 @@ package io.effectivelyonce.sink;
 
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -14,12 +13,28 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * <p>Assignments are compared by identity. Any thread may read an assignment, but only the task thread ends it.
  */
 public final class PartitionAssignment {
+
+    /** What the task does with the partition's records. */
+    enum State {
+        /** The assignment has begun with a rewind, which Connect carries out before its next poll. */
+        SEEKING,
+        /** The task only shows the records to a {@link MarkCheck}, and reads them again afterwards. */
+        CHECKING_MARK,
+        /** The task passes over the records of the rewind's {@link Rewind.Scan}. */
+        SCANNING,
+        /** The task converts the records and passes them to the writer. */
+        WRITING,
+        /** The task ignores the records, and ends the assignment in its current or next {@code put}. */
+        REWIND_REQUESTED
+    }
+
     private final TopicPartition partition;
-    private final OptionalLong rewoundTo;
+    private final Optional<Rewind> begunBy;
 
     /** Says for the offset of each checked mark whether the {@link MarkCheck} has confirmed it. A rewind keeps this map. */
     private final Map<Long, Boolean> checkedMarks;
 
+    private volatile Optional<Rewind> requestedRewind = Optional.empty();
     private volatile boolean active = true;
     private volatile boolean heldUp;
     private volatile ReadPosition first = ReadPosition.NONE;
@@ -28,19 +43,25 @@ public final class PartitionAssignment {
     /** The position after the last delivered record. Only the task thread uses this field. */
     ReadPosition delivered = ReadPosition.NONE;
 
+    /** The check that runs in the state {@code CHECKING_MARK}. Only the task thread uses this field and the next. */
+    Optional<MarkCheck> markCheck = Optional.empty();
+
+    private State state;
+
     PartitionAssignment(TopicPartition partition) {
-        this(partition, OptionalLong.empty(), new ConcurrentHashMap<>());
+        this(partition, Optional.empty(), new ConcurrentHashMap<>());
     }
 
-    private PartitionAssignment(TopicPartition partition, OptionalLong rewoundTo, Map<Long, Boolean> checkedMarks) {
+    private PartitionAssignment(TopicPartition partition, Optional<Rewind> begunBy, Map<Long, Boolean> checkedMarks) {
         this.partition = partition;
-        this.rewoundTo = rewoundTo;
+        this.begunBy = begunBy;
         this.checkedMarks = checkedMarks;
+        this.state = begunBy.isPresent() ? State.SEEKING : State.WRITING;
     }
 
     /** Returns the assignment that follows this one when the task rewinds the partition. */
-    PartitionAssignment afterRewindTo(long offset) {
-        return new PartitionAssignment(partition, OptionalLong.of(offset), checkedMarks);
+    PartitionAssignment after(Rewind rewind) {
+        return new PartitionAssignment(partition, Optional.of(rewind), checkedMarks);
     }
 
     /** Returns the original topic and partition, even if a transform has changed the record's topic. */
@@ -48,9 +69,41 @@ public final class PartitionAssignment {
         return partition;
     }
 
-    /** Returns the offset to which the task rewound the partition when this assignment began; empty if it didn't. */
-    public OptionalLong rewoundTo() {
-        return rewoundTo;
+    /** Returns the rewind with which this assignment has begun; empty if Connect has chosen where it begins. */
+    public Optional<Rewind> begunBy() {
+        return begunBy;
+    }
+
+    /**
+     * Asks the task to end this assignment and to read the partition again. Any thread may call this method. Only the
+     * first request counts, because the next assignment finds the causes of later ones again.
+     */
+    public synchronized void requestRewind(Rewind rewind) {
+        if (requestedRewind.isEmpty()) {
+            requestedRewind = Optional.of(rewind);
+        }
+    }
+
+    public Optional<Rewind> requestedRewind() {
+        return requestedRewind;
+    }
+
+    /** Returns whether the records without an outcome will be delivered again, so that a writer can drop them. */
+    public boolean isRewindRequested() {
+        return requestedRewind.isPresent();
+    }
+
+    State state() {
+        return isRewindRequested() ? State.REWIND_REQUESTED : state;
+    }
+
+    void setState(State state) {
+        this.state = state;
+    }
+
+    /** Returns whether the task neither tracks the delivered records nor follows Connect's position. */
+    boolean ignoresRecords() {
+        return state() != State.WRITING && state() != State.SCANNING;
     }
 
     /**
@@ -96,7 +149,7 @@ public final class PartitionAssignment {
 
     /**
      * Returns whether the partition still has an old record where the mark with this offset ends. The result is empty if
-     * the task has not {@linkplain RecordException#unlessConfirmed read ahead} to that offset.
+     * the task has not {@linkplain Rewind#toCheck read ahead} to that offset.
      */
     public Optional<Boolean> confirmsMarkAt(long offset) {
         return Optional.ofNullable(checkedMarks.get(offset));

@@ -54,6 +54,7 @@ public final class StartedSinkTask<E> {
     private final Backpressure backpressure;
     private final OffsetTracker<E> tracker = new OffsetTracker<>();
     private final CommittableOffsets<E> committable;
+    private final Rewinder<E> rewinder;
     private Optional<ConnectException> failure = Optional.empty();
     private int stoppedAt;
     private Map<TopicPartition, OffsetAndMetadata> lastCommit = Map.of();
@@ -73,6 +74,7 @@ public final class StartedSinkTask<E> {
         this.deadLetters = new DeadLetterReporter<>(tolerance, writer.scheduler());
         this.backpressure = new Backpressure(context);
         this.committable = new CommittableOffsets<>(context, writer, tracker);
+        this.rewinder = new Rewinder<>(context, writer, tracker, committable);
         this.share = limits.pool().join();
     }
 
@@ -97,15 +99,14 @@ public final class StartedSinkTask<E> {
      * @throws ConnectException if the task has to stop: at a record, or because the writer can't continue
      */
     public void put(Collection<SinkRecord> records) {
-        committable.clearRewinds();
-        committable.polled(backpressure::isPaused);
+        rewinder.polled(backpressure::isPaused);
         if (records.isEmpty() && !backpressure.hasPaused()) {
             committable.polledNothing();
         }
         processResults();
         stopIfFailed();
-        committable.requestRewinds();
         dispatch(convert(records));
+        rewinder.rewindRequested();
         processResults();
         waitForRoom();
         stopIfFailed();
@@ -114,10 +115,7 @@ public final class StartedSinkTask<E> {
     }
 
     private void scheduleNextPoll() {
-        if (tracker.hasPending()
-                || committable.isBehind()
-                || committable.awaitsRecords()
-                || committable.isCheckingMarks()) {
+        if (tracker.hasPending() || committable.isBehind() || committable.awaitsRecords() || rewinder.hasWork()) {
             context.timeout(POLL_WHILE_PENDING.toMillis());
         }
         outcomes.pending(tracker.oldestPending(), tracker.oldestTimestamp(), tracker.lag());
@@ -162,7 +160,6 @@ public final class StartedSinkTask<E> {
      */
     public void close(Collection<TopicPartition> partitions) {
         LOG.debug("Closing {}; records without an outcome will be delivered again", partitions);
-        committable.forget(partitions);
         backpressure.partitionsRemoved(partitions);
         Set<PartitionAssignment> ended = tracker.end(partitions);
         if (!ended.isEmpty()) {
@@ -193,7 +190,7 @@ public final class StartedSinkTask<E> {
             if (failure.isPresent()) {
                 break;
             }
-            assignmentFor(record).ifPresent(assignment -> convert(assignment, record, entries));
+            assignmentFor(record).ifPresent(assignment -> take(assignment, record, entries));
         }
         if (LOG.isDebugEnabled() && !records.isEmpty()) {
             LOG.debug("Passing {} to the writer, of {} polled", BatchSummary.of(entries), records.size());
@@ -201,17 +198,24 @@ public final class StartedSinkTask<E> {
         return entries;
     }
 
-    private void convert(PartitionAssignment assignment, SinkRecord record, List<PendingRecord<E>> entries) {
-        if (committable.passesOver(assignment, record)) {
-            if (LOG.isTraceEnabled()) {
+    private void take(PartitionAssignment assignment, SinkRecord record, List<PendingRecord<E>> entries) {
+        rewinder.read(assignment, record);
+        switch (assignment.state()) {
+            case WRITING -> convert(assignment, record, entries);
+            case SCANNING -> {
                 LOG.trace(
                         "Record {}@{}: passed over after a rewind",
                         assignment.partition(),
                         record.originalKafkaOffset());
+                tracker.skip(assignment, record);
             }
-            tracker.skip(assignment, record);
-            return;
+            case SEEKING, CHECKING_MARK, REWIND_REQUESTED -> {
+                // The record will be delivered again.
+            }
         }
+    }
+
+    private void convert(PartitionAssignment assignment, SinkRecord record, List<PendingRecord<E>> entries) {
         try {
             RecordConverter.Conversion<E> conversion = converter.convert(record);
             if (conversion instanceof RecordConverter.Converted<E> read) {
@@ -249,8 +253,7 @@ public final class StartedSinkTask<E> {
 
     /**
      * Returns the assignment that a record belongs to. A record at or below an offset that was seen means that Connect has
-     * rewound the partition on its own: a new assignment begins. While a partition waits for its rewind, its records are
-     * ignored, since they will be delivered again.
+     * rewound the partition on its own: a new assignment begins, unless the task is about to rewind it anyway.
      */
     private Optional<PartitionAssignment> assignmentFor(SinkRecord record) {
         TopicPartition partition = new TopicPartition(record.originalTopic(), record.originalKafkaPartition());
@@ -262,11 +265,7 @@ public final class StartedSinkTask<E> {
                     + " (SinkRecord.newRecord does)"));
             return assignment;
         }
-        if (committable.isRewinding(partition)) {
-            committable.ignore(partition, record);
-            return Optional.empty();
-        }
-        if (tracker.hasSeen(assignment.get(), record.originalKafkaOffset())) {
+        if (!assignment.get().ignoresRecords() && tracker.hasSeen(assignment.get(), record.originalKafkaOffset())) {
             LOG.debug("Connect has rewound {} to offset {}", partition, record.originalKafkaOffset());
             tracker.open(partition).ifPresent(this::revokeNow);
             return tracker.assignment(partition);
@@ -282,13 +281,15 @@ public final class StartedSinkTask<E> {
                 rejected.error()
                         .markToCheck()
                         .ifPresentOrElse(
-                                mark -> committable.checkMark(rejected.entry().assignment(), mark),
+                                mark -> rejected.entry().assignment().requestRewind(Rewind.toCheck(mark)),
                                 () -> reject(rejected.entry(), rejected.error()));
             } else if (result instanceof WriteResult.Dropped<E>) {
                 tracker.complete(result.entry());
                 LOG.trace("Record {}: dropped from memory, to be read again", result.entry());
             } else if (result instanceof WriteResult.ReadAgain<E>) {
-                committable.readAgain(result.entry().assignment());
+                result.entry()
+                        .assignment()
+                        .requestRewind(Rewind.to(Rewind.Reason.UNWRITTEN_RECORDS, Rewind.COMMITTABLE));
             }
         }
         try {

@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.sink.testing.FakeSinkTaskContext;
 import io.effectivelyonce.sink.testing.TaskScenario;
-import java.util.List;
 import java.util.Map;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
@@ -37,7 +36,7 @@ class CommittableOffsetsTest {
     }
 
     @Test
-    void aPartitionThatIsReadAgainGoesBackToItsFirstPendingRecordUntilItIsAssignedAnew() {
+    void rewindsToFirstPendingRecord() {
         OffsetTracker<String> tracker = new OffsetTracker<>();
         FakeSinkTaskContext context = new FakeSinkTaskContext(Map.of());
         CommittableOffsets<String> offsets = new CommittableOffsets<>(context, scenario.writer, tracker);
@@ -45,13 +44,13 @@ class CommittableOffsetsTest {
         PartitionAssignment first = tracker.assignment(P0).orElseThrow();
         tracker.add(first, new SinkRecord(P0.topic(), P0.partition(), null, null, null, null, 7), "event", 1);
 
-        offsets.readAgain(first);
-        offsets.requestRewinds();
+        first.requestRewind(Rewind.to(Rewind.Reason.UNWRITTEN_RECORDS, Rewind.COMMITTABLE));
+        new Rewinder<>(context, scenario.writer, tracker, offsets).rewindRequested();
 
         assertThat(first.isActive()).isFalse();
         assertThat(offsets.upperBound(tracker.assignment(P0).orElseThrow())).hasValue(7);
-        offsets.begin(List.of(P0));
-        assertThat(offsets.isRewinding(P0)).isFalse();
+        tracker.open(P0);
+        assertThat(tracker.assignment(P0).orElseThrow().ignoresRecords()).isFalse();
     }
 
     @Test

@@ -71,7 +71,7 @@ class MarkCheckTest {
     @Test
     void countsOnlyTimeOfReading() {
         long limit = MarkCheck.TIME_LIMIT.toNanos();
-        MarkCheck check = new MarkCheck(MARK, 1, 0);
+        MarkCheck check = new MarkCheck(MARK, 0);
         check.polled(limit, false);
         check.read(record(1, OLD));
         check.polled(2 * limit, true);

@@ -119,7 +119,8 @@ class OffsetTrackerTest {
     void afterARewindConnectsPositionCountsOnlyBeyondItsTarget() {
         tracker.open(P0);
         PartitionAssignment before = tracker.assignment(P0).orElseThrow();
-        assertThat(tracker.rewind(P0, 5)).containsSame(before);
+        assertThat(tracker.rewind(before, Rewind.to(Rewind.Reason.LOST_COMMITS, 5)))
+                .containsSame(before);
         PartitionAssignment after = tracker.assignment(P0).orElseThrow();
 
         tracker.advanceTo(after, 5);

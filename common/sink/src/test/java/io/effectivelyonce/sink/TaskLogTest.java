@@ -39,7 +39,8 @@ class TaskLogTest {
     private static void setLevel(Level level) throws ReflectiveOperationException {
         Field field = SimpleLogger.class.getDeclaredField("currentLogLevel");
         field.setAccessible(true);
-        for (Class<?> type : List.of(StartedSinkTask.class, Backpressure.class, CommittableOffsets.class)) {
+        for (Class<?> type :
+                List.of(StartedSinkTask.class, Backpressure.class, CommittableOffsets.class, Rewinder.class)) {
             field.set(LoggerFactory.getLogger(type), level.toInt());
         }
     }

@@ -1,12 +1,14 @@
 package io.effectivelyonce.jdbc.offsets;
 
 import io.effectivelyonce.core.Scheduler;
-import io.effectivelyonce.jdbc.offsets.PartitionOffsetState.RowCheck;
+import io.effectivelyonce.jdbc.offsets.OffsetUpdates.Decision;
 import io.effectivelyonce.sink.OffsetStore;
 import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PartitionProgress;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.ReadPosition;
+import io.effectivelyonce.sink.Rewind;
+import io.effectivelyonce.sink.Rewind.Reason;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -41,17 +43,16 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
 
     private static final Duration NOTHING_TO_DO = Duration.ofHours(1);
 
-    /** If Kafka delivers nothing for this long although the stored offset is ahead, the log may end before it. */
-    private static final Duration WAIT_FOR_RECORDS = Duration.ofSeconds(10);
-
     private final MarkPolicy policy;
     private final LogChangeRecovery logChanges;
     private final Scheduler clock;
     private final Runnable wakeWriter;
     private final Map<PartitionAssignment, PartitionOffsetState<E>> partitions = new LinkedHashMap<>();
-    private final Map<PartitionAssignment, Long> rewinds = new HashMap<>();
     private final LostCommitDetector lostCommits = new LostCommitDetector();
+
+    /** The marks that were stored when a row last caused a rewind. The task's thread can't read the table itself. */
     private final Map<TopicPartition, StoredMark> lastFound = new HashMap<>();
+
     private long lastWrite;
     private long lastCheck;
 
@@ -83,8 +84,9 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
     private synchronized void update(
             Map<PartitionAssignment, PartitionProgress> progress, List<PendingRecord<E>> records) {
         removeRevoked();
-        progress.forEach(
-                (assignment, reached) -> stateOf(assignment, reached.begin()).update(reached));
+        progress.forEach((assignment, reached) -> partitions
+                .computeIfAbsent(assignment, added -> new PartitionOffsetState<>(added, reached, clock))
+                .update(reached));
         PartitionOffsetState<E> partition = null;
         for (PendingRecord<E> record : records) {
             // The lookup is skipped for most records, because adjacent records usually come from the same partition.
@@ -92,130 +94,62 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
                 partition = partitions.get(record.assignment());
             }
             if (partition != null) {
-                partition.add(record);
+                partition.records().add(record);
             }
         }
     }
 
-    private PartitionOffsetState<E> stateOf(PartitionAssignment assignment, long begin) {
-        return partitions.computeIfAbsent(assignment, one -> new PartitionOffsetState<>(one, begin, clock));
-    }
-
     private void removeRevoked() {
         partitions.keySet().removeIf(assignment -> !assignment.isActive());
-        List.copyOf(rewinds.keySet()).stream()
-                .filter(assignment -> !assignment.isActive())
-                .forEach(this::cancelRewind);
-    }
-
-    /**
-     * Forgets a rewind that the task will never carry out, because it has ended the assignment first. The next assignment
-     * would otherwise be taken for the result of that rewind, and would not look for the lost commits again.
-     */
-    private void cancelRewind(PartitionAssignment assignment) {
-        rewinds.remove(assignment);
-        lostCommits.forgetRewind(assignment.partition());
-        logChanges.forgetScan(assignment.partition());
     }
 
     @Override
     public synchronized OptionalLong storedOffset(PartitionAssignment assignment) {
         PartitionOffsetState<E> partition = partitions.get(assignment);
-        return partition == null ? OptionalLong.empty() : partition.confirmed();
+        return partition == null || !assignment.isActive()
+                ? OptionalLong.empty()
+                : partition.rows().confirmed();
     }
 
     @Override
-    public synchronized Map<PartitionAssignment, Long> lostCommits() {
-        removeRevoked();
-        Map<PartitionAssignment, Long> taken = Map.copyOf(rewinds);
-        rewinds.clear();
-        return taken;
-    }
-
-    @Override
-    public synchronized boolean passesOver(PartitionAssignment assignment, SinkRecord record) {
+    public synchronized void checkFirstRecord(PartitionAssignment assignment, SinkRecord record) {
+        Rewind done = assignment.begunBy().orElseThrow();
         long offset = record.originalKafkaOffset();
-        Optional<Scan> scan = isRewinding(assignment) ? Optional.empty() : logChanges.scanOf(assignment);
-        if (scan.isPresent()) {
-            Optional<StoredMark> missed = scan.get().markMissedBy(record);
-            // If Kafka has no record from the marked one up to where the task was, there was only a gap.
-            if (missed.isPresent() && lostCommits.hasGoneBack(assignment.partition(), offset)) {
-                doubt(
-                        stateOf(assignment, offset),
-                        missed.get(),
-                        scan.get().until(),
-                        "Kafka doesn't have the last record that the sink has read before that offset");
-            }
-            if (!isRewinding(assignment) && scan.get().passesOver(record)) {
-                return true;
-            }
+        if (offset >= done.origin()) {
+            return; // Kafka has no record between the target and where the task was.
         }
-        if (!isRewinding(assignment)) {
-            TopicPartition name = assignment.partition();
-            lostCommits
-                    .resumed(name, offset)
-                    .ifPresent(to -> rewind(
-                            stateOf(assignment, offset), logChanges.checkMarkBefore(name, lastFound.get(name), to)));
+        StoredMark stored = lastFound.get(assignment.partition());
+        if (done.reason() == Reason.GAP) {
+            Rewind loss = LostCommitDetector.loss(assignment.partition(), done.origin(), done.stored());
+            assignment.requestRewind(logChanges.includeMarkedRecord(loss, stored, offset));
+        } else if (done.reason() == Reason.LOST_COMMITS && done.hasScan()) {
+            logChanges.checkMarkedRecord(assignment, stored, record);
         }
-        return false;
     }
 
     @Override
     public synchronized boolean awaitsRecords() {
-        return partitions.values().stream().anyMatch(this::awaitsRecords);
-    }
-
-    private boolean awaitsRecords(PartitionOffsetState<E> partition) {
-        return partition.assignment().isActive()
-                && policy.seeksBeginning()
-                && partition.awaitsFirstRecord()
-                && logChanges.mayScan(partition.assignment().partition());
+        return partitions.values().stream().anyMatch(logChanges::awaitsRecords);
     }
 
     @Override
     public synchronized void polledNothing() {
-        for (PartitionOffsetState<E> partition : partitions.values()) {
-            if (awaitsRecords(partition) && partition.idleFor(clock.nanoTime()).compareTo(WAIT_FOR_RECORDS) >= 0) {
-                // Silence is no evidence, because the connector may be paused or a broker down.
-                TopicPartition name = partition.assignment().partition();
-                long from = logChanges.checkLastRecords(name, partition.watermark());
-                lostCommits.rewinding(name, partition.watermark(), from);
-                rewind(partition, from);
-            }
-        }
-    }
-
-    /** Rewinds the partition for a scan, unless the task has scanned it too often. */
-    private void doubt(PartitionOffsetState<E> partition, StoredMark stored, long reached, String reason) {
-        TopicPartition name = partition.assignment().partition();
-        long until = Math.min(reached, partition.watermark());
-        logChanges.doubt(name, stored, until, partition.hasReadAll(), reason).ifPresent(scan -> {
-            lostCommits.rewinding(
-                    name, until, Math.min(scan.from(), stored.offset().next()));
-            rewind(partition, scan.from());
-        });
-    }
-
-    private void rewind(PartitionOffsetState<E> partition, long offset) {
-        partition.rewind();
-        rewinds.put(partition.assignment(), offset);
-    }
-
-    /** Returns whether the partition is about to be read again because commits were lost. */
-    public synchronized boolean isRewinding(PartitionAssignment assignment) {
-        PartitionOffsetState<E> partition = partitions.get(assignment);
-        return partition != null && partition.isRewinding();
+        partitions.values().stream()
+                .filter(logChanges::awaitsRecords)
+                .forEach(partition -> logChanges.polledNothing(partition, clock.nanoTime()));
     }
 
     /** Returns whether there are offsets to store. */
     public synchronized boolean hasUpdates() {
-        removeRevoked();
         return partitions.values().stream()
-                .anyMatch(partition -> !partition.isRewinding() && partition.hasUpdate(List.of()));
+                .anyMatch(partition -> partition.assignment().isActive()
+                        && !partition.assignment().isRewindRequested()
+                        && partition.hasAdvanced());
     }
 
     /** Returns the time until the writer has to start a transaction only to store or check offsets, unless events arrive earlier. */
     public synchronized Duration due() {
+        removeRevoked();
         if (hasUpdates()) {
             return until(lastWrite, BETWEEN_WRITES);
         }
@@ -254,17 +188,18 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
         List<OffsetUpdate> updates = new ArrayList<>();
         for (PartitionOffsetState<E> partition : partitions.values()) {
             List<PendingRecord<E>> ofPartition = byPartition.getOrDefault(partition.assignment(), List.of());
-            if (partition.isRewinding() && ofPartition.isEmpty()) {
+            if (partition.assignment().isRewindRequested() && ofPartition.isEmpty()) {
                 continue;
             }
-            if (partition.hasUpdate(ofPartition)) {
-                updates.addAll(partition.write(ofPartition));
-                partition
-                        .positionAfter(ofPartition)
-                        .ifPresent(
-                                position -> positions.put(partition.assignment().partition(), position));
+            if (!ofPartition.isEmpty() || partition.hasAdvanced()) {
+                updates.addAll(
+                        partition.rows().write(ofPartition, partition.records().safeAfter(ofPartition)));
+                ReadPosition position = partition.records().positionAfter(ofPartition);
+                if (position.offset() > partition.mark().keptUpTo) {
+                    positions.put(partition.name(), position);
+                }
             } else if (all) {
-                updates.addAll(partition.check());
+                updates.addAll(partition.rows().check());
             }
         }
         return new OffsetUpdates(this, updates, hasMarks() ? positions : Map.of(), generation);
@@ -276,23 +211,23 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
 
     /** Returns the rows of the offsets table that a trial transaction with these records must check. Such a transaction is never committed. */
     public synchronized OffsetUpdates checksFor(List<PendingRecord<E>> records) {
-        return forPartitionsOf(records, PartitionOffsetState::check);
+        return forPartitionsOf(records, ConfirmedRows::check);
     }
 
     /** Returns the marker rows that a transaction with these records must raise if another writer stores the offsets. */
     public synchronized OffsetUpdates markersFor(List<PendingRecord<E>> records, int writer) {
-        return forPartitionsOf(records, partition -> partition.mark(OffsetUpdate.markerOf(writer)));
+        return forPartitionsOf(records, rows -> rows.raise(OffsetUpdate.markerOf(writer)));
     }
 
     private OffsetUpdates forPartitionsOf(
-            List<PendingRecord<E>> records, Function<PartitionOffsetState<E>, List<OffsetUpdate>> rows) {
+            List<PendingRecord<E>> records, Function<ConfirmedRows, List<OffsetUpdate>> rows) {
         List<OffsetUpdate> updates = new ArrayList<>();
         for (PartitionAssignment assignment : byPartition(records).keySet()) {
             PartitionOffsetState<E> partition = partitions.get(assignment);
             // A rewinding partition is included, so that verify() refuses the transaction if another writer has just
             // found a loss.
             if (partition != null) {
-                updates.addAll(rows.apply(partition));
+                updates.addAll(rows.apply(partition.rows()));
             }
         }
         return new OffsetUpdates(this, updates, Map.of(), generation);
@@ -303,50 +238,46 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
         return records.stream().collect(Collectors.groupingBy(PendingRecord::assignment));
     }
 
-    /** Returns whether the offsets table still contains all committed offsets. If it doesn't, the transaction must not be committed. */
-    synchronized boolean verify(OffsetUpdates updates) {
+    /** See {@link OffsetUpdates#verify}. */
+    synchronized Decision verify(OffsetUpdates updates) {
         if (!updates.isCurrent()) {
-            return false;
+            return Decision.REPEAT;
         }
-        boolean intact = true;
+        Decision decision = Decision.CONTINUE;
         // Every row is checked, so that all partitions that have lost commits are rewound together.
         for (OffsetUpdate update : updates.all()) {
-            intact &= verifyRow(update, updates);
+            decision = decision.and(verifyRow(update, updates));
         }
-        if (intact && hasMarks()) {
+        if (decision == Decision.CONTINUE && hasMarks()) {
             for (PartitionAssignment assignment : updates.assignments()) {
-                intact &= verifyMark(partitions.get(assignment), updates);
+                decision = decision.and(logChanges.checkMark(partitions.get(assignment), updates));
             }
         }
-        return intact;
+        return decision;
     }
 
-    /** Compares what the task has read with the stored mark. Returns whether the transaction may be committed. */
-    private boolean verifyMark(PartitionOffsetState<E> partition, OffsetUpdates updates) {
-        StoredMark stored = updates.storedMark(partition.assignment().partition());
-        if (policy.stops()) {
-            return stored.marks().stream().noneMatch(mark -> partition.contradicts(mark) && partition.keepMark(mark));
+    private Decision verifyRow(OffsetUpdate update, OffsetUpdates updates) {
+        PartitionOffsetState<E> partition = partitions.get(update.assignment());
+        // The offset of a revoked or rewinding partition can't be checked, so storing it could hide a loss.
+        if (partition == null || partition.assignment().isRewindRequested()) {
+            return Decision.REPEAT;
         }
-        Optional<Scan> scan = logChanges.scanOf(partition.assignment()).filter(Scan::mustLowerRows);
-        if (scan.isPresent()) {
-            if (stored.until().next() > 0
-                    && logChanges.resumeAt(stored) < scan.get().resumeAt()) {
-                doubt(partition, stored, scan.get().until(), "the database has lost further commits");
-            }
-            if (!partition.isRewinding()) {
-                updates.mustLower(partition.assignment(), partition.begin());
-            }
-            return false;
+        Optional<Rewind> rewind = lostCommits.checkRow(partition, update, updates);
+        if (rewind.isPresent()) {
+            StoredMark stored = updates.storedMark(partition.name());
+            lastFound.put(partition.name(), stored);
+            update.assignment()
+                    .requestRewind(logChanges.includeMarkedRecord(rewind.get(), stored, partition.watermark()));
+            return Decision.REPEAT;
         }
-        partition.found(stored);
-        if (stored.marks().stream().anyMatch(partition::contradicts)) {
-            doubt(
-                    partition,
-                    stored,
-                    partition.reached(),
-                    "a record below that offset is newer than those that the sink has read there");
+        if (!update.isMarker()) {
+            return Decision.CONTINUE;
         }
-        return !partition.isRewinding();
+        // Markers are clock values, and the clock of the partition's previous owner may have been ahead.
+        // This transaction is then repeated with a higher marker.
+        long found = updates.before(update).orElse(-1);
+        partition.rows().noteMarker(found);
+        return update.next().orElse(Long.MAX_VALUE) > found ? Decision.CONTINUE : Decision.REPEAT;
     }
 
     synchronized int generation() {
@@ -356,83 +287,29 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
     /** Notes that the rows of these partitions no longer have the offsets of another log. */
     synchronized void lowered(Collection<PartitionAssignment> assignments) {
         generation++;
-        assignments.forEach(assignment -> logChanges.scanOf(assignment).ifPresent(Scan::rowsLowered));
+        assignments.stream()
+                .filter(partitions::containsKey)
+                .forEach(assignment -> partitions.get(assignment).mark().rowsLowered = true);
     }
 
-    private boolean verifyRow(OffsetUpdate update, OffsetUpdates updates) {
-        PartitionOffsetState<E> partition = partitions.get(update.assignment());
-        // The offset of a revoked or rewinding partition can't be checked, so storing it could hide a loss.
-        if (partition == null || partition.isRewinding()) {
-            return false;
-        }
-        OptionalLong before = updates.before(update);
-        TopicPartition name = partition.assignment().partition();
-        boolean belowScan = !update.isMarker()
-                && logChanges
-                        .scanOf(update.assignment())
-                        .filter(scan -> scan.reliesOnMoreThan(before.orElse(-1)))
-                        .isPresent();
-        RowCheck check = belowScan ? RowCheck.BELOW_CONFIRMED : partition.compare(update, before);
-        OptionalLong rewindTo = switch (check) {
-            case AS_EXPECTED -> OptionalLong.empty();
-            case FIRST_READ -> lostCommits.checkFirstRead(partition.assignment(), partition.begin(), before);
-            case BELOW_CONFIRMED ->
-                lostCommits.handleLoss(name, partition.reached(), partition.provenOffset(updates.before(name)));
-            case RAISED_BY_OTHER_TASK ->
-                lostCommits.handleOtherTasksMarker(
-                        name, partition.reached(), partition.provenOffset(updates.before(name)));
-        };
-        if (rewindTo.isPresent()) {
-            rewind(partition, rewindTarget(partition, check, updates.storedMark(name), rewindTo.getAsLong()));
-            return false;
-        }
-        if (!update.isMarker()) {
-            return true;
-        }
-        // Markers are clock values, and the clock of the partition's previous owner may have been ahead.
-        // This transaction then fails, and the next one writes a higher marker.
-        partition.noteMarker(before.orElse(-1));
-        return update.next().orElse(Long.MAX_VALUE) > before.orElse(-1);
-    }
-
-    /** Returns the offset to seek to if the records from {@code lostFrom} on must be written again. */
-    private long rewindTarget(PartitionOffsetState<E> partition, RowCheck check, StoredMark stored, long lostFrom) {
-        TopicPartition name = partition.assignment().partition();
-        long to = Math.min(lostFrom, partition.watermark());
-        if (check == RowCheck.FIRST_READ && lostCommits.hasJumpedAhead(name, partition.begin())) {
-            logChanges.continueAt(partition.assignment(), to);
-            return to;
-        }
-        logChanges.forgetScan(name);
-        lastFound.put(name, stored);
-        // A record that still waits for its dead letter must not be passed over.
-        boolean mayBeRestored = check == RowCheck.BELOW_CONFIRMED && to == lostFrom;
-        return mayBeRestored ? logChanges.checkMarkBefore(name, stored, to) : lostFrom;
-    }
-
-    /**
-     * Returns whether the offsets table would reveal it if a failover lost this transaction. The table wouldn't if a partition's row
-     * already has a higher offset than new events, as after a topic was recreated. The transaction must then not be committed, and the next
-     * one writes a marker.
-     *
-     * @param fresh supplies the new events; it is called only if a row is above the offset that was confirmed to this task
-     */
-    synchronized boolean checkLossWouldShow(
+    /** See {@link OffsetUpdates#ensureLossWouldShow}. */
+    synchronized Decision ensureLossWouldShow(
             OffsetUpdates updates, Supplier<? extends List<? extends PendingRecord<?>>> fresh) {
-        boolean shows = true;
+        Decision decision = Decision.CONTINUE;
         for (OffsetUpdate update : updates.all()) {
             PartitionOffsetState<E> partition = partitions.get(update.assignment());
             if (partition == null || update.isMarker()) {
                 continue;
             }
             long stored = updates.before(update).orElse(-1);
-            boolean unprotected = partition.isAheadWithoutMarker(update, stored) && !updates.surelyRaises(update);
+            boolean unprotected =
+                    partition.rows().isAheadWithoutMarker(update, stored) && !updates.surelyRaises(update);
             if (unprotected && hasEventBelow(fresh.get(), update.assignment(), stored)) {
-                partition.useMarkerUpTo(stored);
-                shows = false;
+                partition.rows().useMarkerUpTo(stored);
+                decision = Decision.REPEAT;
             }
         }
-        return shows;
+        return decision;
     }
 
     private static boolean hasEventBelow(
@@ -447,7 +324,7 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
     public synchronized void remove(List<PendingRecord<E>> records) {
         byPartition(records).forEach((assignment, ofPartition) -> {
             if (partitions.containsKey(assignment)) {
-                partitions.get(assignment).removeCommitted(ofPartition);
+                partitions.get(assignment).records().removeCommitted(ofPartition);
             }
         });
     }
@@ -459,10 +336,7 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
         for (OffsetUpdate update : updates.all()) {
             PartitionOffsetState<E> partition = partitions.get(update.assignment());
             if (partition != null && update.next().isPresent()) {
-                partition.committed(update);
-                update.safe()
-                        .ifPresent(offset ->
-                                lostCommits.forgetRewind(update.assignment().partition()));
+                partition.rows().committed(update);
             }
         }
     }

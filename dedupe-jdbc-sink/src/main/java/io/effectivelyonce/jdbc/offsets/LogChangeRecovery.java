@@ -1,20 +1,30 @@
 package io.effectivelyonce.jdbc.offsets;
 
+import io.effectivelyonce.jdbc.offsets.OffsetUpdates.Decision;
 import io.effectivelyonce.sink.PartitionAssignment;
+import io.effectivelyonce.sink.PartitionProgress;
+import io.effectivelyonce.sink.ReadPosition;
+import io.effectivelyonce.sink.Rewind;
+import io.effectivelyonce.sink.Rewind.Reason;
+import io.effectivelyonce.sink.Rewind.Scan;
+import io.effectivelyonce.sink.replay.OffsetMark;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.connect.sink.SinkRecord;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Finds the place of a sink with the producer's ids or versions, when its stored offset may belong to another log. Such
  * an offset says nothing about which of this log's records the database has. So the task scans the partition from its
- * beginning, writes again from {@link StoredMark#resumeAt}, and lowers the stored offset, which ends the doubt.
+ * beginning, writes again from {@link StoredMark#resumeAt}, and lowers the stored offset, which ends the doubt. For a
+ * sink with offsets as ids or versions, which stops instead, this class only preserves the mark.
  *
  * <p>{@link JdbcOffsetStore} calls this class under its lock.
  */
@@ -34,9 +44,11 @@ final class LogChangeRecovery {
     /** More than one offset is read, because the last ones may be markers of transactions. */
     private static final int LAST_OFFSETS = 5;
 
+    /** If Kafka delivers nothing for this long although the stored offset is ahead, the log may end before it. */
+    private static final Duration WAIT_FOR_RECORDS = Duration.ofSeconds(10);
+
     private final MarkPolicy policy;
     private final InstantSource clock;
-    private final Map<TopicPartition, Scan> scans = new HashMap<>();
     private final Map<TopicPartition, Doubts> doubts = new HashMap<>();
 
     private record Doubts(int count, Instant last) {}
@@ -46,49 +58,114 @@ final class LogChangeRecovery {
         this.clock = clock;
     }
 
-    /** Returns the scan with which this assignment has begun, if any. */
-    Optional<Scan> scanOf(PartitionAssignment assignment) {
-        return Optional.ofNullable(scans.get(assignment.partition())).filter(scan -> scan.belongsTo(assignment));
+    /** Compares what the task has read with the mark that a transaction has found. */
+    Decision checkMark(PartitionOffsetState<?> partition, OffsetUpdates updates) {
+        StoredMark stored = updates.storedMark(partition.name());
+        if (policy.stops()) {
+            return keepIfContradicted(partition, stored);
+        }
+        PartitionAssignment assignment = partition.assignment();
+        Optional<Rewind> scanning = assignment.begunBy().filter(rewind -> rewind.reason() == Reason.ANOTHER_LOG);
+        if (scanning.isPresent() && !partition.mark().rowsLowered) {
+            Scan scan = scanning.get().scan();
+            if (stored.until().next() > 0 && resumeAt(stored) < scan.resumeAt()) {
+                requestScan(partition, stored, scan.until(), "the database has lost further commits");
+            }
+            if (assignment.isRewindRequested()) {
+                return Decision.REPEAT;
+            }
+            updates.planLowering(assignment, partition.begin());
+            return Decision.LOWER_ROWS;
+        }
+        partition.mark().noteFound(stored);
+        if (stored.marks().stream().anyMatch(partition::contradicts)) {
+            requestScan(
+                    partition,
+                    stored,
+                    partition.rows().reached(),
+                    "a record below that offset is newer than those that the sink has read there");
+        }
+        return assignment.isRewindRequested() ? Decision.REPEAT : Decision.CONTINUE;
     }
 
-    /** This method must be called before a rewind that is not to begin with an earlier scan. */
-    void forgetScan(TopicPartition partition) {
-        scans.remove(partition);
+    /** The transaction is repeated without its position, which would overwrite the evidence. */
+    private static Decision keepIfContradicted(PartitionOffsetState<?> partition, StoredMark stored) {
+        for (OffsetMark mark : stored.marks()) {
+            if (mark.to() > partition.mark().keptUpTo && partition.contradicts(mark)) {
+                partition.mark().keptUpTo = mark.to();
+                return Decision.REPEAT;
+            }
+        }
+        return Decision.CONTINUE;
+    }
+
+    private void requestScan(PartitionOffsetState<?> partition, StoredMark stored, long reached, String reason) {
+        boolean hasReadAll = partition.begin() == 0
+                && partition.assignment().begunBy().isEmpty()
+                && !partition.mark().storedOffsetChanged;
+        doubt(partition.name(), stored, Math.min(reached, partition.watermark()), hasReadAll, reason)
+                .ifPresent(partition.assignment()::requestRewind);
     }
 
     /**
-     * Returns the offset to rewind to if the records from {@code lostFrom} on must be written again. The task goes back
-     * to the marked record, because a restored backup may be from a log that this one has since outgrown.
+     * Extends the rewind after a loss to the marked record, because a restored backup may be from a log that this one
+     * has since outgrown. Returns other rewinds unchanged.
+     *
+     * @param watermark the scan must not pass over this offset, whose record may still wait for its dead letter
      */
-    long checkMarkBefore(TopicPartition partition, StoredMark stored, long lostFrom) {
+    Rewind includeMarkedRecord(Rewind rewind, StoredMark stored, long watermark) {
         long marked = stored.mark().to();
-        if (!policy.readsAgain() || !policy.seeksBeginning() || marked < 0 || marked >= lostFrom) {
-            return lostFrom;
+        boolean isLoss =
+                rewind.reason() == Reason.LOST_COMMITS && rewind.target() == rewind.stored() && !rewind.hasScan();
+        boolean canScan = policy.readsAgain() && policy.seeksBeginning() && rewind.stored() <= watermark;
+        return isLoss && canScan && marked >= 0 && marked < rewind.stored()
+                ? rewind.withScan(marked, Scan.upTo(rewind.stored()))
+                : rewind;
+    }
+
+    /** Requests a scan unless the first record after {@link #includeMarkedRecord} can be the marked one. */
+    void checkMarkedRecord(PartitionAssignment assignment, StoredMark stored, SinkRecord record) {
+        ReadPosition found = ReadPosition.NONE.after(record);
+        if (found.offset() != stored.mark().to() || stored.mark().isContradictedBy(found.offset(), found.newest())) {
+            long until = Math.min(assignment.begunBy().orElseThrow().stored(), record.originalKafkaOffset());
+            String reason = "Kafka doesn't have the last record that the sink has read before that offset";
+            doubt(assignment.partition(), stored, until, false, reason).ifPresent(assignment::requestRewind);
         }
-        scans.put(partition, Scan.ofMarkedRecord(stored, lostFrom));
-        return marked;
     }
 
-    /** Gives up a scan whose records Kafka has not delivered. The offsets of another log are lowered all the same. */
-    void continueAt(PartitionAssignment assignment, long offset) {
-        Optional<Scan> unfinished = scanOf(assignment).filter(Scan::mustLowerRows);
-        forgetScan(assignment.partition());
-        unfinished.ifPresent(
-                scan -> scans.put(assignment.partition(), Scan.ofAnotherLog(offset, offset, scan.resumeAt())));
+    /** Returns whether the task has begun below the stored offset, and has had no record to compare with the mark. */
+    boolean awaitsRecords(PartitionOffsetState<?> partition) {
+        PartitionAssignment assignment = partition.assignment();
+        PartitionProgress progress = partition.records().progress();
+        return progress.read().equals(ReadPosition.NONE)
+                && progress.begin() > 0
+                && partition
+                        .mark()
+                        .found
+                        .filter(mark -> mark.highestOffset() > progress.next())
+                        .isPresent()
+                && assignment.isActive()
+                && assignment.begunBy().isEmpty()
+                && !assignment.isRewindRequested()
+                && policy.seeksBeginning()
+                && mayScan(partition.name());
     }
 
-    /** Returns the offset to rewind to, so that the records just before {@code next} are compared with the mark. */
-    long checkLastRecords(TopicPartition partition, long next) {
-        long from = Math.max(0, next - LAST_OFFSETS);
-        LOG.debug(
-                "{}: Kafka delivers nothing below the stored offset; looking at the records from offset {}",
-                partition,
-                from);
-        scans.put(partition, Scan.ofLastRecords(from, next));
-        return from;
+    /**
+     * Notes an empty poll while the partition {@link #awaitsRecords}. Silence is no evidence, because the connector may
+     * be paused or a broker down. So after a while the task compares the records just before its offset with the mark.
+     */
+    void polledNothing(PartitionOffsetState<?> partition, long nanoTime) {
+        long idleSince = partition.mark().idleSince.orElse(nanoTime);
+        partition.mark().idleSince = OptionalLong.of(idleSince);
+        if (nanoTime - idleSince >= WAIT_FOR_RECORDS.toNanos()) {
+            long next = partition.watermark();
+            Rewind rewind = Rewind.toStored(Reason.NO_RECORDS, next, next);
+            partition.assignment().requestRewind(rewind.withScan(Math.max(0, next - LAST_OFFSETS), Scan.upTo(next)));
+        }
     }
 
-    boolean mayScan(TopicPartition partition) {
+    private boolean mayScan(TopicPartition partition) {
         return policy.readsAgain() && recentDoubts(partition) <= MAX_SCANS;
     }
 
@@ -103,7 +180,7 @@ final class LogChangeRecovery {
      * @param until the offset from which all records must be written in any case
      * @param hasReadAll whether the database already has the outcomes of all records below that offset
      */
-    Optional<Scan> doubt(TopicPartition partition, StoredMark stored, long until, boolean hasReadAll, String reason) {
+    Optional<Rewind> doubt(TopicPartition partition, StoredMark stored, long until, boolean hasReadAll, String reason) {
         boolean ignored = !mayScan(partition);
         doubts.put(partition, new Doubts(recentDoubts(partition) + (ignored ? 0 : 1), clock.instant()));
         if (ignored) {
@@ -137,11 +214,13 @@ final class LogChangeRecovery {
         if (!mayScan(partition)) {
             return Optional.empty();
         }
-        scans.put(partition, Scan.ofAnotherLog(fromBeginning ? 0 : until, until, resumeAt.toEpochMilli()));
-        return Optional.of(scans.get(partition));
+        long from = fromBeginning ? 0 : until;
+        Rewind rewind = Rewind.toStored(
+                Reason.ANOTHER_LOG, Math.min(from, stored.offset().next()), until);
+        return Optional.of(rewind.withScan(from, new Scan(until, resumeAt.toEpochMilli())));
     }
 
-    long resumeAt(StoredMark stored) {
+    private long resumeAt(StoredMark stored) {
         return stored.resumeAt(
                 policy.retention().map(kept -> clock.millis() - kept.toMillis()).orElse(0L));
     }

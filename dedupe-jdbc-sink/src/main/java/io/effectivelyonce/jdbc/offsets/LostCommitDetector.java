@@ -1,8 +1,11 @@
 package io.effectivelyonce.jdbc.offsets;
 
 import io.effectivelyonce.sink.PartitionAssignment;
+import io.effectivelyonce.sink.Rewind;
+import io.effectivelyonce.sink.Rewind.Reason;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
@@ -11,10 +14,11 @@ import org.slf4j.LoggerFactory;
 /**
  * Decides from which offset to read again if the database may have lost commits, and logs each loss.
  *
- * <p>If a task begins at a higher offset than the one stored for its partition, the task can't know whether there are records in between:
- * transaction markers, compaction and retention leave gaps in a topic, and transforms drop records. So the task reads again from the stored
- * offset. If Kafka then returns records from before the task's first offset, commits were lost. Otherwise none were, and no warning is
- * logged. The task goes back only once for the same stored offset, because a gap would otherwise make it read again forever.
+ * <p>A task that begins above the stored offset can't know whether there are records in between: transactions,
+ * compaction and retention leave gaps in a topic, and transforms drop records. So the task reads that gap, once. Only a
+ * record in the gap proves a loss, and only a loss may take the task below the stored offset.
+ *
+ * <p>{@link JdbcOffsetStore} calls this class under its lock.
  */
 final class LostCommitDetector {
     private static final Logger LOG = LoggerFactory.getLogger(LostCommitDetector.class);
@@ -25,117 +29,90 @@ final class LostCommitDetector {
      */
     private static final int MAX_DOUBTS = 5;
 
-    /**
-     * The last rewind of a partition.
-     *
-     * @param to the offset that the task went back to
-     * @param from the offset at which the task would have continued
-     * @param returned whether the task was sent back to {@code from}, because Kafka had continued at a later offset
-     */
-    private record Rewind(long to, long from, boolean returned) {}
-
     /** Counts how often the task has gone back to one offset because another task had raised a marker. */
     private record Doubt(long to, int times) {}
 
-    private final Map<TopicPartition, Rewind> rewinds = new HashMap<>();
     private final Map<TopicPartition, Doubt> doubts = new HashMap<>();
 
-    /** These rewinds have not shown yet whether there are records between their two offsets. */
-    private final Map<TopicPartition, Rewind> undecided = new HashMap<>();
-
-    /** Handles the loss of commits that were confirmed to this task. Returns the offset from which to read again. */
-    OptionalLong handleLoss(TopicPartition partition, long confirmed, long to) {
-        logLoss(partition, confirmed, to);
-        rewinding(partition, confirmed, to);
-        return OptionalLong.of(to);
+    /** Returns the rewind that the value of a row calls for, as a transaction has found it. */
+    Optional<Rewind> checkRow(PartitionOffsetState<?> partition, OffsetUpdate update, OffsetUpdates updates) {
+        OptionalLong found = updates.before(update);
+        long reached = partition.rows().reached();
+        long proven = partition.rows().provenOffset(updates.before(partition.name()));
+        if (!update.isMarker() && scansBeyond(partition.assignment(), found.orElse(-1))) {
+            return Optional.of(loss(partition.name(), reached, proven));
+        }
+        return switch (partition.rows().compare(update, found)) {
+            case AS_EXPECTED -> Optional.empty();
+            case FIRST_READ -> checkFirstRead(partition, found);
+            case BELOW_CONFIRMED -> Optional.of(loss(partition.name(), reached, proven));
+            case RAISED_BY_OTHER_TASK -> afterOtherTask(partition.name(), reached, proven);
+        };
     }
 
-    /**
-     * Handles a marker that another task has raised, which could hide a loss of commits. Returns the offset from which to read again, if
-     * any.
-     */
-    OptionalLong handleOtherTasksMarker(TopicPartition partition, long confirmed, long to) {
+    /** Returns whether a scan passes over records that the table no longer covers, after a further loss of commits. */
+    private static boolean scansBeyond(PartitionAssignment assignment, long stored) {
+        return assignment
+                .begunBy()
+                .filter(rewind ->
+                        rewind.reason() != Reason.ANOTHER_LOG && rewind.scan().until() > stored)
+                .isPresent();
+    }
+
+    /** Compares the stored offset with the offset at which the task has begun to read. */
+    private static Optional<Rewind> checkFirstRead(PartitionOffsetState<?> partition, OptionalLong stored) {
+        Optional<Rewind> done = partition
+                .assignment()
+                .begunBy()
+                .filter(Rewind::isFromOffsetStore)
+                .filter(rewind -> stored.orElse(rewind.stored()) >= rewind.stored());
+        if (done.isPresent() && partition.rows().confirmed().isEmpty()) {
+            return checkForJump(partition, done.get());
+        }
+        if (stored.isEmpty() || stored.getAsLong() >= partition.begin()) {
+            return Optional.empty();
+        }
+        LOG.info(
+                "{}: the offset stored in the database is {}, but the one committed to Kafka is {}. Reading the records in"
+                        + " between again, in case the database has lost them.",
+                partition.name(),
+                stored.getAsLong(),
+                partition.begin());
+        return Optional.of(Rewind.toStored(Reason.GAP, stored.getAsLong(), partition.begin()));
+    }
+
+    /** If the target has expired, a consumer with {@code auto.offset.reset=latest} continues at the topic's end. */
+    private static Optional<Rewind> checkForJump(PartitionOffsetState<?> partition, Rewind done) {
+        if (partition.begin() <= done.origin() || done.target() == done.origin()) {
+            return Optional.empty();
+        }
+        LOG.warn(
+                "{}: the task went back to offset {}, but Kafka continued at {}. Continuing at {} instead. If Kafka has"
+                        + " removed records that the database has lost, they can't be recovered.",
+                partition.name(),
+                done.target(),
+                partition.begin(),
+                done.origin());
+        return Optional.of(done.withTarget(done.origin()));
+    }
+
+    /** A marker that another task has raised could hide a loss of commits. */
+    private Optional<Rewind> afterOtherTask(TopicPartition partition, long confirmed, long to) {
         Doubt doubt = doubts.merge(
                 partition, new Doubt(to, 1), (last, next) -> last.to() == to ? new Doubt(to, last.times() + 1) : next);
         if (doubt.times() > MAX_DOUBTS) {
-            return OptionalLong.empty();
+            return Optional.empty();
         }
         LOG.info(
                 "{}: another task has written for the same dedupe.consumer, probably one that this task has replaced. Reading again"
                         + " from offset {}, in case that hides a failover.",
                 partition,
                 to);
-        rewinding(partition, confirmed, to);
-        return OptionalLong.of(to);
+        return Optional.of(Rewind.toStored(Reason.OTHER_TASK, to, confirmed));
     }
 
-    /**
-     * Compares the stored offset with the offset {@code begin} at which the task has begun to read. Returns the offset from which to read
-     * again, if any.
-     */
-    OptionalLong checkFirstRead(PartitionAssignment assignment, long begin, OptionalLong now) {
-        TopicPartition partition = assignment.partition();
-        Rewind rewind = assignment.rewoundTo().isPresent() ? rewinds.get(partition) : null;
-        if (rewind != null && now.orElse(rewind.to()) >= rewind.to()) {
-            return afterRewind(partition, rewind, begin);
-        }
-        if (now.isEmpty() || now.getAsLong() >= begin) {
-            return OptionalLong.empty();
-        }
-        LOG.info(
-                "{}: the offset stored in the database is {}, but the one committed to Kafka is {}. Reading the records in"
-                        + " between again, in case the database has lost them.",
-                partition,
-                now.getAsLong(),
-                begin);
-        rewinding(partition, begin, now.getAsLong());
-        undecided.put(partition, rewinds.get(partition));
-        return now;
-    }
-
-    private OptionalLong afterRewind(TopicPartition partition, Rewind rewind, long begin) {
-        if (begin > rewind.from() && !rewind.returned()) {
-            // The topic no longer contains the offset, so a consumer with auto.offset.reset=latest has continued at the
-            // topic's end.
-            LOG.warn(
-                    "{}: the task went back to offset {}, but Kafka continued at {}. Continuing at {} instead. If Kafka has"
-                            + " removed records that the database has lost, they can't be recovered.",
-                    partition,
-                    rewind.to(),
-                    begin,
-                    rewind.from());
-            rewinds.put(partition, new Rewind(rewind.to(), rewind.from(), true));
-            return OptionalLong.of(rewind.from());
-        }
-        return OptionalLong.empty();
-    }
-
-    /** Notes that the task goes back to the offset {@code to}, and would have continued at {@code from}. */
-    void rewinding(TopicPartition partition, long from, long to) {
-        rewinds.put(partition, new Rewind(to, from, false));
-        undecided.remove(partition);
-    }
-
-    /** Returns whether Kafka has continued beyond the offset from which the task went back. */
-    boolean hasJumpedAhead(TopicPartition partition, long offset) {
-        return rewinds.containsKey(partition) && offset > rewinds.get(partition).from();
-    }
-
-    /** Returns whether Kafka has continued before the offset from which the task went back. */
-    boolean hasGoneBack(TopicPartition partition, long offset) {
-        return rewinds.containsKey(partition) && offset < rewinds.get(partition).from();
-    }
-
-    /** Notes that a record is written after a rewind. The first such record shows whether commits were lost. */
-    OptionalLong resumed(TopicPartition partition, long offset) {
-        Rewind rewind = undecided.remove(partition);
-        if (rewind != null && offset < rewind.from()) {
-            return handleLoss(partition, rewind.from(), rewind.to());
-        }
-        return OptionalLong.empty();
-    }
-
-    private static void logLoss(TopicPartition partition, long known, long to) {
+    /** Logs a proven loss, and returns the rewind that writes the lost records again. */
+    static Rewind loss(TopicPartition partition, long known, long to) {
         LOG.warn(
                 "{}: the database has lost commits, probably in a failover to a replica that was behind. It had confirmed offset"
                         + " {} and now has {}. Writing the records from {} on again, as far as Kafka still has them. A move to"
@@ -146,6 +123,7 @@ final class LostCommitDetector {
                 known,
                 to,
                 to);
+        return Rewind.toStored(Reason.LOST_COMMITS, to, known);
     }
 
     /**
@@ -160,10 +138,5 @@ final class LostCommitDetector {
                     partition,
                     begin);
         }
-    }
-
-    /** Forgets the partition's last rewind, because new offsets have been committed since, or because it was cancelled. */
-    void forgetRewind(TopicPartition partition) {
-        rewinds.remove(partition);
     }
 }

@@ -36,6 +36,20 @@ public final class OffsetUpdates {
      */
     public record Row(long next, long updated) {}
 
+    /** What the writer must do with its transaction after a check of the rows. */
+    public enum Decision {
+        CONTINUE,
+        /** Roll back, and write the records again unless their partition is rewound. */
+        REPEAT,
+        /** Roll back, {@link #lower} the offsets of another log, and then repeat. */
+        LOWER_ROWS;
+
+        /** Returns the decision that satisfies both checks. */
+        Decision and(Decision other) {
+            return compareTo(other) >= 0 ? this : other;
+        }
+    }
+
     OffsetUpdates(
             JdbcOffsetStore<?> store,
             List<OffsetUpdate> updates,
@@ -80,21 +94,16 @@ public final class OffsetUpdates {
         previous = rows;
     }
 
-    /** Returns whether the offsets table still contains all committed offsets. If it doesn't, the transaction must not be committed. */
-    public boolean verify() {
+    /** Looks for lost commits and for another log in the previous rows, and requests the rewinds that they call for. */
+    public Decision verify() {
         return store.verify(this);
     }
 
-    void mustLower(PartitionAssignment assignment, long offset) {
+    void planLowering(PartitionAssignment assignment, long offset) {
         toLower.put(assignment, offset);
     }
 
-    /** Returns whether {@link #verify} has failed because rows have the offsets of another log. */
-    public boolean hasRowsToLower() {
-        return !toLower.isEmpty();
-    }
-
-    /** Lowers those rows, in a transaction without events. The caller must commit it, and then call {@link #lowered}. */
+    /** Lowers the rows of another log. The caller must commit that without events, and then call {@link #lowered}. */
     public void lower(PartitionStarts.Rows rows) throws SQLException {
         for (Map.Entry<PartitionAssignment, Long> each : toLower.entrySet()) {
             TopicPartition partition = each.getKey().partition();
@@ -120,13 +129,13 @@ public final class OffsetUpdates {
     }
 
     /**
-     * Returns whether the offsets table would reveal it if a failover lost this transaction. If it wouldn't, the transaction must not be
-     * committed.
+     * Makes sure that the offsets table would reveal it if a failover lost this transaction. It wouldn't if a row is
+     * already above new events, as after a topic was recreated. The transaction is then repeated with a marker.
      *
      * @param fresh supplies the new events; it is called only if a stored offset is ahead of this task
      */
-    public boolean checkLossWouldShow(Supplier<? extends List<? extends PendingRecord<?>>> fresh) {
-        return store.checkLossWouldShow(this, fresh);
+    public Decision ensureLossWouldShow(Supplier<? extends List<? extends PendingRecord<?>>> fresh) {
+        return store.ensureLossWouldShow(this, fresh);
     }
 
     /** An upper limit for a stored offset, which applies unless the server-side commit loop has committed at least {@code commits} events. */
@@ -155,7 +164,7 @@ public final class OffsetUpdates {
         return bounds;
     }
 
-    /** Notes that the server-side commit loop may stop early and store lower offsets than planned, which {@link #checkLossWouldShow} must allow for. */
+    /** Notes that the server-side commit loop may stop early and store lower offsets than planned, which {@link #ensureLossWouldShow} must allow for. */
     public void mayStopEarly() {
         mayStopEarly = true;
     }

@@ -162,8 +162,8 @@ final class BatchWriter {
     /** Drops the records of partitions that were revoked or are about to be read again, because they will be redelivered. */
     private List<PendingRecord<JdbcEvent>> stillAssigned(List<PendingRecord<JdbcEvent>> part) {
         List<PendingRecord<JdbcEvent>> assigned = new ArrayList<>(part);
-        assigned.removeIf(record -> !record.assignment().isActive()
-                || (offsets.isPresent() && offsets.get().isRewinding(record.assignment())));
+        assigned.removeIf(
+                record -> !record.assignment().isActive() || record.assignment().isRewindRequested());
         return assigned;
     }
 

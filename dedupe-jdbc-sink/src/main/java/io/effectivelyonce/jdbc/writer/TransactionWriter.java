@@ -10,6 +10,7 @@ import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.dialect.WriteSession;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
+import io.effectivelyonce.jdbc.offsets.OffsetUpdates.Decision;
 import io.effectivelyonce.jdbc.repeat.RepeatException;
 import io.effectivelyonce.jdbc.repeat.RepeatReason;
 import io.effectivelyonce.jdbc.row.RowChange;
@@ -135,10 +136,11 @@ final class TransactionWriter {
 
     /** Requests a repeat if the stored offsets show that a partition has to be read again. */
     private void verifyOffsets(WriteSession session, OffsetUpdates offsets) throws DatabaseException {
-        if (!offsets.verify()) {
-            if (offsets.hasRowsToLower()) {
-                offsetSteps.lowerInOwnTransaction(session, offsets);
-            }
+        Decision decision = offsets.verify();
+        if (decision == Decision.LOWER_ROWS) {
+            offsetSteps.lowerInOwnTransaction(session, offsets);
+        }
+        if (decision != Decision.CONTINUE) {
             throw new RepeatException(RepeatReason.REWIND);
         }
     }
@@ -187,7 +189,7 @@ final class TransactionWriter {
      */
     void checkResults(Collection<WriteResult<JdbcEvent>> results, OffsetUpdates offsets) throws DatabaseException {
         offsetSteps.checkDropped(results, offsets);
-        if (!offsets.checkLossWouldShow(() -> appliedRecords(results).toList())) {
+        if (offsets.ensureLossWouldShow(() -> appliedRecords(results).toList()) == Decision.REPEAT) {
             throw new RepeatException(RepeatReason.MARKER_NEEDED);
         }
     }

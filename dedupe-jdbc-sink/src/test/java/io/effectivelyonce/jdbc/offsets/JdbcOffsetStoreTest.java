@@ -3,9 +3,12 @@ package io.effectivelyonce.jdbc.offsets;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.core.Scheduler;
+import io.effectivelyonce.jdbc.offsets.OffsetUpdates.Decision;
 import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PartitionProgress;
 import io.effectivelyonce.sink.PendingRecord;
+import io.effectivelyonce.sink.Rewind;
+import io.effectivelyonce.sink.Rewind.Reason;
 import io.effectivelyonce.sink.testing.PendingRecords;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import java.lang.reflect.Proxy;
@@ -61,7 +64,7 @@ class JdbcOffsetStoreTest {
     @Test
     void anOffsetIsStoredOnlyWithTheCommitAndPassesNoPendingRecord() throws SQLException {
         OffsetUpdates updates = updates(List.of(delivered.get(0), delivered.get(2)), null);
-        assertThat(store.verify(updates)).isTrue();
+        assertThat(store.verify(updates)).isEqualTo(Decision.CONTINUE);
         assertThat(store.storedOffset(assignment)).isEmpty();
         store.committed(updates, List.of(delivered.get(0), delivered.get(2)));
         assertThat(store.storedOffset(assignment)).hasValue(11);
@@ -70,25 +73,23 @@ class JdbcOffsetStoreTest {
     @Test
     void aLowerOffsetInTheTableRewindsTheTask() throws SQLException {
         OffsetUpdates first = updates(delivered.subList(0, 2), 10L);
-        assertThat(store.verify(first)).isTrue();
+        assertThat(store.verify(first)).isEqualTo(Decision.CONTINUE);
         store.committed(first, delivered.subList(0, 2));
-        assertThat(store.verify(updates(delivered.subList(2, 3), 10L))).isFalse();
-        assertThat(store.isRewinding(assignment)).isTrue();
-        assertThat(store.lostCommits()).containsExactly(Map.entry(assignment, 10L));
-        assertThat(store.lostCommits()).as("each loss is reported once").isEmpty();
+        assertThat(store.verify(updates(delivered.subList(2, 3), 10L))).isEqualTo(Decision.REPEAT);
+        assertThat(assignment.requestedRewind()).contains(Rewind.toStored(Reason.LOST_COMMITS, 10, 12));
     }
 
     @Test
     void findsLossAgainAfterAnotherRewind() throws SQLException {
-        assertThat(store.verify(updates(delivered, 5L))).isFalse();
+        OffsetUpdates late = updates(delivered, 5L);
         records.readAgain(delivered.get(0));
-        assertThat(store.lostCommits()).isEmpty();
+        assertThat(store.verify(late)).isEqualTo(Decision.REPEAT);
 
         PendingRecord<String> again = records.deliver(delivered.get(0).record());
         store.progress(Map.of(again.assignment(), new PartitionProgress(10, 10, 11, 11)), List.of(again));
 
-        assertThat(store.verify(updates(List.of(again), 5L))).isFalse();
-        assertThat(store.lostCommits()).containsExactly(Map.entry(again.assignment(), 5L));
+        assertThat(store.verify(updates(List.of(again), 5L))).isEqualTo(Decision.REPEAT);
+        assertThat(again.assignment().requestedRewind()).contains(Rewind.toStored(Reason.GAP, 5, 10));
     }
 
     @Test

@@ -28,7 +28,7 @@ class PlantedFaultsTest {
             a claim outside the transaction      # .                                      # TransactionWriter  # return new Claimed( # session.commit(); return new Claimed(
             a skipped cutoff                     # retention=true.*CLEANUP                # EventClaimer       # days.stream().anyMatch(this::isBeforeCutoff) # false
             a batch that goes last               # .                                      # BatchWriter        # parts.push(records); # parts.add(records);
-            a lost commit that is ignored        # FAILOVER                               # JdbcOffsetStore    # lostCommits.checkFirstRead(partition.assignment(), partition.begin(), before) # OptionalLong.empty()
+            a lost commit that is ignored        # FAILOVER                               # LostCommitDetector # checkFirstRead(partition, found) # Optional.empty()
             a commit by an outdated plan         # STATEMENTS.*MIGRATION                  # TransactionWriter  # session.commitIfCurrent(); # session.commit();
             an outage that blames a record       # DEADLOCK                               # FailurePolicy      # ENVIRONMENT -> new Unavailable(error) # ENVIRONMENT -> sentRecords && error.reason() == FailureCause.DEADLOCK ? new RecordFailed(asInvalid(error)) : new Unavailable(error)
             going on after a fatal record        # tolerant=false                         # BatchWriter        # queue.pauseWhileActive(record.assignment()); # ;
@@ -39,14 +39,14 @@ class PlantedFaultsTest {
             a loop's events taken for done       # TRIGGER                                # CommitLoopProgress       # value >= of(record).after() # true
             a dead letter that is trusted        # REFUSED_DEAD                           # DeadLetterReporter # tolerance.hasQueue() && future.isDone() # false
             a COMMIT for some revoked partitions # batch=16, linger=20.*SLOW_SERVER       # CommitFence        # !records.stream().allMatch(record -> record.assignment().isActive()) # !records.isEmpty() && records.stream().noneMatch(record -> record.assignment().isActive())
-            a rewind past a dead letter          # retention=true.*REFUSED_DEAD.*FAILOVER # CommittableOffsets # Math.min(stored, tracker.lowestPending(partition).orElse(stored)) # stored
+            a rewind past a dead letter          # retention=true.*REFUSED_DEAD.*FAILOVER # Rewinder           # Math.min(rewind.target(), pending) # rewind.target()
             a cancelled COMMIT that counts       # OVERWRITES.*SLOW_STANDBY               # TransactionWriter  # if (!reliable) { # if (false) {
             a RetriableException from put        # first=100.*REBALANCE                   # AbstractSinkTask   # refreshIfRefused(() -> options # if (records.stream().anyMatch(record -> record.kafkaOffset() == 100) && opened.add(new TopicPartition("once", 0))) throw new org.apache.kafka.connect.errors.RetriableException("later"); refreshIfRefused(() -> options
             an offset that is one too high       # .                                      # StartedSinkTask    # new OffsetAndMetadata(most) # new OffsetAndMetadata(most + 1)
             a failed dead letter that counts     # REFUSED_DEAD                           # DeadLetterReporter # requireSuccess(report); # ;
             one claim for two records            # .                                      # EventClaimer       # && ids.size() == events # && true
             claims that begin too early          # begin=2.*REPLAY                        # TransactionWriter  # !offsetSteps.beforeClaims(records).equals(beforeClaims) # false
-            stored offsets that go unchecked     # FAILOVER                               # TransactionWriter  # !offsets.verify() # !offsets.verify() && false
+            stored offsets that go unchecked     # FAILOVER                               # TransactionWriter  # decision != Decision.CONTINUE # false
             a failed claim that means duplicates # .                                      # EventClaimer       # if (allNew.isPresent()) { # if (allNew.isEmpty()) return new TransactionStarter.ClaimedIds(Optional.of(new HashSet<>()), Optional.empty()); if (allNew.isPresent()) {
             """)
     void theRunsFind(String fault, String likely, String type, String right, String wrong) throws Exception {

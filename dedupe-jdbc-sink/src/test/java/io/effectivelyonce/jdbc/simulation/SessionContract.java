@@ -24,6 +24,7 @@ import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PartitionProgress;
 import io.effectivelyonce.sink.RecordConverter;
+import io.effectivelyonce.sink.Rewind;
 import io.effectivelyonce.sink.event.EventId;
 import io.effectivelyonce.sink.testing.PendingRecords;
 import java.sql.SQLException;
@@ -238,7 +239,8 @@ public abstract class SessionContract {
         store.progress(Map.of(assignment, new PartitionProgress(begin, next, next, next)), List.of());
         OffsetUpdates updates = store.updatesFor(List.of());
         session.start().claim(Optional.of(updates), ids(), false);
-        return updates.verify() ? List.of() : List.copyOf(store.lostCommits().values());
+        updates.verify();
+        return assignment.requestedRewind().map(Rewind::target).stream().toList();
     }
 
     @Test

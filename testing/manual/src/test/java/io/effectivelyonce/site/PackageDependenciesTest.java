@@ -102,7 +102,7 @@ class PackageDependenciesTest {
     void onlyTheDeliveryPathPausesOrRewindsAPartition() {
         noClasses()
                 .that()
-                .haveNameNotMatching(".*\\.(Backpressure|CommittableOffsets)")
+                .haveNameNotMatching(".*\\.(Backpressure|Rewinder)")
                 .should()
                 .accessTargetWhere(target(nameMatching("pause|resume|offset"))
                         .and(targetOwner(assignableTo(SinkTaskContext.class))))

@@ -6,6 +6,7 @@ import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PartitionProgress;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.Rewind;
 import io.effectivelyonce.sink.SinkWriter;
 import io.effectivelyonce.sink.WriteResult;
 import java.time.Duration;
@@ -26,7 +27,6 @@ public final class FakeSinkWriter implements SinkWriter<String>, OffsetStore<Str
     private final List<PendingRecord<String>> accepted = new ArrayList<>();
     private final List<WriteResult<String>> results = new ArrayList<>();
     private final Map<TopicPartition, Long> forgottenBefore = new HashMap<>();
-    private final Map<PartitionAssignment, Long> forgotten = new HashMap<>();
     private final Map<PartitionAssignment, PartitionProgress> standings = new LinkedHashMap<>();
     private final Map<PartitionAssignment, Long> kept = new HashMap<>();
     private boolean keepsBySteps;
@@ -94,7 +94,7 @@ public final class FakeSinkWriter implements SinkWriter<String>, OffsetStore<Str
         changed.keySet().forEach(assignment -> {
             Long offset = forgottenBefore.remove(assignment.partition());
             if (offset != null) {
-                forgotten.put(assignment, offset);
+                reportLoss(assignment, offset);
             }
         });
         if (!keepsBySteps) {
@@ -104,15 +104,13 @@ public final class FakeSinkWriter implements SinkWriter<String>, OffsetStore<Str
 
     @Override
     public synchronized OptionalLong storedOffset(PartitionAssignment assignment) {
-        Long offset = forgotten.containsKey(assignment) ? null : kept.get(assignment);
+        Long offset = assignment.isRewindRequested() ? null : kept.get(assignment);
         return offset == null ? OptionalLong.empty() : OptionalLong.of(offset);
     }
 
-    @Override
-    public synchronized Map<PartitionAssignment, Long> lostCommits() {
-        Map<PartitionAssignment, Long> lost = Map.copyOf(forgotten);
-        forgotten.clear();
-        return lost;
+    private void reportLoss(PartitionAssignment assignment, long stored) {
+        assignment.requestRewind(Rewind.toStored(
+                Rewind.Reason.LOST_COMMITS, stored, standings.get(assignment).safe()));
     }
 
     @Override
@@ -145,7 +143,7 @@ public final class FakeSinkWriter implements SinkWriter<String>, OffsetStore<Str
     public synchronized void forgetsFrom(TopicPartition partition, long offset) {
         PartitionAssignment last = assignment(partition);
         if (last.isActive()) {
-            forgotten.put(last, offset);
+            reportLoss(last, offset);
         } else {
             forgottenBefore.put(partition, offset);
         }

@@ -1,0 +1,95 @@
+package io.effectivelyonce.sink;
+
+import org.apache.kafka.connect.sink.SinkRecord;
+
+/**
+ * A request to read a partition again. It is {@linkplain PartitionAssignment#requestRewind made on one assignment}, and
+ * {@link Rewinder} hands it to the next one. Nothing else keeps a rewind, so it ends with its assignment, and the next
+ * owner of the partition finds its cause again.
+ *
+ * @param target the offset to seek to; the task goes further back if an earlier record has no outcome
+ * @param origin the offset at which the task would have continued
+ * @param stored the offset that the server had; a lower one afterwards means a further loss of commits
+ * @param mark the mark to check, if that is the reason
+ */
+public record Rewind(Reason reason, long target, long origin, long stored, Scan scan, ReadPosition mark) {
+
+    /** As a target, this stands for the offset that may be committed at the time of the rewind. */
+    static final long COMMITTABLE = Long.MAX_VALUE;
+
+    /** The origin and the stored offset of a rewind that doesn't come from the offset store. */
+    private static final long UNKNOWN = -1;
+
+    /** Why a partition is read again. */
+    public enum Reason {
+        GAP("the task has begun above the stored offset"),
+        LOST_COMMITS("the server has lost commits"),
+        OTHER_TASK("another task has written, which could hide lost commits"),
+        NO_RECORDS("Kafka delivers nothing below the stored offset"),
+        ANOTHER_LOG("the stored offset may belong to another log"),
+        UNWRITTEN_RECORDS("the writer has left records to be read again"),
+        CHECK_MARK("a mark has to be checked"),
+        MARK_CHECKED("the mark has been checked");
+
+        final String text;
+
+        Reason(String text) {
+            this.text = text;
+        }
+    }
+
+    /**
+     * The first records after a rewind, which the task passes over because they have had their outcome. If the task
+     * ends during a scan, its successor treats the remaining records as in a replay.
+     *
+     * @param until the scan ends at this offset at the latest
+     * @param resumeAt the scan ends at the first record with at least this timestamp
+     */
+    public record Scan(long until, long resumeAt) {
+        public static final Scan NONE = upTo(-1);
+
+        public static Scan upTo(long offset) {
+            return new Scan(offset, Long.MAX_VALUE);
+        }
+
+        boolean endsAt(SinkRecord record) {
+            return record.originalKafkaOffset() >= until
+                    || record.timestamp() == null
+                    || record.timestamp() >= resumeAt;
+        }
+    }
+
+    /** Returns a rewind to the offset that the server has stored. */
+    public static Rewind toStored(Reason reason, long stored, long origin) {
+        return new Rewind(reason, stored, origin, stored, Scan.NONE, ReadPosition.NONE);
+    }
+
+    /**
+     * Returns a rewind for a {@link MarkCheck}. The writer must leave the suspected record without a result. It gets
+     * that record again, and then finds the result of the check in {@link PartitionAssignment#confirmsMarkAt}.
+     */
+    public static Rewind toCheck(ReadPosition mark) {
+        return new Rewind(Reason.CHECK_MARK, COMMITTABLE, UNKNOWN, UNKNOWN, Scan.NONE, mark);
+    }
+
+    /** Returns a rewind that says nothing about the server's offset. */
+    static Rewind to(Reason reason, long target) {
+        return new Rewind(reason, target, UNKNOWN, UNKNOWN, Scan.NONE, ReadPosition.NONE);
+    }
+
+    public boolean isFromOffsetStore() {
+        return stored != UNKNOWN;
+    }
+
+    public boolean hasScan() {
+        return !scan.equals(Scan.NONE);
+    }
+
+    public Rewind withTarget(long offset) {
+        return new Rewind(reason, offset, origin, stored, scan, mark);
+    }
+
+    public Rewind withScan(long from, Scan first) {
+        return new Rewind(reason, from, origin, stored, first, mark);
+    }
+}

@@ -1,0 +1,114 @@
+package io.effectivelyonce.sink;
+
+import io.effectivelyonce.sink.PartitionAssignment.State;
+import io.effectivelyonce.sink.Rewind.Reason;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.apache.kafka.connect.sink.SinkTaskContext;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Carries out the requested {@linkplain Rewind rewinds}, and takes each assignment that begins with one through its
+ * {@linkplain State states}. No other class seeks. Only the task thread uses this class.
+ */
+final class Rewinder<E> {
+    private static final Logger LOG = LoggerFactory.getLogger(Rewinder.class);
+
+    private final SinkTaskContext context;
+    private final SinkWriter<E> writer;
+    private final OffsetTracker<E> tracker;
+    private final CommittableOffsets<E> committable;
+
+    Rewinder(
+            SinkTaskContext context,
+            SinkWriter<E> writer,
+            OffsetTracker<E> tracker,
+            CommittableOffsets<E> committable) {
+        this.context = context;
+        this.writer = writer;
+        this.tracker = tracker;
+        this.committable = committable;
+    }
+
+    /** This method must be called at the start of each {@code put}: by then Connect has done the seeks. */
+    void polled(Predicate<TopicPartition> paused) {
+        long now = writer.scheduler().nanoTime();
+        for (PartitionAssignment assignment : tracker.assignments()) {
+            if (assignment.state() == State.SEEKING) {
+                afterSeek(assignment, now);
+            }
+            assignment.markCheck.ifPresent(check -> check.polled(now, paused.test(assignment.partition())));
+        }
+    }
+
+    private static void afterSeek(PartitionAssignment assignment, long now) {
+        Rewind rewind = assignment.begunBy().orElseThrow();
+        if (rewind.reason() == Reason.CHECK_MARK) {
+            MarkCheck check = new MarkCheck(rewind.mark(), now);
+            check.logBegin(assignment.partition());
+            assignment.markCheck = Optional.of(check);
+            assignment.setState(State.CHECKING_MARK);
+        } else {
+            assignment.setState(State.SCANNING);
+        }
+    }
+
+    /** Looks at a delivered record. Afterwards the assignment's state says what the task does with that record. */
+    void read(PartitionAssignment assignment, SinkRecord record) {
+        if (assignment.state() == State.CHECKING_MARK) {
+            assignment.markCheck.orElseThrow().read(record);
+        } else if (assignment.state() == State.SCANNING) {
+            if (!tracker.hasSeenAny(assignment)) {
+                writer.offsetStore().ifPresent(store -> store.checkFirstRecord(assignment, record));
+            }
+            if (assignment.begunBy().orElseThrow().scan().endsAt(record)) {
+                assignment.setState(State.WRITING);
+            }
+        }
+    }
+
+    /** Rewinds the partitions for which that was requested, and drops their unfinished work. */
+    void rewindRequested() {
+        for (PartitionAssignment assignment : tracker.assignments()) {
+            assignment.markCheck.filter(MarkCheck::hasEnded).ifPresent(check -> endMarkCheck(assignment, check));
+            assignment.requestedRewind().ifPresent(rewind -> rewind(assignment, rewind));
+        }
+    }
+
+    private static void endMarkCheck(PartitionAssignment assignment, MarkCheck check) {
+        assignment.noteResultOf(check);
+        check.logResult(assignment.partition());
+        assignment.requestRewind(Rewind.to(
+                Reason.MARK_CHECKED, assignment.begunBy().orElseThrow().target()));
+    }
+
+    private void rewind(PartitionAssignment assignment, Rewind rewind) {
+        long offset = targetOf(assignment, rewind);
+        LOG.debug("Rewinding {} to offset {}: {}", assignment.partition(), offset, rewind.reason().text);
+        tracker.rewind(assignment, rewind.withTarget(offset));
+        writer.revoke(Set.of(assignment), Duration.ZERO);
+        context.offset(assignment.partition(), offset);
+        // Connect commits before it seeks, and regards the new offset as committed after that.
+        context.requestCommit();
+    }
+
+    private long targetOf(PartitionAssignment assignment, Rewind rewind) {
+        if (rewind.target() == Rewind.COMMITTABLE) {
+            long watermark = tracker.progress().get(assignment).safe();
+            return Math.min(watermark, committable.upperBound(assignment).orElse(watermark));
+        }
+        // The server's offset may have passed a record whose dead letter isn't in the queue yet.
+        long pending = tracker.lowestPending(assignment.partition()).orElse(Long.MAX_VALUE);
+        return Math.min(rewind.target(), pending);
+    }
+
+    /** Returns whether a rewind or a check of a mark needs a further {@code put}, even without new records. */
+    boolean hasWork() {
+        return tracker.assignments().stream().anyMatch(PartitionAssignment::ignoresRecords);
+    }
+}
