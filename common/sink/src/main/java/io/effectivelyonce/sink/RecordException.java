@@ -1,6 +1,5 @@
 package io.effectivelyonce.sink;
 
-import java.util.Optional;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /**
@@ -41,7 +40,6 @@ public final class RecordException extends ConnectException {
     private final Reaction reaction;
     private final String reason;
     private final String detail;
-    private final transient Optional<ReadPosition> markToCheck;
 
     /** Creates an error for which the record is rejected if the error handling of Connect allows that. */
     public RecordException(String problemAndRemedy) {
@@ -49,30 +47,24 @@ public final class RecordException extends ConnectException {
     }
 
     public RecordException(Reaction reaction, String problemAndRemedy) {
-        this(reaction, problemAndRemedy, RECORD, "", Optional.empty());
+        this(reaction, problemAndRemedy, RECORD, "");
     }
 
-    private RecordException(
-            Reaction reaction,
-            String problemAndRemedy,
-            String reason,
-            String detail,
-            Optional<ReadPosition> markToCheck) {
+    private RecordException(Reaction reaction, String problemAndRemedy, String reason, String detail) {
         super(problemAndRemedy);
         this.reaction = reaction;
         this.reason = reason;
         this.detail = detail;
-        this.markToCheck = markToCheck;
     }
 
     /** Returns the same error with a short code by which it is counted, such as a SQLSTATE. */
     public RecordException withReason(String code) {
-        return new RecordException(reaction, getMessage(), code, detail, markToCheck);
+        return new RecordException(reaction, getMessage(), code, detail);
     }
 
     /** Returns the same error with the record's coordinates before its message. */
     public RecordException withContext(String where) {
-        return new RecordException(reaction, where + ": " + getMessage(), reason, detail, markToCheck);
+        return new RecordException(reaction, where + ": " + getMessage(), reason, detail);
     }
 
     /**
@@ -80,7 +72,7 @@ public final class RecordException extends ConnectException {
      * part of the message.
      */
     public RecordException withDetail(String text) {
-        return new RecordException(reaction, getMessage(), reason, text, markToCheck);
+        return new RecordException(reaction, getMessage(), reason, text);
     }
 
     /** Returns the same error with at most this many characters of a server's response as its detail. */
@@ -92,21 +84,7 @@ public final class RecordException extends ConnectException {
 
     /** Returns the same error with the detail at the end of its message, which must not be logged. */
     RecordException showingDetail() {
-        return new RecordException(reaction, getMessage() + detail, reason, "", markToCheck);
-    }
-
-    /**
-     * Returns the same error as a suspicion that the record is from another log. The task neither rejects the record nor
-     * stops. It reads ahead to the end of this mark, and then passes the record to the writer again, which finds the result
-     * in {@link PartitionAssignment#confirmsMarkAt}.
-     */
-    public RecordException unlessConfirmed(ReadPosition mark) {
-        return new RecordException(reaction, getMessage(), reason, detail, Optional.of(mark));
-    }
-
-    /** Returns the mark that was passed to {@link #unlessConfirmed}, if the error is only a suspicion. */
-    public Optional<ReadPosition> markToCheck() {
-        return markToCheck;
+        return new RecordException(reaction, getMessage() + detail, reason, "");
     }
 
     /** Returns the number of characters in the message and the detail. */

@@ -278,11 +278,7 @@ public final class StartedSinkTask<E> {
             if (result instanceof WriteResult.Done<E> done) {
                 complete(done.entry(), done.outcome());
             } else if (result instanceof WriteResult.Rejected<E> rejected && tracker.isPending(rejected.entry())) {
-                rejected.error()
-                        .markToCheck()
-                        .ifPresentOrElse(
-                                mark -> rejected.entry().assignment().requestRewind(Rewind.toCheck(mark)),
-                                () -> reject(rejected.entry(), rejected.error()));
+                reject(rejected.entry(), rejected.error());
             } else if (result instanceof WriteResult.Dropped<E>) {
                 tracker.complete(result.entry());
                 LOG.trace("Record {}: dropped from memory, to be read again", result.entry());

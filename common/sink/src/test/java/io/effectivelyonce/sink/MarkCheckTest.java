@@ -89,7 +89,7 @@ class MarkCheckTest {
         scenario.worker.assign(P0).poll();
         scenario.applies(P0, 0);
         scenario.worker.commit();
-        scenario.writer.findsFault(scenario.writer.entry(P0, 1), new RecordException("too new").unlessConfirmed(MARK));
+        scenario.writer.entry(P0, 1).assignment().requestRewind(Rewind.toCheck(MARK));
         scenario.worker.poll();
     }
 

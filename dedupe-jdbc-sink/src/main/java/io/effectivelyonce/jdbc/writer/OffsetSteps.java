@@ -85,13 +85,13 @@ final class OffsetSteps {
         }
     }
 
-    /** Throws the error that stops the task if one of these records is from another log. */
-    void checkLog(List<PendingRecord<JdbcEvent>> records, OffsetUpdates offsets) {
+    /** Stops the task, or first has the mark checked, if one of these records is from another log. */
+    void checkLog(List<PendingRecord<JdbcEvent>> records, OffsetUpdates offsets) throws DatabaseException {
         recreatedTopics.beforeWriting(records, offsets, starts);
     }
 
-    /** Throws the error that stops the task if one of these results would drop an event of another log. */
-    void checkDropped(Collection<WriteResult<JdbcEvent>> results, OffsetUpdates offsets) {
+    /** Stops the task, or first has the mark checked, if one of these results would drop an event of another log. */
+    void checkDropped(Collection<WriteResult<JdbcEvent>> results, OffsetUpdates offsets) throws DatabaseException {
         recreatedTopics.beforeCommit(results, offsets);
     }
 

@@ -6,11 +6,15 @@ import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.offsets.MarkPolicy;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
 import io.effectivelyonce.jdbc.offsets.PartitionStarts;
+import io.effectivelyonce.jdbc.repeat.RepeatException;
+import io.effectivelyonce.jdbc.repeat.RepeatReason;
 import io.effectivelyonce.jdbc.row.ColumnValue;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.PendingRecord;
+import io.effectivelyonce.sink.Rewind;
 import io.effectivelyonce.sink.WriteResult;
+import io.effectivelyonce.sink.replay.LogVerdict;
 import io.effectivelyonce.sink.replay.OffsetMark;
 import io.effectivelyonce.sink.replay.ReusedOffsetDetector;
 import java.time.InstantSource;
@@ -25,6 +29,9 @@ import java.util.concurrent.ConcurrentHashMap;
  * offsets. This class is thread-safe.
  */
 final class RecreatedTopicCheck {
+    /** How far the clock of a record that the sink has never seen may have been ahead, without stopping its replay. */
+    private static final long UNSEEN_CLOCK_SKEW_MILLIS = 60_000;
+
     private final boolean needed;
     private final boolean offsetsAreVersions;
     private final boolean hasOneTable;
@@ -48,15 +55,44 @@ final class RecreatedTopicCheck {
      * Stops the task at a record of another log even if it could be applied, because the stored offset of the old log
      * hides commits that the database has lost.
      */
-    void beforeWriting(List<PendingRecord<JdbcEvent>> records, OffsetUpdates offsets, PartitionStarts starts) {
+    void beforeWriting(List<PendingRecord<JdbcEvent>> records, OffsetUpdates offsets, PartitionStarts starts)
+            throws RepeatException {
         if (needed) {
             for (PendingRecord<JdbcEvent> record : records) {
-                reused.check(record, starts.marksAt(record));
-                reused.checkBeforeApplying(record, offsets.marksOf(record));
+                stopAtAnotherLog(record, starts.marksAt(record));
+                for (OffsetMark mark : offsets.marksOf(record)) {
+                    beforeApplying(record, mark);
+                }
                 if (offsetsAreVersions && checkedTopics.add(record.record().originalTopic())) {
                     warnOfOtherTopics(record, starts);
                 }
             }
+        }
+    }
+
+    /** A replay applies records that the sink has never seen, so one that is only a little too new gets a warning. */
+    private void beforeApplying(PendingRecord<JdbcEvent> record, OffsetMark mark) throws RepeatException {
+        LogVerdict verdict = reused.judge(record, List.of(mark));
+        if (verdict instanceof LogVerdict.SameLog || verdict instanceof LogVerdict.Doubtful) {
+            return;
+        }
+        long timestamp = record.record().timestamp();
+        if (timestamp - mark.passedAt() > UNSEEN_CLOCK_SKEW_MILLIS) {
+            stopAtAnotherLog(record, List.of(mark));
+        } else {
+            reused.warnOfApplied(record.record(), mark.describe(timestamp));
+        }
+    }
+
+    /** Doubt is reported only {@link #afterCommit}, because the transaction may be repeated. */
+    private void stopAtAnotherLog(PendingRecord<JdbcEvent> record, List<OffsetMark> marks) throws RepeatException {
+        LogVerdict verdict = reused.judge(record, marks);
+        if (verdict instanceof LogVerdict.AnotherLog another) {
+            throw ReusedOffsetDetector.error(another.evidence());
+        }
+        if (verdict instanceof LogVerdict.NeedsCheck check) {
+            record.assignment().requestRewind(Rewind.toCheck(check.mark()));
+            throw new RepeatException(RepeatReason.REWIND);
         }
     }
 
@@ -81,11 +117,13 @@ final class RecreatedTopicCheck {
     }
 
     /** Stops the task before it drops a record of another log as a duplicate or as stale. */
-    void beforeCommit(Collection<WriteResult<JdbcEvent>> results, OffsetUpdates offsets) {
+    void beforeCommit(Collection<WriteResult<JdbcEvent>> results, OffsetUpdates offsets) throws RepeatException {
         if (needed) {
-            results.stream()
-                    .filter(RecreatedTopicCheck::isDropped)
-                    .forEach(result -> reused.check(result.entry(), offsets.marksOf(result.entry())));
+            for (WriteResult<JdbcEvent> result : results) {
+                if (isDropped(result)) {
+                    stopAtAnotherLog(result.entry(), offsets.marksOf(result.entry()));
+                }
+            }
         }
     }
 
@@ -102,9 +140,11 @@ final class RecreatedTopicCheck {
         for (WriteResult<JdbcEvent> result : results) {
             if (result instanceof WriteResult.Done<JdbcEvent> done && isDropped(done)) {
                 List<OffsetMark> marks = offsets.marksOf(done.entry());
-                if (marks.stream().anyMatch(mark -> done.entry().offset() <= mark.to())) {
-                    reused.warnIfDoubtful(done.entry(), marks);
-                } else if (offsetsAreVersions && done.outcome() == Outcome.STALE) {
+                boolean isAboveMarks =
+                        marks.stream().allMatch(mark -> done.entry().offset() > mark.to());
+                if (reused.judge(done.entry(), marks) instanceof LogVerdict.Doubtful doubt) {
+                    reused.warnOfDropped(done.entry().record(), doubt.evidence());
+                } else if (isAboveMarks && offsetsAreVersions && done.outcome() == Outcome.STALE) {
                     reused.checkStale(
                             done.entry().record(),
                             starts.isAdded(done.entry()),

@@ -7,6 +7,7 @@ import io.effectivelyonce.elasticsearch.queue.QueuedOperation;
 import io.effectivelyonce.sink.ErrorTolerance;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.ResultQueue;
+import io.effectivelyonce.sink.Rewind;
 import io.effectivelyonce.sink.WriteResult;
 import java.util.List;
 
@@ -44,6 +45,10 @@ final class BulkResultHandler {
         BulkLog.completed(all);
         results.put(all);
         items.invalid().forEach(this::rejected);
+        items.marksToCheck().forEach((queued, mark) -> {
+            queue.rejectAndStop(queued);
+            queued.record().assignment().requestRewind(Rewind.toCheck(mark));
+        });
     }
 
     /** Rejects an invalid record. If the task stops at this record, later records of its partition aren't sent. */

@@ -5,6 +5,7 @@ import io.effectivelyonce.elasticsearch.bulk.ItemResult.Unsynced;
 import io.effectivelyonce.elasticsearch.queue.CompletedOperation;
 import io.effectivelyonce.elasticsearch.queue.QueuedOperation;
 import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.sink.ReadPosition;
 import io.effectivelyonce.sink.RecordException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,6 +20,7 @@ final class ItemResults {
     private final Map<QueuedOperation, String> existingVersions = new HashMap<>();
     private final Map<QueuedOperation, Unsynced> unsynced = new LinkedHashMap<>();
     private final Map<QueuedOperation, RecordException> invalid = new LinkedHashMap<>();
+    private final Map<QueuedOperation, ReadPosition> marksToCheck = new LinkedHashMap<>();
     private final Map<QueuedOperation, String> serverErrors = new LinkedHashMap<>();
     private final Map<String, Integer> retriesByStatus = new HashMap<>();
     private final IndexRefusals refusals = new IndexRefusals();
@@ -99,17 +101,30 @@ final class ItemResults {
         retryReason = Optional.of(reason);
     }
 
-    /** Makes those duplicate and stale operations invalid for which the check returns an error. */
+    /** Takes the duplicate and stale operations of another log out of the completed ones. */
     void checkConflicts(RecreatedTopics topics) {
         for (CompletedOperation each : completed) {
             if (each.outcome() != Outcome.APPLIED) {
-                topics.check(each.operation().record(), each.outcome())
-                        .ifPresent(error -> invalid.put(each.operation(), error));
+                topics.check(each.operation(), each.outcome(), this);
             }
         }
-        if (!invalid.isEmpty()) {
-            completed.removeIf(each -> invalid.containsKey(each.operation()));
+        if (!invalid.isEmpty() || !marksToCheck.isEmpty()) {
+            completed.removeIf(
+                    each -> invalid.containsKey(each.operation()) || marksToCheck.containsKey(each.operation()));
         }
+    }
+
+    void reject(QueuedOperation conflict, RecordException error) {
+        invalid.put(conflict, error);
+    }
+
+    void awaitMarkCheck(QueuedOperation conflict, ReadPosition mark) {
+        marksToCheck.put(conflict, mark);
+    }
+
+    /** Operations that get no result before the task has checked a mark, each with that mark. */
+    Map<QueuedOperation, ReadPosition> marksToCheck() {
+        return marksToCheck;
     }
 
     List<CompletedOperation> completed() {

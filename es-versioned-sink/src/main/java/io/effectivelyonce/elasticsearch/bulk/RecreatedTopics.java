@@ -6,10 +6,12 @@ import io.effectivelyonce.elasticsearch.index.FirstRange;
 import io.effectivelyonce.elasticsearch.index.IndexRegistry;
 import io.effectivelyonce.elasticsearch.index.OffsetMarks;
 import io.effectivelyonce.elasticsearch.index.ProgressMarks;
+import io.effectivelyonce.elasticsearch.queue.QueuedOperation;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.RecordException.Reaction;
+import io.effectivelyonce.sink.replay.LogVerdict;
 import io.effectivelyonce.sink.replay.OffsetMark;
 import io.effectivelyonce.sink.replay.ReusedOffsetDetector;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
@@ -40,52 +42,51 @@ final class RecreatedTopics {
         metrics.show(TooOldRecordHandler.METRIC, tooOld::sum);
     }
 
-    /** The error for a record that the index has refused as a duplicate or as stale; empty if that outcome stays. */
-    Optional<RecordException> check(PendingRecord<BulkOperation> conflict, Outcome outcome) {
-        SinkRecord record = conflict.record();
-        String index = conflict.event().key().index();
+    /** Withdraws the outcome of a duplicate or stale operation if its record is, or may be, from another log. */
+    void check(QueuedOperation conflict, Outcome outcome, ItemResults results) {
+        SinkRecord record = conflict.record().record();
+        String index = conflict.operation().key().index();
         Optional<FirstRange> first = marks.of(index, record);
         if (first.isEmpty() || record.timestamp() == null) {
-            return Optional.empty();
+            return;
         }
-        List<OffsetMark> known = Stream.concat(
-                        progress.of(index, conflict.assignment().partition()).stream(),
-                        Stream.of(first.get().mark()))
-                .toList();
-        Optional<String> evidence = reused.evidence(conflict, known)
-                .or(() -> first.filter(FirstRange::recreated)
-                        .map(range -> "index " + index + " was written from older records at the same offsets"));
-        if (evidence.isPresent()) {
-            // Reading ahead sends the applied records of a bulk again, which a task that doesn't stop would then
-            // report.
-            return reused.suspicion(conflict, known)
-                    .filter(error ->
-                            behavior == TooOldBehavior.FAIL && !first.get().recreated())
-                    .or(() -> decide(record, evidence.get()));
-        }
-        // Of the marks that cover the record, the first has the newest timestamp, and so the fewest needless warnings.
-        List<OffsetMark> covering = known.stream()
-                .filter(mark -> conflict.offset() <= mark.to())
-                .limit(1)
-                .toList();
-        if (!reused.warnIfDoubtful(conflict, covering)
-                && offsetsAreVersions
-                && outcome == Outcome.STALE
-                && marks.hasOtherTopic(index, record)) {
+        LogVerdict verdict = judge(conflict.record(), index, first.get());
+        if (verdict instanceof LogVerdict.AnotherLog another) {
+            treatAsTooOld(conflict, another.evidence(), results);
+        } else if (verdict instanceof LogVerdict.NeedsCheck check) {
+            // A check sends the applied records of a bulk again, which a task that doesn't stop would then report.
+            if (behavior == TooOldBehavior.FAIL && !first.get().recreated()) {
+                results.awaitMarkCheck(conflict, check.mark());
+            } else {
+                treatAsTooOld(conflict, check.evidence(), results);
+            }
+        } else if (first.get().recreated()) {
+            treatAsTooOld(conflict, "index " + index + " was written from older records at the same offsets", results);
+        } else if (verdict instanceof LogVerdict.Doubtful doubt) {
+            reused.warnOfDropped(record, doubt.evidence());
+        } else if (offsetsAreVersions && outcome == Outcome.STALE && marks.hasOtherTopic(index, record)) {
             reused.checkStale(record, marks.isNewPartition(index, record));
         }
-        return Optional.empty();
     }
 
-    private Optional<RecordException> decide(SinkRecord record, String proof) {
+    private LogVerdict judge(PendingRecord<BulkOperation> record, String index, FirstRange first) {
+        List<OffsetMark> covering = Stream.concat(
+                        progress.of(index, record.assignment().partition()).stream(), Stream.of(first.mark()))
+                .filter(mark -> record.offset() <= mark.to())
+                .toList();
+        LogVerdict verdict = reused.judge(record, covering);
+        // The first mark has the newest timestamp, and so causes the fewest needless warnings.
+        return verdict instanceof LogVerdict.Doubtful ? reused.judge(record, covering.subList(0, 1)) : verdict;
+    }
+
+    private void treatAsTooOld(QueuedOperation conflict, String evidence, ItemResults results) {
         tooOld.increment();
         if (behavior == TooOldBehavior.SKIP) {
-            reused.suspect(record, proof);
-            return Optional.empty();
+            reused.warnOfDropped(conflict.record().record(), evidence);
+        } else {
+            Reaction reaction = behavior == TooOldBehavior.FAIL ? Reaction.FAIL : Reaction.REJECT;
+            String message = ReusedOffsetDetector.error(evidence).getMessage();
+            results.reject(conflict, new RecordException(reaction, message).withReason("too-old"));
         }
-        return Optional.of(new RecordException(
-                        behavior == TooOldBehavior.FAIL ? Reaction.FAIL : Reaction.REJECT,
-                        ReusedOffsetDetector.error(proof).getMessage())
-                .withReason("too-old"));
     }
 }

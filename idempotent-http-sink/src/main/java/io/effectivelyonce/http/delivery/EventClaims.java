@@ -7,6 +7,7 @@ import io.effectivelyonce.http.table.Claim;
 import io.effectivelyonce.http.table.ClaimResponse;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.replay.LogVerdict;
 import io.effectivelyonce.sink.replay.OffsetMark;
 import io.effectivelyonce.sink.replay.ReusedOffsetDetector;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
@@ -96,12 +97,15 @@ final class EventClaims {
         List<OffsetMark> marks = List.of(sent.recordTime()
                 .map(stored -> OffsetMark.ofRecord(offset, stored.toEpochMilli(), 0))
                 .orElseGet(() -> OffsetMark.withoutTimestamps(offset, sent.at().toEpochMilli())));
-        Optional<String> evidence = offsets.evidence(record, marks);
-        if (sent.recordTime().filter(time::isAfter).isPresent()) {
-            return evidence.map(ReusedOffsetDetector::error);
+        LogVerdict verdict = offsets.judge(record, marks);
+        if (verdict instanceof LogVerdict.AnotherLog another) {
+            if (sent.recordTime().filter(time::isAfter).isPresent()) {
+                return Optional.of(ReusedOffsetDetector.error(another.evidence()));
+            }
+            offsets.warnOfDropped(record.record(), another.evidence());
+        } else if (verdict instanceof LogVerdict.Doubtful doubt) {
+            offsets.warnOfDropped(record.record(), doubt.evidence());
         }
-        evidence.ifPresentOrElse(
-                found -> offsets.suspect(record.record(), found), () -> offsets.warnIfDoubtful(record, marks));
         return Optional.empty();
     }
 }

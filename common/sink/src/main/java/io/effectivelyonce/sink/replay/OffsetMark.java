@@ -11,7 +11,7 @@ import java.time.Instant;
  * <p>The exception is a record that the sink never saw, because it began later, an operator skipped the record, or a
  * transform dropped it. Its producer's clock may have been ahead. So where the sink may have missed records, a newer
  * record is evidence only if it was also made after the sink had passed its offset. Before such a record stops a task,
- * the task reads ahead to see whether an old record is still at the end of the mark.
+ * the task checks the mark: it reads ahead to see whether an old record is still at its end.
  *
  * <p>All times are milliseconds since 1970.
  *
@@ -27,15 +27,6 @@ public record OffsetMark(long from, long to, long oldest, long newest, long pass
     static final long CLOCK_SKEW_MILLIS = 5_000;
 
     private static final long UNKNOWN = Long.MAX_VALUE;
-
-    /** What a record shows about its log, in the order of increasing certainty. */
-    public enum Verdict {
-        /** Nothing speaks against the log that the sink has read. */
-        CONSISTENT,
-        /** The record is from another log, unless its producer's clock was ahead. */
-        DOUBTFUL,
-        ANOTHER_LOG
-    }
 
     /** Returns the mark of one record, whose stored timestamp may have been rounded by up to {@code tolerance}. */
     public static OffsetMark ofRecord(long offset, long timestamp, long tolerance) {
@@ -65,21 +56,13 @@ public record OffsetMark(long from, long to, long oldest, long newest, long pass
         return offset >= from;
     }
 
-    /** Returns whether a record, or a task's position, is at least {@linkplain Verdict#DOUBTFUL doubtful}. */
+    /** Returns whether a record, or a task's position, breaks the rule. {@link LogVerdict} weighs that. */
     public boolean isContradictedBy(long offset, long timestamp) {
         return offset <= to && (timestamp > newest || (hasSeen(offset) && timestamp < oldest));
     }
 
-    /** Judges a record of the mark's partition. */
-    public Verdict judge(long offset, long timestamp, long now) {
-        if (!isContradictedBy(offset, timestamp)) {
-            return Verdict.CONSISTENT;
-        }
-        return hasSeen(offset) || wasMadeSince(timestamp, now) ? Verdict.ANOTHER_LOG : Verdict.DOUBTFUL;
-    }
-
     /** A timestamp in the future doesn't say when its record was made, unless earlier records were as far ahead. */
-    private boolean wasMadeSince(long timestamp, long now) {
+    boolean wasPassedBefore(long timestamp, long now) {
         return timestamp > passedAt && timestamp - Math.max(0, newest - passedAt) <= now + CLOCK_SKEW_MILLIS;
     }
 

@@ -5,9 +5,7 @@ import io.effectivelyonce.core.metrics.Metric;
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.sink.Coordinates;
 import io.effectivelyonce.sink.PendingRecord;
-import io.effectivelyonce.sink.ReadPosition;
 import io.effectivelyonce.sink.RecordException;
-import io.effectivelyonce.sink.replay.OffsetMark.Verdict;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
@@ -15,15 +13,13 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies the rule of {@link OffsetMark} for a sink whose ids or versions consist of offsets, and that would mistake
- * the events of another log for old ones. Evidence stops the task, and doubt causes a warning. Each task has one
- * detector, which is thread-safe.
+ * Judges and reports the records of a sink whose ids or versions consist of offsets, and that would mistake the events
+ * of another log for old ones. Each task has one detector, which is thread-safe.
  */
 public final class ReusedOffsetDetector {
     public static final Metric METRIC = Metric.of(
@@ -40,9 +36,6 @@ public final class ReusedOffsetDetector {
     private static final String CONSEQUENCE =
             "The topic was probably recreated or is on another cluster, so new events would be mistaken for old ones";
 
-    /** How far the clock of a record that the sink has never seen may have been ahead, without stopping its replay. */
-    private static final long UNSEEN_CLOCK_SKEW_MILLIS = 60_000;
-
     private final InstantSource clock;
     private final long startedAt;
     private final LongAdder count = new LongAdder();
@@ -54,87 +47,22 @@ public final class ReusedOffsetDetector {
         metrics.show(METRIC, count::sum);
     }
 
-    /** Returns the evidence that the record is from another log, if one of the marks has any. */
-    public Optional<String> evidence(PendingRecord<?> record, List<OffsetMark> marks) {
-        return judged(Verdict.ANOTHER_LOG, record, marks).findFirst().map(mark -> describe(record, mark));
+    /** Returns the {@linkplain LogVerdict#of verdict} at the present time. */
+    public LogVerdict judge(PendingRecord<?> record, List<OffsetMark> marks) {
+        return LogVerdict.of(record, marks, clock.millis());
     }
 
-    /**
-     * Returns the error that makes the task read ahead, if the sink may never have seen the record and the
-     * {@link #evidence} could therefore be wrong. Returns nothing if there is no evidence, or if the evidence is final.
-     */
-    public Optional<RecordException> suspicion(PendingRecord<?> record, List<OffsetMark> marks) {
-        List<OffsetMark> against = judged(Verdict.ANOTHER_LOG, record, marks).toList();
-        boolean isFinal = against.stream()
-                .anyMatch(mark -> mark.hasSeen(record.offset())
-                        || record.assignment().confirmsMarkAt(mark.to()).isPresent());
-        return against.stream()
-                .findFirst()
-                .filter(mark -> !isFinal)
-                .map(mark -> error(describe(record, mark)).unlessConfirmed(new ReadPosition(mark.to(), mark.newest())));
-    }
-
-    /**
-     * Checks a record before the sink drops it, or may drop it, because of its offset.
-     *
-     * @throws RecordException if the record is from another log, or is {@linkplain #suspicion suspected} to be
-     */
-    public void check(PendingRecord<?> record, List<OffsetMark> marks) {
-        Optional<String> evidence = evidence(record, marks);
-        if (evidence.isPresent()) {
-            throw suspicion(record, marks).orElseGet(() -> error(evidence.get()));
+    /** Warns once a minute of a record that the sink may apply although it is a little too new for its offset. */
+    public void warnOfApplied(SinkRecord record, String evidence) {
+        if (warning.isDue("before applying")) {
+            LOG.warn(
+                    "{}: {}. If you are replaying a record that was skipped or filtered, its producer's clock was"
+                            + " ahead, and there is nothing to repair. Otherwise the topic was recreated or is on"
+                            + " another cluster. {}.",
+                    Coordinates.of(record),
+                    evidence,
+                    REMEDY);
         }
-    }
-
-    /**
-     * Checks a record that the sink may be about to apply. A replay applies the records that the sink has never seen,
-     * and their producer's clock may have been ahead. So a record that is only a little too new causes a warning.
-     *
-     * @throws RecordException as {@link #check} does, if the record is too new even with that allowance
-     */
-    public void checkBeforeApplying(PendingRecord<?> record, List<OffsetMark> marks) {
-        for (OffsetMark mark : marks) {
-            if (judge(record, mark) != Verdict.ANOTHER_LOG) {
-                continue;
-            }
-            if (record.record().timestamp() - mark.passedAt() > UNSEEN_CLOCK_SKEW_MILLIS) {
-                check(record, List.of(mark));
-            } else if (warning.isDue("before applying")) {
-                LOG.warn(
-                        "{}: {}. If you are replaying a record that was skipped or filtered, its producer's clock was"
-                                + " ahead, and there is nothing to repair. Otherwise the topic was recreated or is on"
-                                + " another cluster. {}.",
-                        Coordinates.of(record.record()),
-                        describe(record, mark),
-                        REMEDY);
-            }
-        }
-    }
-
-    /** Warns about a duplicate or stale record if one of the marks makes it doubtful. Returns whether one does. */
-    public boolean warnIfDoubtful(PendingRecord<?> record, List<OffsetMark> marks) {
-        Optional<OffsetMark> doubt = judged(Verdict.DOUBTFUL, record, marks).findFirst();
-        doubt.ifPresent(mark -> suspect(record.record(), describe(record, mark)));
-        return doubt.isPresent();
-    }
-
-    private Stream<OffsetMark> judged(Verdict verdict, PendingRecord<?> record, List<OffsetMark> marks) {
-        return marks.stream().filter(mark -> judge(record, mark) == verdict);
-    }
-
-    /** Doubt remains after a mark was confirmed, because a producer may have written between a mirror's old records. */
-    private Verdict judge(PendingRecord<?> record, OffsetMark mark) {
-        Long timestamp = record.record().timestamp();
-        Verdict verdict =
-                timestamp == null ? Verdict.CONSISTENT : mark.judge(record.offset(), timestamp, clock.millis());
-        boolean excused = verdict == Verdict.ANOTHER_LOG
-                && !mark.hasSeen(record.offset())
-                && record.assignment().confirmsMarkAt(mark.to()).orElse(false);
-        return excused ? Verdict.DOUBTFUL : verdict;
-    }
-
-    private static String describe(PendingRecord<?> record, OffsetMark mark) {
-        return mark.describe(record.record().timestamp());
     }
 
     /** Returns the error that stops the task when the sink has evidence of another log. */
@@ -143,7 +71,7 @@ public final class ReusedOffsetDetector {
     }
 
     /** Counts a duplicate or stale record that seems to be a new event, and warns once a minute. */
-    public void suspect(SinkRecord record, String evidence) {
+    public void warnOfDropped(SinkRecord record, String evidence) {
         count.increment();
         if (warning.isDue("")) {
             LOG.warn(

@@ -1,0 +1,49 @@
+package io.effectivelyonce.sink.replay;
+
+import io.effectivelyonce.sink.PendingRecord;
+import io.effectivelyonce.sink.ReadPosition;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Says whether a record is from another log than the one that a sink has read, by the rule of {@link OffsetMark}.
+ * {@link #of} decides that for all sinks whose ids or versions are offsets, and each sink chooses its reaction.
+ */
+public sealed interface LogVerdict {
+
+    /** Nothing speaks against the log that the sink has read. */
+    record SameLog() implements LogVerdict {}
+
+    /** The record is from another log, unless the sink has never seen it and its producer's clock was ahead. */
+    record Doubtful(String evidence) implements LogVerdict {}
+
+    /** The record was made after the sink had passed its offset, unless its timestamp is wrong. A check will tell. */
+    record NeedsCheck(String evidence, ReadPosition mark) implements LogVerdict {}
+
+    /** The record is from another log. */
+    record AnotherLog(String evidence) implements LogVerdict {}
+
+    /** Returns the most certain verdict that one of the partition's marks gives. */
+    static LogVerdict of(PendingRecord<?> record, List<OffsetMark> marks, long now) {
+        Long timestamp = record.record().timestamp();
+        LogVerdict verdict = new SameLog();
+        for (OffsetMark mark : marks) {
+            if (timestamp == null || !mark.isContradictedBy(record.offset(), timestamp)) {
+                continue;
+            }
+            String evidence = mark.describe(timestamp);
+            boolean madeSince = mark.wasPassedBefore(timestamp, now);
+            Optional<Boolean> confirmed = record.assignment().confirmsMarkAt(mark.to());
+            if (mark.hasSeen(record.offset()) || (madeSince && confirmed.equals(Optional.of(false)))) {
+                return new AnotherLog(evidence);
+            }
+            if (madeSince && confirmed.isEmpty() && !(verdict instanceof NeedsCheck)) {
+                verdict = new NeedsCheck(evidence, new ReadPosition(mark.to(), mark.newest()));
+            } else if (verdict instanceof SameLog) {
+                // Doubt remains even if the mark is confirmed: a producer may have written between a mirror's records.
+                verdict = new Doubtful(evidence);
+            }
+        }
+        return verdict;
+    }
+}

@@ -1,0 +1,59 @@
+package io.effectivelyonce.sink.replay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.effectivelyonce.sink.ReadPosition;
+import io.effectivelyonce.sink.testing.PendingRecords;
+import io.effectivelyonce.sink.testing.SinkRecords;
+import java.util.List;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class LogVerdictTest {
+
+    private static final long PASSED_AT = 200_000;
+    private static final long NOW = 300_000;
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(textBlock = """
+            a replay,                              100000,  9, 100000, SameLog
+            the next offset,                       100000, 10, 250000, SameLog
+            a record that was made since,          100000,  9, 250000, NeedsCheck
+            a record that may have been skipped,   100000,  9, 200000, Doubtful
+            a timestamp in the future,             100000,  9, 900000, Doubtful
+            a clock that has always been ahead,    800000,  9, 900000, NeedsCheck
+            a replay with a clock that was ahead,  260000,  9, 250000, SameLog
+            """)
+    void judgesRecord(String history, long newest, long offset, long timestamp, String verdict) {
+        OffsetMark mark = OffsetMark.upTo(new ReadPosition(9, newest), PASSED_AT);
+
+        assertThat(judge(mark, offset, timestamp, NOW)).as(history).isEqualTo(verdict);
+    }
+
+    @Test
+    void needsNoClockWhereEveryRecordWasSeen() {
+        assertThat(judge(OffsetMark.ofRange(5, 9, 100), 5, 101, 0)).isEqualTo("AnotherLog");
+        assertThat(judge(OffsetMark.ofRange(5, 9, 100), 4, 101, NOW)).isEqualTo("Doubtful");
+        assertThat(judge(OffsetMark.ofRecord(5, 100, 0), 5, 99, 0)).isEqualTo("AnotherLog");
+    }
+
+    @Test
+    void onlyDoubtsWithoutTimestamps() {
+        OffsetMark mark = OffsetMark.withoutTimestamps(9, PASSED_AT);
+
+        assertThat(judge(mark, 9, PASSED_AT + 5_000, NOW)).isEqualTo("SameLog");
+        assertThat(judge(mark, 9, NOW, NOW)).isEqualTo("Doubtful");
+    }
+
+    private static String judge(OffsetMark mark, long offset, long timestamp, long now) {
+        PendingRecords<String> records = new PendingRecords<>("event");
+        records.assign(SinkRecords.PARTITION);
+        SinkRecord record = SinkRecords.timestamped(
+                timestamp, SinkRecords.topic("orders").offset(offset).value("a"));
+        return LogVerdict.of(records.deliver(record), List.of(mark), now)
+                .getClass()
+                .getSimpleName();
+    }
+}
