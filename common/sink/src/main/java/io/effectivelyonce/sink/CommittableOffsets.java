@@ -121,7 +121,8 @@ final class CommittableOffsets<E> {
      */
     OptionalLong upperBound(PartitionAssignment assignment) {
         if (assignment.state() == State.SEEKING || assignment.state() == State.CHECKING_MARK) {
-            return OptionalLong.of(assignment.begunBy().orElseThrow().target());
+            Rewind rewind = assignment.begunBy().orElseThrow();
+return rewind.isTentative() ? OptionalLong.empty() : OptionalLong.of(rewind.target());
         }
         long pending = tracker.lowestPending(assignment.partition()).orElse(Long.MAX_VALUE);
         if (offsetStore.isEmpty()) {

@@ -93,9 +93,11 @@ final class Rewinder<E> {
         tracker.rewind(assignment, rewind.withTarget(offset));
         writer.revoke(Set.of(assignment), Duration.ZERO);
         context.offset(assignment.partition(), offset);
-        // Connect commits before it seeks, and regards the new offset as committed after that.
-        context.requestCommit();
-    }
+        if (!rewind.isTentative()) {
+// Connect commits before it seeks, and regards the new offset as committed after that.
+context.requestCommit();
+}
+}
 
     private long targetOf(PartitionAssignment assignment, Rewind rewind) {
         if (rewind.target() == Rewind.COMMITTABLE) {

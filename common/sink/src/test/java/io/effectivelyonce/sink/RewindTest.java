@@ -53,7 +53,16 @@ class RewindTest {
     }
 
     @Test
-    void aRewindDropsAllUnfinishedWorkOfThePartition() {
+void leavesTentativeRewindUncommitted() {
+scenario.writer.entry(P0, 4).assignment().requestRewind(Rewind.toStored(Rewind.Reason.GAP, 2, 4));
+scenario.worker.poll();
+
+scenario.worker.stop();
+
+assertThat(scenario.committed(P0)).isEqualTo(4);
+}
+
+@Test void aRewindDropsAllUnfinishedWorkOfThePartition() {
         PendingRecord<String> unfinished = scenario.writer.entry(P0, 4);
         scenario.writer.forgetsFrom(P0, 2);
         scenario.worker.poll();

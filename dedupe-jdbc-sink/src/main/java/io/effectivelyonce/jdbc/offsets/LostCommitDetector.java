@@ -86,10 +86,10 @@ final class LostCommitDetector {
         if (partition.begin() <= done.origin() || done.target() == done.origin()) {
             return Optional.empty();
         }
-        LOG.warn(
-                "{}: the task went back to offset {}, but Kafka continued at {}. Continuing at {} instead. If Kafka has"
-                        + " removed records that the database has lost, they can't be recovered.",
-                partition.name(),
+        LOG.info(
+"{}: the task went back to offset {}, but got no record before {}. A transform may have dropped some."
++ " Reading from {} again, in case the consumer has jumped ahead from an expired offset.",
+partition.name(),
                 done.target(),
                 partition.begin(),
                 done.origin());
