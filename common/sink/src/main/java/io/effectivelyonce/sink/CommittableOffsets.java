@@ -32,8 +32,8 @@ final class CommittableOffsets<E> {
     }
 
     /**
-     * This method must be called when the task gets partitions. Requests a commit, because only then does Connect pass its
-     * positions, and the server may have lost commits of partitions without new records too.
+     * This method must be called when the task gets partitions. Requests a commit, because only then does Connect pass
+     * its positions, and the server may have lost commits of partitions without new records too.
      */
     void begin(Collection<TopicPartition> partitions) {
         if (offsetStore.isPresent() && !partitions.isEmpty()) {
@@ -116,13 +116,13 @@ final class CommittableOffsets<E> {
     }
 
     /**
-     * Returns the highest offset that may be committed, regardless of what was delivered; empty if none may be committed
-     * yet.
+     * Returns the highest offset that may be committed, regardless of what was delivered; empty if none may be
+     * committed yet.
      */
     OptionalLong upperBound(PartitionAssignment assignment) {
         if (assignment.state() == State.SEEKING || assignment.state() == State.CHECKING_MARK) {
             Rewind rewind = assignment.begunBy().orElseThrow();
-return rewind.isTentative() ? OptionalLong.empty() : OptionalLong.of(rewind.target());
+            return rewind.isTentative() ? OptionalLong.empty() : OptionalLong.of(rewind.target());
         }
         long pending = tracker.lowestPending(assignment.partition()).orElse(Long.MAX_VALUE);
         if (offsetStore.isEmpty()) {

@@ -31,7 +31,9 @@ public final class PartitionAssignment {
     private final TopicPartition partition;
     private final Optional<Rewind> begunBy;
 
-    /** Says for the offset of each checked mark whether the {@link MarkCheck} has confirmed it. A rewind keeps this map. */
+    /**
+     * Says for the offset of each checked mark whether the {@link MarkCheck} has confirmed it. A rewind keeps this map.
+     */
     private final Map<Long, Boolean> checkedMarks;
 
     private volatile Optional<Rewind> requestedRewind = Optional.empty();
@@ -107,15 +109,16 @@ public final class PartitionAssignment {
     }
 
     /**
-     * Returns whether results for this assignment are still processed. A writer need not start work for an assignment that
-     * has ended.
+     * Returns whether results for this assignment are still processed. A writer need not start work for an assignment
+     * that has ended.
      */
     public boolean isActive() {
         return active;
     }
 
     /**
-     * Returns whether the partition is paused because too many of its records are {@linkplain SinkWriter#heldUp() held up}.
+     * Returns whether the partition is paused because too many of its records are {@linkplain SinkWriter#heldUp() held
+     * up}.
      */
     public boolean isHeldUp() {
         return heldUp;
@@ -148,8 +151,8 @@ public final class PartitionAssignment {
     }
 
     /**
-     * Returns whether the partition still has an old record where the mark with this offset ends. The result is empty if
-     * the task has not {@linkplain Rewind#toCheck read ahead} to that offset.
+     * Returns whether the partition still has an old record where the mark with this offset ends. The result is empty
+     * if the task has not {@linkplain Rewind#toCheck read ahead} to that offset.
      */
     public Optional<Boolean> confirmsMarkAt(long offset) {
         return Optional.ofNullable(checkedMarks.get(offset));
@@ -164,7 +167,8 @@ public final class PartitionAssignment {
     }
 
     /**
-     * The hash depends only on the partition, so that maps of assignments have the same order in every run of a simulation.
+     * The hash depends only on the partition, so that maps of assignments have the same order in every run of a
+     * simulation.
      */
     @Override
     public int hashCode() {

@@ -85,11 +85,11 @@ public record Rewind(Reason reason, long target, long origin, long stored, Scan 
      * Returns whether the task only looks for evidence. It doesn't commit the target of such a rewind, so that a
      * successor finds the same offsets and looks again.
      */
-boolean isTentative() {
-return reason == Reason.GAP || reason == Reason.NO_RECORDS;
-}
+    boolean isTentative() {
+        return reason == Reason.GAP || reason == Reason.NO_RECORDS;
+    }
 
-public boolean hasScan() {
+    public boolean hasScan() {
         return !scan.equals(Scan.NONE);
     }
 

@@ -94,10 +94,10 @@ final class Rewinder<E> {
         writer.revoke(Set.of(assignment), Duration.ZERO);
         context.offset(assignment.partition(), offset);
         if (!rewind.isTentative()) {
-// Connect commits before it seeks, and regards the new offset as committed after that.
-context.requestCommit();
-}
-}
+            // Connect commits before it seeks, and regards the new offset as committed after that.
+            context.requestCommit();
+        }
+    }
 
     private long targetOf(PartitionAssignment assignment, Rewind rewind) {
         if (rewind.target() == Rewind.COMMITTABLE) {

@@ -53,16 +53,17 @@ class RewindTest {
     }
 
     @Test
-void leavesTentativeRewindUncommitted() {
-scenario.writer.entry(P0, 4).assignment().requestRewind(Rewind.toStored(Rewind.Reason.GAP, 2, 4));
-scenario.worker.poll();
+    void leavesTentativeRewindUncommitted() {
+        scenario.writer.entry(P0, 4).assignment().requestRewind(Rewind.toStored(Rewind.Reason.GAP, 2, 4));
+        scenario.worker.poll();
 
-scenario.worker.stop();
+        scenario.worker.stop();
 
-assertThat(scenario.committed(P0)).isEqualTo(4);
-}
+        assertThat(scenario.committed(P0)).isEqualTo(4);
+    }
 
-@Test void aRewindDropsAllUnfinishedWorkOfThePartition() {
+    @Test
+    void aRewindDropsAllUnfinishedWorkOfThePartition() {
         PendingRecord<String> unfinished = scenario.writer.entry(P0, 4);
         scenario.writer.forgetsFrom(P0, 2);
         scenario.worker.poll();

@@ -25,12 +25,12 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Tracks the offsets that are to be stored in the database. The task's thread updates the offsets, and the writer thread stores them with
- * each transaction. The class is thread-safe.
+ * Tracks the offsets that are to be stored in the database. The task's thread updates the offsets, and the writer
+ * thread stores them with each transaction. The class is thread-safe.
  *
- * <p>Each transaction writes the offsets that are safe once it is committed, and reads the previous offsets in the same round trip. If a
- * previous offset is lower than the one that the server has confirmed to this task, commits were lost. The check runs even if the
- * connection didn't break, because a pooler may have switched to another server.
+ * <p>Each transaction writes the offsets that are safe once it is committed, and reads the previous offsets in the same
+ * round trip. If a previous offset is lower than the one that the server has confirmed to this task, commits were lost.
+ * The check runs even if the connection didn't break, because a pooler may have switched to another server.
  *
  * @param <E> the type into which records are converted
  */
@@ -147,7 +147,10 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
                         && partition.hasAdvanced());
     }
 
-    /** Returns the time until the writer has to start a transaction only to store or check offsets, unless events arrive earlier. */
+    /**
+     * Returns the time until the writer has to start a transaction only to store or check offsets, unless events arrive
+     * earlier.
+     */
     public synchronized Duration due() {
         removeRevoked();
         if (hasUpdates()) {
@@ -161,8 +164,8 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
     }
 
     /**
-     * Makes the next transaction check the stored offsets of all partitions, because that transaction may reach a different server than the
-     * last one.
+     * Makes the next transaction check the stored offsets of all partitions, because that transaction may reach a
+     * different server than the last one.
      */
     public synchronized void checkAllNext() {
         lastCheck = clock.nanoTime() - BETWEEN_CHECKS.toNanos();
@@ -209,14 +212,19 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
         return policy.stops() || policy.readsAgain();
     }
 
-    /** Returns the rows of the offsets table that a trial transaction with these records must check. Such a transaction is never committed. */
+    /**
+     * Returns the rows of the offsets table that a trial transaction with these records must check. Such a transaction
+     * is never committed.
+     */
     public synchronized OffsetUpdates checksFor(List<PendingRecord<E>> records) {
         return forPartitionsOf(records, ConfirmedRows::check);
     }
 
-    /** Returns the marker rows that a transaction with these records must raise if another writer stores the offsets. */
-    public synchronized OffsetUpdates markersFor(List<PendingRecord<E>> records, int writer) {
-        return forPartitionsOf(records, rows -> rows.raise(OffsetUpdate.markerOf(writer)));
+    /**
+     * Returns the counter rows that a transaction with these records must raise if another writer stores the offsets.
+     */
+    public synchronized OffsetUpdates countersFor(List<PendingRecord<E>> records, int writer) {
+        return forPartitionsOf(records, rows -> rows.raise(OffsetUpdate.counterOf(writer)));
     }
 
     private OffsetUpdates forPartitionsOf(
@@ -270,13 +278,13 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
                     .requestRewind(logChanges.includeMarkedRecord(rewind.get(), stored, partition.watermark()));
             return Decision.REPEAT;
         }
-        if (!update.isMarker()) {
+        if (!update.isCounter()) {
             return Decision.CONTINUE;
         }
-        // Markers are clock values, and the clock of the partition's previous owner may have been ahead.
-        // This transaction is then repeated with a higher marker.
+        // Counters are clock values, and the clock of the partition's previous owner may have been ahead.
+        // This transaction is then repeated with a higher counter.
         long found = updates.before(update).orElse(-1);
-        partition.rows().noteMarker(found);
+        partition.rows().noteCounter(found);
         return update.next().orElse(Long.MAX_VALUE) > found ? Decision.CONTINUE : Decision.REPEAT;
     }
 
@@ -298,14 +306,14 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
         Decision decision = Decision.CONTINUE;
         for (OffsetUpdate update : updates.all()) {
             PartitionOffsetState<E> partition = partitions.get(update.assignment());
-            if (partition == null || update.isMarker()) {
+            if (partition == null || update.isCounter()) {
                 continue;
             }
             long stored = updates.before(update).orElse(-1);
             boolean unprotected =
-                    partition.rows().isAheadWithoutMarker(update, stored) && !updates.surelyRaises(update);
+                    partition.rows().isAheadWithoutCounter(update, stored) && !updates.surelyRaises(update);
             if (unprotected && hasEventBelow(fresh.get(), update.assignment(), stored)) {
-                partition.rows().useMarkerUpTo(stored);
+                partition.rows().useCounterUpTo(stored);
                 decision = Decision.REPEAT;
             }
         }
@@ -318,8 +326,8 @@ public final class JdbcOffsetStore<E> implements OffsetStore<E> {
     }
 
     /**
-     * Stops tracking records that were committed, or that will be read again from Kafka together with an earlier record. The list must be
-     * in offset order.
+     * Stops tracking records that were committed, or that will be read again from Kafka together with an earlier
+     * record. The list must be in offset order.
      */
     public synchronized void remove(List<PendingRecord<E>> records) {
         byPartition(records).forEach((assignment, ofPartition) -> {

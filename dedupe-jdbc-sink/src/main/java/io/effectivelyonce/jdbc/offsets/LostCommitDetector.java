@@ -24,12 +24,12 @@ final class LostCommitDetector {
     private static final Logger LOG = LoggerFactory.getLogger(LostCommitDetector.class);
 
     /**
-     * A task goes back to the same offset at most this often because of another task's marker. Two connectors that share a consumer would
-     * otherwise rewind each other forever.
+     * A task goes back to the same offset at most this often because of another task's counter. Two connectors that
+     * share a consumer would otherwise rewind each other forever.
      */
     private static final int MAX_DOUBTS = 5;
 
-    /** Counts how often the task has gone back to one offset because another task had raised a marker. */
+    /** Counts how often the task has gone back to one offset because another task had raised a counter. */
     private record Doubt(long to, int times) {}
 
     private final Map<TopicPartition, Doubt> doubts = new HashMap<>();
@@ -39,7 +39,7 @@ final class LostCommitDetector {
         OptionalLong found = updates.before(update);
         long reached = partition.rows().reached();
         long proven = partition.rows().provenOffset(updates.before(partition.name()));
-        if (!update.isMarker() && scansBeyond(partition.assignment(), found.orElse(-1))) {
+        if (!update.isCounter() && scansBeyond(partition.assignment(), found.orElse(-1))) {
             return Optional.of(loss(partition.name(), reached, proven));
         }
         return switch (partition.rows().compare(update, found)) {
@@ -87,16 +87,16 @@ final class LostCommitDetector {
             return Optional.empty();
         }
         LOG.info(
-"{}: the task went back to offset {}, but got no record before {}. A transform may have dropped some."
-+ " Reading from {} again, in case the consumer has jumped ahead from an expired offset.",
-partition.name(),
+                "{}: the task went back to offset {}, but got no record before {}. A transform may have dropped some."
+                        + " Reading from {} again, in case the consumer has jumped ahead from an expired offset.",
+                partition.name(),
                 done.target(),
                 partition.begin(),
                 done.origin());
         return Optional.of(done.withTarget(done.origin()));
     }
 
-    /** A marker that another task has raised could hide a loss of commits. */
+    /** A counter that another task has raised could hide a loss of commits. */
     private Optional<Rewind> afterOtherTask(TopicPartition partition, long confirmed, long to) {
         Doubt doubt = doubts.merge(
                 partition, new Doubt(to, 1), (last, next) -> last.to() == to ? new Doubt(to, last.times() + 1) : next);
@@ -127,8 +127,8 @@ partition.name(),
     }
 
     /**
-     * Logs that a partition had no stored offset. The sink can't tell a loss of all commits from a takeover of another sink's position, so
-     * the operator has to judge.
+     * Logs that a partition had no stored offset. The sink can't tell a loss of all commits from a takeover of another
+     * sink's position, so the operator has to judge.
      */
     static void logBeginWithoutRow(TopicPartition partition, long begin) {
         if (begin > 0) {

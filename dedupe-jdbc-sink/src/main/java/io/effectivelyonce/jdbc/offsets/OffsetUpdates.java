@@ -16,7 +16,10 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
 
-/** The rows of the offsets table that one transaction writes and checks, together with the values that those rows had before. */
+/**
+ * The rows of the offsets table that one transaction writes and checks, together with the values that those rows had
+ * before.
+ */
 public final class OffsetUpdates {
 
     private final JdbcOffsetStore<?> store;
@@ -62,8 +65,8 @@ public final class OffsetUpdates {
     }
 
     /**
-     * Returns the value to write for each row, which is empty if the row is only checked. The rows are sorted, so that all tasks lock them
-     * in the same order.
+     * Returns the value to write for each row, which is empty if the row is only checked. The rows are sorted, so that
+     * all tasks lock them in the same order.
      */
     public Map<TopicPartition, OptionalLong> rows() {
         Map<TopicPartition, OptionalLong> rows =
@@ -80,7 +83,10 @@ public final class OffsetUpdates {
         return rows;
     }
 
-    /** Reads the previous content of the rows from a result with topic, partition, offset, and the time in milliseconds since 1970. */
+    /**
+     * Reads the previous content of the rows from a result with topic, partition, offset, and the time in milliseconds
+     * since 1970.
+     */
     public void read(ResultSet rows) throws SQLException {
         Map<TopicPartition, Row> found = new HashMap<>();
         while (rows.next()) {
@@ -130,7 +136,7 @@ public final class OffsetUpdates {
 
     /**
      * Makes sure that the offsets table would reveal it if a failover lost this transaction. It wouldn't if a row is
-     * already above new events, as after a topic was recreated. The transaction is then repeated with a marker.
+     * already above new events, as after a topic was recreated. The transaction is then repeated with a counter.
      *
      * @param fresh supplies the new events; it is called only if a stored offset is ahead of this task
      */
@@ -138,11 +144,15 @@ public final class OffsetUpdates {
         return store.ensureLossWouldShow(this, fresh);
     }
 
-    /** An upper limit for a stored offset, which applies unless the server-side commit loop has committed at least {@code commits} events. */
+    /**
+     * An upper limit for a stored offset, which applies unless the server-side commit loop has committed at least
+     * {@code commits} events.
+     */
     public record Bound(TopicPartition row, long offset, int commits) {}
 
     /**
-     * Returns the limits that keep each stored offset from passing a record that the server-side commit loop has not reached.
+     * Returns the limits that keep each stored offset from passing a record that the server-side commit loop has not
+     * reached.
      *
      * @param commits for each record, how many events the loop must commit to reach that record
      */
@@ -164,7 +174,10 @@ public final class OffsetUpdates {
         return bounds;
     }
 
-    /** Notes that the server-side commit loop may stop early and store lower offsets than planned, which {@link #ensureLossWouldShow} must allow for. */
+    /**
+     * Notes that the server-side commit loop may stop early and store lower offsets than planned, which {@link
+     * #ensureLossWouldShow} must allow for.
+     */
     public void mayStopEarly() {
         mayStopEarly = true;
     }
@@ -176,7 +189,10 @@ public final class OffsetUpdates {
                 && update.next().getAsLong() > before(update).orElse(-1);
     }
 
-    /** Lowers the planned offsets to those that the server-side commit loop has stored when it stopped before these records. */
+    /**
+     * Lowers the planned offsets to those that the server-side commit loop has stored when it stopped before these
+     * records.
+     */
     public void stopBefore(List<? extends PendingRecord<?>> unreached) {
         Map<PartitionAssignment, Long> firsts = new HashMap<>();
         unreached.forEach(record -> firsts.merge(record.assignment(), record.offset(), Math::min));
@@ -185,7 +201,10 @@ public final class OffsetUpdates {
                 .toList();
     }
 
-    /** Returns the name of the row in which the server-side commit loop stores its progress in a partition, for a sink without claims. */
+    /**
+     * Returns the name of the row in which the server-side commit loop stores its progress in a partition, for a sink
+     * without claims.
+     */
     public static TopicPartition progressRow(TopicPartition partition, int writer) {
         return new TopicPartition(partition.topic() + " (loop " + (writer + 1) + ")", partition.partition());
     }
@@ -203,11 +222,14 @@ public final class OffsetUpdates {
         return row == null ? OptionalLong.empty() : OptionalLong.of(row.next());
     }
 
-    /** Returns the partitions whose row this transaction has created, each with the offset at which the task began to read the partition. */
+    /**
+     * Returns the partitions whose row this transaction has created, each with the offset at which the task began to
+     * read the partition.
+     */
     Map<TopicPartition, Long> newPartitions() {
         Map<TopicPartition, Long> begins = new HashMap<>();
         for (OffsetUpdate update : updates) {
-            if (!update.isMarker()
+            if (!update.isCounter()
                     && update.next().isPresent()
                     && before(update).isEmpty()) {
                 begins.put(update.row(), update.begin());

@@ -18,12 +18,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The database table that stores an offset for each consumer, topic and partition. All records below a row's {@code next_offset} were
- * applied, rejected or filtered.
+ * The database table that stores an offset for each consumer, topic and partition. All records below a row's {@code
+ * next_offset} were applied, rejected or filtered.
  */
 public abstract class OffsetsTable extends OwnTable {
-    /** This regular expression matches the suffix that follows the topic's name in a marker row. */
-    protected static final String ANY_MARKER = OffsetUpdate.ANY_MARKER;
+    /** This regular expression matches the suffix that follows the topic's name in a counter row. */
+    protected static final String ANY_COUNTER = OffsetUpdate.ANY_COUNTER;
 
     private static final Logger LOG = LoggerFactory.getLogger(OffsetsTable.class);
 
@@ -45,20 +45,25 @@ public abstract class OffsetsTable extends OwnTable {
     /** Returns the table's columns, each as its name followed by its type. */
     protected abstract List<String> columns();
 
-    /** Inserts a write-once row unless it exists. The row's topic column holds the topic's name followed by the suffix {@code kind}. */
+    /**
+     * Inserts a write-once row unless it exists. The row's topic column holds the topic's name followed by the suffix
+     * {@code kind}.
+     */
     protected abstract void store(Connection connection, TopicPartition partition, String kind, Start start)
             throws SQLException;
 
     /**
-     * Returns the query for topic, partition, offset and milliseconds of the write-once rows. Its parameters are the consumer and a LIKE
-     * pattern for the topic column.
+     * Returns the query for topic, partition, offset and milliseconds of the write-once rows. Its parameters are the
+     * consumer and a LIKE pattern for the topic column.
      */
     protected abstract String selectStarts();
 
     /** Returns the statement that sets an offset. Its parameters are consumer, topic, partition and offset. */
     protected abstract String set();
 
-    /** Returns the statement that removes an offset and its markers. Its parameters are consumer, topic and partition. */
+    /**
+     * Returns the statement that removes an offset and its counters. Its parameters are consumer, topic and partition.
+     */
     protected abstract String remove();
 
     @Override
@@ -68,8 +73,8 @@ public abstract class OffsetsTable extends OwnTable {
     }
 
     /**
-     * Refuses a table whose rows a crash or a failover would lose, or that a rule or trigger changes, because such a table can't show lost
-     * commits.
+     * Refuses a table whose rows a crash or a failover would lose, or that a rule or trigger changes, because such a
+     * table can't show lost commits.
      */
     @Override
     protected Optional<String> defect(Connection connection) throws SQLException {
@@ -81,14 +86,20 @@ public abstract class OffsetsTable extends OwnTable {
                 () -> privilegeProblem(connection, name, "INSERT", "SELECT", "UPDATE"));
     }
 
-    /** Returns the sum of the consumer's stored offsets and markers, which changes whenever a task of that consumer makes progress. */
+    /**
+     * Returns the sum of the consumer's stored offsets and counters, which changes whenever a task of that consumer
+     * makes progress.
+     */
     public String sum(Connection connection) throws SQLException {
         String sum =
                 "SELECT coalesce(sum(next_offset), 0) FROM " + config.table().sql() + " WHERE consumer = ?";
         return Sql.text(connection, sum, config.consumer()).orElseThrow();
     }
 
-    /** Returns a test for whether the offsets table shows that the consumer has written before. Without an offsets table the test is false. */
+    /**
+     * Returns a test for whether the offsets table shows that the consumer has written before. Without an offsets table
+     * the test is false.
+     */
     public static Traces traces(Connection connection, Optional<OffsetsTable> table) {
         return () -> table.isPresent() && table.get().knowsConsumer(connection);
     }
@@ -101,8 +112,8 @@ public abstract class OffsetsTable extends OwnTable {
     }
 
     /**
-     * Stores the offsets that an operator has requested, which may be lower than before. A null value removes an offset. All changes are
-     * made in one transaction, which the caller ends. Does nothing if the table doesn't exist.
+     * Stores the offsets that an operator has requested, which may be lower than before. A null value removes an
+     * offset. All changes are made in one transaction, which the caller ends. Does nothing if the table doesn't exist.
      */
     public void alter(Connection connection, Map<TopicPartition, Long> offsets, MarkPolicy policy) throws SQLException {
         if (!exists(connection)) {
@@ -164,8 +175,9 @@ public abstract class OffsetsTable extends OwnTable {
     }
 
     /**
-     * If an operator sets the first offset of a partition, the partition's claims begin at that offset (see {@link PartitionStarts}). A
-     * partition whose offset is removed must not look new afterwards, so its claims begin at 0 unless another beginning is stored.
+     * If an operator sets the first offset of a partition, the partition's claims begin at that offset (see {@link
+     * PartitionStarts}). A partition whose offset is removed must not look new afterwards, so its claims begin at 0
+     * unless another beginning is stored.
      */
     private void storeClaimsBegin(Connection connection, TopicPartition partition, Long offset) throws SQLException {
 

@@ -16,13 +16,13 @@ import org.apache.kafka.common.TopicPartition;
  *
  * <p>Earlier versions and operators move the partition's offset without these rows, so the mark has its own offset.
  */
-record StoredMark(Row offset, Row until, Row newest, Row marker) {
+record StoredMark(Row offset, Row until, Row newest, Row counter) {
 
     static final String UNTIL = " (read until)";
     static final String NEWEST = " (newest)";
 
     /** A transaction reads these rows besides that of the offset. */
-    static final List<String> SUFFIXES = List.of(UNTIL, NEWEST, OffsetUpdate.MARKER);
+    static final List<String> SUFFIXES = List.of(UNTIL, NEWEST, OffsetUpdate.COUNTER);
 
     private static final Row MISSING = new Row(0, 0);
 
@@ -31,7 +31,7 @@ record StoredMark(Row offset, Row until, Row newest, Row marker) {
 
     static StoredMark in(Map<TopicPartition, Row> rows, TopicPartition partition) {
         Function<String, Row> find = suffix -> rows.getOrDefault(row(partition, suffix), MISSING);
-        return new StoredMark(find.apply(""), find.apply(UNTIL), find.apply(NEWEST), find.apply(OffsetUpdate.MARKER));
+        return new StoredMark(find.apply(""), find.apply(UNTIL), find.apply(NEWEST), find.apply(OffsetUpdate.COUNTER));
     }
 
     static TopicPartition row(TopicPartition partition, String suffix) {
@@ -73,7 +73,7 @@ record StoredMark(Row offset, Row until, Row newest, Row marker) {
         boolean storedWithOffset = until.next() > 0 && until.updated() <= offset.updated();
         long last = storedWithOffset
                 ? Math.min(newest.next(), until.updated())
-                : Math.max(offset.updated(), marker.updated());
+                : Math.max(offset.updated(), counter.updated());
         long first = storedWithOffset ? last : last - ASSUMED_LAG.toMillis();
         return Math.max(first, Math.min(claimsSince, last + 1));
     }

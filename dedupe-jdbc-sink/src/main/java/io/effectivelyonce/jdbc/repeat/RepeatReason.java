@@ -15,7 +15,7 @@ public enum RepeatReason {
     ROW_DELETED("a row was deleted by another session at the same time"),
     NEWER_DELETE("a row was deleted with a higher version"),
     EXCLUSIVE_LOCK_NEEDED("the deletion of missing rows of table %s needs another lock"),
-    MARKER_NEEDED("the offsets table needs a marker"),
+    COUNTER_NEEDED("the offsets table needs a counter"),
     PARTITION_REVOKED("a partition was revoked"),
     COMMIT_CANCELLED("the COMMIT was cancelled"),
     WITHOUT_LOOP("the record is written without the loop"),

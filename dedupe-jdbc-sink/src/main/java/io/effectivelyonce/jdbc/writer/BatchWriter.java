@@ -186,7 +186,7 @@ final class BatchWriter {
         List<PendingRecord<JdbcEvent>> records = part.subList(0, size);
         long begin = task.scheduler().nanoTime();
         Optional<OffsetUpdates> updates =
-                offsets.map(store -> index == 0 ? store.updatesFor(records) : store.markersFor(records, index));
+                offsets.map(store -> index == 0 ? store.updatesFor(records) : store.countersFor(records, index));
         TransactionResult result = write(session, records, updates, inLoop > 0);
         TransactionLog.ended(records, inLoop > 0, result, task.scheduler().nanoTime() - begin);
         if (result instanceof Committed committed) {

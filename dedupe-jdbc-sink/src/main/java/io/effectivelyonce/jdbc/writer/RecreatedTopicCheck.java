@@ -97,8 +97,8 @@ final class RecreatedTopicCheck {
     }
 
     /**
-     * Warns if several topics may write to one table, because their offsets can't be compared as versions. Topics whose names differ only
-     * before the last dot may share a table through the table name format or a transform.
+     * Warns if several topics may write to one table, because their offsets can't be compared as versions. Topics whose
+     * names differ only before the last dot may share a table through the table name format or a transform.
      */
     private void warnOfOtherTopics(PendingRecord<JdbcEvent> record, PartitionStarts starts) {
         String own = lastPart(record.record().originalTopic());

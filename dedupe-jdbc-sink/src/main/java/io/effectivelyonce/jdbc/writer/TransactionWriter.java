@@ -190,7 +190,7 @@ final class TransactionWriter {
     void checkResults(Collection<WriteResult<JdbcEvent>> results, OffsetUpdates offsets) throws DatabaseException {
         offsetSteps.checkDropped(results, offsets);
         if (offsets.ensureLossWouldShow(() -> appliedRecords(results).toList()) == Decision.REPEAT) {
-            throw new RepeatException(RepeatReason.MARKER_NEEDED);
+            throw new RepeatException(RepeatReason.COUNTER_NEEDED);
         }
     }
 

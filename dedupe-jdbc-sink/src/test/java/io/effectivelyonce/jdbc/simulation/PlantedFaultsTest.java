@@ -32,7 +32,7 @@ class PlantedFaultsTest {
             a commit by an outdated plan         # STATEMENTS.*MIGRATION                  # TransactionWriter  # session.commitIfCurrent(); # session.commit();
             an outage that blames a record       # DEADLOCK                               # FailurePolicy      # ENVIRONMENT -> new Unavailable(error) # ENVIRONMENT -> sentRecords && error.reason() == FailureCause.DEADLOCK ? new RecordFailed(asInvalid(error)) : new Unavailable(error)
             going on after a fatal record        # tolerant=false                         # BatchWriter        # queue.pauseWhileActive(record.assignment()); # ;
-            a writer without a marker            # writers=[23].*FAILOVER                 # BatchWriter        # store.markersFor(records, index) # store.checksFor(records)
+            a writer without a counter           # writers=[23].*FAILOVER                 # BatchWriter        # store.countersFor(records, index) # store.checksFor(records)
             a delete that is forgotten           # DELETION                               # TableWriter        # !plan.deleted().isEmpty() # false
             overtaking a waiting record          # parent=100                             # WaitingRecords     # blocked.add(record.assignment()); # ;
             a result beyond the loop's end       # TRIGGER                                # CommitLoopWriter         # each <= commits # each <= Math.min(commits + 1, message.events().size())

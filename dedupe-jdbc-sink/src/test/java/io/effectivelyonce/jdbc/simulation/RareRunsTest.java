@@ -45,7 +45,7 @@ class RareRunsTest {
     }
 
     @Test
-    void theMarkerOfAReplacedTaskHidesNoLostCommit() {
+    void theCounterOfAReplacedTaskHidesNoLostCommit() {
         holds(300, """
                 Schedule[seed=41]
                 Setup[mode=STATEMENTS, tasks=1, writers=2, batch=1, linger=0, offsets=true, retention=false, tolerant=true, slow=false, begin=0, first=0, renames=false, standby=false]

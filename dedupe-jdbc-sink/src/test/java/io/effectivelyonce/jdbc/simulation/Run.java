@@ -110,7 +110,7 @@ final class Run {
             if (writes.keySet().stream()
                     .anyMatch(key ->
                             key instanceof TopicPartition row && row.topic().endsWith("(writer 2)"))) {
-                history.note("database", "stores the marker of a second writer", "");
+                history.note("database", "stores the counter of a second writer", "");
             }
             if (partitions.stream().anyMatch(each -> writes.containsKey(each) && database.get(each) == null)) {
                 // Without its first row, a partition whose commits were lost looks like one that the consumer has yet

@@ -73,7 +73,7 @@ class SimulationTest {
                         "claims optimistically",
                         "copies rows optimistically",
                         "writes versions optimistically",
-                        "stores the marker of a second writer",
+                        "stores the counter of a second writer",
                         "locks deleted rows exclusively",
                         "runs a loop",
                         "ends its loop early",

@@ -3,8 +3,8 @@ package io.effectivelyonce.elasticsearch.bulk;
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.elasticsearch.document.BulkOperation;
 import io.effectivelyonce.elasticsearch.index.FirstRange;
+import io.effectivelyonce.elasticsearch.index.FirstRanges;
 import io.effectivelyonce.elasticsearch.index.IndexRegistry;
-import io.effectivelyonce.elasticsearch.index.OffsetMarks;
 import io.effectivelyonce.elasticsearch.index.ProgressMarks;
 import io.effectivelyonce.elasticsearch.queue.QueuedOperation;
 import io.effectivelyonce.sink.Outcome;
@@ -26,7 +26,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 /** Passes version conflicts and the marks of their indices to the {@link ReusedOffsetDetector}. */
 final class RecreatedTopics {
 
-    private final OffsetMarks marks;
+    private final FirstRanges firstRanges;
     private final ProgressMarks progress;
     private final ReusedOffsetDetector reused;
     private final TooOldBehavior behavior;
@@ -35,7 +35,7 @@ final class RecreatedTopics {
 
     RecreatedTopics(IndexRegistry indices, TaskMetrics metrics, TooOldBehavior behavior, boolean offsetsAreVersions) {
         this.offsetsAreVersions = offsetsAreVersions;
-        this.marks = indices.offsets();
+        this.firstRanges = indices.offsets();
         this.progress = indices.progress();
         this.reused = new ReusedOffsetDetector(metrics, InstantSource.system());
         this.behavior = behavior;
@@ -46,7 +46,7 @@ final class RecreatedTopics {
     void check(QueuedOperation conflict, Outcome outcome, ItemResults results) {
         SinkRecord record = conflict.record().record();
         String index = conflict.operation().key().index();
-        Optional<FirstRange> first = marks.of(index, record);
+        Optional<FirstRange> first = firstRanges.of(index, record);
         if (first.isEmpty() || record.timestamp() == null) {
             return;
         }
@@ -64,8 +64,8 @@ final class RecreatedTopics {
             treatAsTooOld(conflict, "index " + index + " was written from older records at the same offsets", results);
         } else if (verdict instanceof LogVerdict.Doubtful doubt) {
             reused.warnOfDropped(record, doubt.evidence());
-        } else if (offsetsAreVersions && outcome == Outcome.STALE && marks.hasOtherTopic(index, record)) {
-            reused.checkStale(record, marks.isNewPartition(index, record));
+        } else if (offsetsAreVersions && outcome == Outcome.STALE && firstRanges.hasOtherTopic(index, record)) {
+            reused.checkStale(record, firstRanges.isNewPartition(index, record));
         }
     }
 

@@ -6,8 +6,8 @@ import io.effectivelyonce.elasticsearch.config.DocumentOptions;
 import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkConfig;
 import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkConfig.NullValues;
 import io.effectivelyonce.elasticsearch.config.IndexNames;
+import io.effectivelyonce.elasticsearch.index.FirstRanges;
 import io.effectivelyonce.elasticsearch.index.IndexRegistry;
-import io.effectivelyonce.elasticsearch.index.OffsetMarks;
 import io.effectivelyonce.sink.RecordConverter;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.RecordException.Reaction;
@@ -49,7 +49,7 @@ public final class DocumentConverter implements RecordConverter<BulkOperation> {
     private final boolean comparesOffsets;
     private final Optional<OffsetSource> source;
 
-    private final Optional<OffsetMarks> marks;
+    private final Optional<FirstRanges> firstRanges;
     private boolean warned;
 
     public DocumentConverter(ElasticsearchSinkConfig config, IndexRegistry indices) {
@@ -70,12 +70,12 @@ public final class DocumentConverter implements RecordConverter<BulkOperation> {
         this.source = comparesOffsets && config.topics().size() != 1
                 ? Optional.of(new OffsetSource(config))
                 : Optional.empty();
-        this.marks = config.dependsOnOffsets() ? Optional.of(indices.offsets()) : Optional.empty();
+        this.firstRanges = config.dependsOnOffsets() ? Optional.of(indices.offsets()) : Optional.empty();
     }
 
     @Override
     public Conversion<BulkOperation> convert(SinkRecord record) {
-        marks.ifPresent(offsets -> offsets.read(record));
+        firstRanges.ifPresent(offsets -> offsets.read(record));
         Optional<String> type = deleteWhenFrom.flatMap(from -> type(from, record));
         boolean delete = deletions.isPresent() && deletions.get().lists(type, record);
         if (record.value() == null && !delete) {
@@ -89,7 +89,7 @@ public final class DocumentConverter implements RecordConverter<BulkOperation> {
         }
         DocumentKey key = new DocumentKey(index.of(record), id.of(record), routing(record));
         source.ifPresent(offsets -> offsets.check(key, record));
-        marks.ifPresent(offsets -> offsets.writes(key.index(), record, comparesOffsets));
+        firstRanges.ifPresent(offsets -> offsets.writes(key.index(), record, comparesOffsets));
         long recordVersion = version.applyAsLong(record);
         BulkOperation operation = delete
                 ? writer.delete(key, recordVersion)

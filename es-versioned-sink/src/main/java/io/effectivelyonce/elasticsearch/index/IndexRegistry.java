@@ -37,7 +37,7 @@ public final class IndexRegistry {
     private final IndexRequirements rules;
     private final IndexInitializer initializer;
     private final boolean compactMaps;
-    private final OffsetMarks offsets = new OffsetMarks();
+    private final FirstRanges offsets = new FirstRanges();
     private final ProgressMarks progress = new ProgressMarks();
 
     private final Map<String, Checked> checked = new ConcurrentHashMap<>();
@@ -109,7 +109,7 @@ public final class IndexRegistry {
         return writeIndex(index).filter(IndexState.Concrete::syncsLogLater).isPresent();
     }
 
-    public OffsetMarks offsets() {
+    public FirstRanges offsets() {
         return offsets;
     }
 

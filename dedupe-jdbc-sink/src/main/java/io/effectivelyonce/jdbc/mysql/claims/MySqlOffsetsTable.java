@@ -73,7 +73,7 @@ public final class MySqlOffsetsTable extends OffsetsTable {
         return List.of(MySqlClaimsTable.definition(name, columns(), "consumer", "topic", "partition"));
     }
 
-    /** The column topic has room for a topic name of 249 characters and the suffix of a marker row. */
+    /** The column topic has room for a topic name of 249 characters and the suffix of a counter row. */
     @Override
     protected List<String> columns() {
         return List.of(
@@ -113,7 +113,7 @@ public final class MySqlOffsetsTable extends OffsetsTable {
 
     @Override
     protected String remove() {
-        return "DELETE FROM " + name.sql() + " WHERE consumer = ? AND cast(regexp_replace(" + TOPIC + ", '" + ANY_MARKER
-                + "', '') AS binary) = ? AND `partition` = ?";
+        return "DELETE FROM " + name.sql() + " WHERE consumer = ? AND cast(regexp_replace(" + TOPIC + ", '"
+                + ANY_COUNTER + "', '') AS binary) = ? AND `partition` = ?";
     }
 }

@@ -96,7 +96,7 @@ public final class PostgresOffsetsTable extends OffsetsTable {
 
     @Override
     public String remove() {
-        return "DELETE FROM " + config.table().sql() + " WHERE consumer = ? AND regexp_replace(topic, '" + ANY_MARKER
+        return "DELETE FROM " + config.table().sql() + " WHERE consumer = ? AND regexp_replace(topic, '" + ANY_COUNTER
                 + "', '') = ? AND partition = ?";
     }
 

@@ -12,24 +12,28 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Keeps a {@link FirstRange} for each partition in the {@code _meta} of the indices whose ids or versions are made of its offsets. A mark is
- * written before the partition's first document, and changes only if the topic is recreated. Thread-safe.
+ * Keeps a {@link FirstRange} for each partition in the {@code _meta} of the indices whose ids or versions are made of
+ * its offsets. A range is written before the partition's first document, and changes only if the topic is recreated.
+ * Thread-safe.
  */
-public final class OffsetMarks {
+public final class FirstRanges {
     private static final String ENTRY = "offsets";
 
     private final Map<TopicPartition, Run> runs = new HashMap<>();
 
-    /** For each index the partitions that this task writes to it. Their marks are kept here too, in case the index doesn't store them. */
-    private final Map<String, Map<TopicPartition, Optional<FirstRange>>> marks = new HashMap<>();
+    /**
+     * For each index the partitions that this task writes to it. Their ranges are kept here too, in case the index
+     * doesn't store them.
+     */
+    private final Map<String, Map<TopicPartition, Optional<FirstRange>>> ranges = new HashMap<>();
 
-    /** For each index the topics that it has marks of. */
+    /** For each index the topics that it has ranges of. */
     private final Map<String, Set<String>> topics = new HashMap<>();
 
-    /** For each index the partitions that had no mark before this task made one. */
+    /** For each index the partitions that had no range before this task made one. */
     private final Map<String, Set<TopicPartition>> newPartitions = new HashMap<>();
 
-    /** The indices that get a warning once they have marks of several topics. */
+    /** The indices that get a warning once they have ranges of several topics. */
     private final Set<String> toWarnOf = new HashSet<>();
 
     /**
@@ -63,17 +67,17 @@ public final class OffsetMarks {
      * @param comparesOffsets whether its offset may be compared with that of another topic's record
      */
     public synchronized void writes(String index, SinkRecord record, boolean comparesOffsets) {
-        if (comparesOffsets && !marks.containsKey(index)) {
+        if (comparesOffsets && !ranges.containsKey(index)) {
             toWarnOf.add(index);
         }
         if (record.timestamp() != null) {
-            marks.computeIfAbsent(index, absent -> new HashMap<>()).putIfAbsent(partition(record), Optional.empty());
+            ranges.computeIfAbsent(index, absent -> new HashMap<>()).putIfAbsent(partition(record), Optional.empty());
         }
     }
 
-    /** The mark of a record's partition. Known once the index is ready. */
+    /** The range of a record's partition. Known once the index is ready. */
     public synchronized Optional<FirstRange> of(String index, SinkRecord record) {
-        return marks.getOrDefault(index, Map.of()).getOrDefault(partition(record), Optional.empty());
+        return ranges.getOrDefault(index, Map.of()).getOrDefault(partition(record), Optional.empty());
     }
 
     /** Whether another topic than the record's was written to this index. Known once the index is ready. */
@@ -86,25 +90,28 @@ public final class OffsetMarks {
         return newPartitions.getOrDefault(index, Set.of()).contains(partition(record));
     }
 
-    /** Compares the stored marks with what the task has read. Returns the change of the mapping that stores the result, if one is needed. */
+    /**
+     * Compares the stored ranges with what the task has read. Returns the change of the mapping that stores the result,
+     * if one is needed.
+     */
     synchronized Optional<Map<String, Object>> compare(String index, Map<String, Object> meta) {
         Map<?, ?> stored = VersionSourceMarker.entries(meta).get(ENTRY) instanceof Map<?, ?> all ? all : Map.of();
         Map<Object, Object> wanted = new LinkedHashMap<>(stored);
         for (Map.Entry<TopicPartition, Optional<FirstRange>> own :
-                marks.getOrDefault(index, Map.of()).entrySet()) {
+                ranges.getOrDefault(index, Map.of()).entrySet()) {
             String name = own.getKey().toString();
             if (own.getValue().isEmpty() && !stored.containsKey(name)) {
                 newPartitions.computeIfAbsent(index, absent -> new HashSet<>()).add(own.getKey());
             }
             Run run = runs.get(own.getKey());
-            FirstRange mark = FirstRange.parse(stored.get(name))
+            FirstRange range = FirstRange.parse(stored.get(name))
                     .or(own::getValue)
                     .orElseGet(() -> new FirstRange(run.from(), run.to(), run.newest(), false))
                     .comparedWith(run.from(), run.firstTimestamp());
-            own.setValue(Optional.of(mark));
-            wanted.put(name, mark.json());
+            own.setValue(Optional.of(range));
+            wanted.put(name, range.json());
         }
-        topics.put(index, wanted.keySet().stream().map(OffsetMarks::topic).collect(Collectors.toSet()));
+        topics.put(index, wanted.keySet().stream().map(FirstRanges::topic).collect(Collectors.toSet()));
         if (topics.get(index).size() > 1 && toWarnOf.remove(index)) {
             ReusedOffsetDetector.warnOfSeveralTopics("index " + index, topics.get(index));
         }
@@ -113,8 +120,8 @@ public final class OffsetMarks {
                 : Optional.of(Map.of("_meta", VersionSourceMarker.put(meta, ENTRY, wanted)));
     }
 
-    private static String topic(Object markName) {
-        String name = markName.toString();
+    private static String topic(Object rangeName) {
+        String name = rangeName.toString();
         return name.substring(0, Math.max(0, name.lastIndexOf('-')));
     }
 
