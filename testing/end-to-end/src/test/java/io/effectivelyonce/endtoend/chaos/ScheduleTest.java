@@ -27,7 +27,7 @@ class ScheduleTest {
         assertThat(first).doesNotHaveDuplicates().hasSizeGreaterThan(30);
     }
 
-    /** The kinds of faults that docs/contributing/fault-runs.md promises. Each of them occurs in every schedule that is long enough. */
+    /** Each of these kinds of faults occurs in every schedule that is long enough. */
     @Test
     void everyDocumentedKindOfFaultIsScheduled() {
         assertThat(new Schedule(7)
