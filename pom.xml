@@ -92,8 +92,8 @@
     <debezium-jdbc.version>3.6.0.Final</debezium-jdbc.version>
 
     <!-- Tests and tools. -->
-    <!-- bin/compatibility runs the tests with this tag -->
-    <excluded.tags>slow</excluded.tags>
+    <!-- The profile system-tests runs the tests with the tag system, and bin/compatibility those with the tag slow. -->
+    <excluded.tags>system | slow</excluded.tags>
     <!-- bin/compatibility builds and tests the Javadoc jars -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.deploy.skip>false</maven.deploy.skip>
@@ -477,6 +477,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.6</version>
           <configuration>
+            <excludedGroups>${excluded.tags}</excludedGroups>
             <systemPropertyVariables>
               <project.root>${project.root}</project.root>
             </systemPropertyVariables>
@@ -730,6 +731,15 @@
         <maven.test.skip>true</maven.test.skip>
         <maven.source.skip>true</maven.source.skip>
         <analysis.skip>true</analysis.skip>
+      </properties>
+    </profile>
+    <!-- Runs the tests that a plain build leaves out for their time, and repeats none of that build's checks. -->
+    <profile>
+      <id>system-tests</id>
+      <properties>
+        <excluded.tags>!system | slow</excluded.tags>
+        <analysis.skip>true</analysis.skip>
+        <spotless.check.skip>true</spotless.check.skip>
       </properties>
     </profile>
     <!--

@@ -37,7 +37,7 @@ jobs:
       - uses: ./.github/actions/setup
         with:
           java-version: ${{ matrix.java }}
-      - run: bash .ci/run verify --fail-at-end ${SEED:+"-Dseed=$SEED"}
+      - run: bash .ci/run verify ${SEED:+"-Dseed=$SEED"}
         env:
           SEED: ${{ inputs.seed }}
       - name: Keep the archives that were tested
@@ -75,7 +75,7 @@ jobs:
       - uses: ./.github/actions/setup
         with:
           java-version: ${{ matrix.java }}
-      - run: bash .ci/run system-tests --fail-at-end ${SEED:+"-Dseed=$SEED"}
+      - run: bash .ci/run system-tests ${SEED:+"-Dseed=$SEED"}
         env:
           SEED: ${{ inputs.seed }}
       - name: Keep the reports and the servers' logs
