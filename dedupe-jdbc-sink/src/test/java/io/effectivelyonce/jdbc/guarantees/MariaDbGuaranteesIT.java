@@ -41,6 +41,7 @@ class MariaDbGuaranteesIT extends AbstractMySqlGuaranteesIT {
     }
 
     @Nested
+    @Tag("system")
     class CrashPoints extends AbstractCrashPointsIT {
         CrashPoints() {
             super(server());

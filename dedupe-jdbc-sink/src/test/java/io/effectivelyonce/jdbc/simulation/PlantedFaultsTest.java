@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The checks can fail: each case compiles one class of the sink with a mistake, which the runs of the build must find. */
 @ExtendWith(WithoutLog.class)
+@Tag("system")
 class PlantedFaultsTest {
     @TempDir
     Path changed;

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The checks can fail: each case compiles one class of the sink with a mistake, which the runs of the build must find. */
 @ExtendWith(WithoutLog.class)
+@Tag("system")
 class PlantedFaultsTest {
     @TempDir
     Path changed;

@@ -12,9 +12,11 @@ import java.time.Duration;
 import java.time.Instant;
 import jdk.jfr.Configuration;
 import jdk.jfr.Recording;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("system")
 class MethodShareIT {
     private static final Duration OFTEN = Duration.ofMillis(50);
 

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * io.effectivelyonce.endtoend.control}, and the audit must find it. The shipped sinks read the same topics and must have no violations.
  */
 @ExtendWith(SharedPipeline.class)
+@Tag("system")
 class ControlsIT {
     private static Controls controls;
 

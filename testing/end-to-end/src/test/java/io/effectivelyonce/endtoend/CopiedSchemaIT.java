@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.function.Executable;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.function.Executable;
  * set session_replication_role. {@code -Dcopy.rows} and {@code -Dseed} change the run, which prints its times and the worker's memory.
  */
 @ExtendWith(SharedPipeline.class)
+@Tag("system")
 class CopiedSchemaIT {
     private static final int ROWS = Integer.getInteger("copy.rows", 1_200);
     private static final long SEED = Long.getLong("seed", 22);

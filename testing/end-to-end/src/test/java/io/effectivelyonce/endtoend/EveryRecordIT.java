@@ -38,6 +38,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -46,6 +47,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * contains valid events, a repeated one, a late one, an invalid one, and an invalid one that is too large for the dead letter queue.
  */
 @ExtendWith(SharedPipeline.class)
+@Tag("system")
 class EveryRecordIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final String LARGE = "4194304";

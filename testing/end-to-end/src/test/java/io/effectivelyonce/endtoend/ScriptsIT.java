@@ -15,12 +15,14 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the scripts of connect-configs as users and docker-compose do. A test is skipped if its programs aren't installed. */
 @ExtendWith(SharedPipeline.class)
+@Tag("system")
 class ScriptsIT {
     private final Checkout checkout = Checkout.find();
     private final Pipeline pipeline;
