@@ -66,7 +66,7 @@ final class JdbcPreview {
         for (int i = 0; i < arguments.size(); i++) {
             values.put((i + 1) + " :" + sql.parameters().get(i), arguments.get(i));
         }
-        return new Effect("statement " + run.statement().name(), sql.driverText(), values, "", note);
+        return new Effect(Effect.STATEMENT + run.statement().name(), sql.driverText(), values, "", note);
     }
 
     private Effect row(RowChange row) {

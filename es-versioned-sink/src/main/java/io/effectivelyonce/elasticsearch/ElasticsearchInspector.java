@@ -188,10 +188,13 @@ public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
             return Optional.empty();
         }
         if (response.status() >= 300) {
-            throw new ConnectException(response.node() + " refuses " + method + " " + path + " (" + response + "): "
-                    + (response.status() == 429 && response.reason().isEmpty()
-                            ? "the server throttles requests; run the command again later"
-                            : response.reason()));
+            throw new SearchCluster.RefusedException(
+                    path,
+                    response.status(),
+                    response.node() + " refuses " + method + " " + path + " (" + response + "): "
+                            + (response.status() == 429 && response.reason().isEmpty()
+                                    ? "the server throttles requests; run the command again later"
+                                    : response.reason()));
         }
         return Optional.of(response.json());
     }

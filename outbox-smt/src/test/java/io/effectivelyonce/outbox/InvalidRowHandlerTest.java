@@ -5,6 +5,7 @@ import static io.effectivelyonce.outbox.testing.Routers.route;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.effectivelyonce.core.MessageParts;
 import io.effectivelyonce.outbox.row.InvalidRowException;
 import io.effectivelyonce.outbox.testing.DebeziumRecords;
 import io.effectivelyonce.outbox.testing.RoutedEvents;
@@ -307,5 +308,10 @@ class InvalidRowHandlerTest {
 
     private static Transformation<SourceRecord> quarantine() {
         return Routers.configured("behavior.on.invalid.row", "Quarantine", "quarantine.topic", "outbox.invalid");
+    }
+
+    @Test
+    void keepsExceptionNameThatCliRecognises() {
+        assertThat(InvalidRowException.class.getName()).endsWith(MessageParts.INVALID_ROW);
     }
 }

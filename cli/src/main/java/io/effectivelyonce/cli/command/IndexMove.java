@@ -18,9 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.apache.kafka.connect.errors.ConnectException;
 
 /**
  * The requests to the search cluster by which {@code move-index} copies and replaces an index. The new index has the UUID of the old one in
@@ -31,7 +29,7 @@ record IndexMove(SearchCluster cluster, String from, String to) {
     private static final String MARK = "effectively_once_copy_of";
     private static final String WRITES = "effectively_once_copied_writes";
     private static final String CHANGES = "effectively_once_changes";
-    private static final Pattern NO_REINDEX = Pattern.compile("POST /_reindex.*(\\b405\\b|no handler found)");
+
     private static final List<String> OWN_SETTINGS =
             List.of("uuid", "creation_date", "provided_name", "version", "blocks", "resize", "history");
 
@@ -118,8 +116,8 @@ record IndexMove(SearchCluster cluster, String from, String to) {
         String error;
         try {
             error = reindex(expected, report);
-        } catch (ConnectException e) {
-            if (!NO_REINDEX.matcher(String.valueOf(e.getMessage())).find()) {
+        } catch (SearchCluster.RefusedException e) {
+            if (!lacksReindex(e)) {
                 throw e;
             }
             error = ScrollCopy.copy(cluster, path(from), path(to), done -> report.progress("Copying", done, expected));
@@ -135,6 +133,11 @@ record IndexMove(SearchCluster cluster, String from, String to) {
         }
         request("PUT", path(to) + "/_mapping", Map.of("_meta", newMeta().put(WRITES, writes)));
         return copied;
+    }
+
+    private static boolean lacksReindex(SearchCluster.RefusedException refusal) {
+        return refusal.path().startsWith("/_reindex")
+                && (refusal.status() == 405 || refusal.getMessage().contains("no handler found"));
     }
 
     /** Refuses to go on if the old index was written after the copy, because deleting the index would lose those writes. */
@@ -159,8 +162,8 @@ record IndexMove(SearchCluster cluster, String from, String to) {
                     .findPath("shards")
                     .forEachEntry((shard, copies) -> copies.findValues("max_seq_no")
                             .forEach(last -> shards.merge(shard, last.asLong(), Math::max)));
-        } catch (ConnectException e) {
-            if (!String.valueOf(e.getMessage()).contains("(status 403")) {
+        } catch (SearchCluster.RefusedException e) {
+            if (e.status() != 403) {
                 throw e;
             }
         }

@@ -1,5 +1,6 @@
 package io.effectivelyonce.cli.connect;
 
+import io.effectivelyonce.core.MessageParts;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -8,7 +9,7 @@ import java.util.stream.Stream;
  * The repair depends on what the new topic contains, which only the operator knows, so the advice leads to the runbook.
  */
 public final class ReusedOffsets {
-    public static final String PAGE = "docs/runbook/another-cluster.md";
+    public static final String PAGE = MessageParts.REUSED_OFFSETS;
 
     public static final String REMEDY = "follow \"Reused offsets\" in " + PAGE;
 
@@ -27,8 +28,8 @@ public final class ReusedOffsets {
                         .anyMatch(selectors -> selectors.matches("(?s)(.*,)?\\s*offset\\s*(,.*)?"));
     }
 
-    /** Returns whether a task has stopped because of reused offsets. No other failure of a sink names the page. */
+    /** Returns whether a task has stopped because of reused offsets. */
     public static boolean haveStopped(Connector connector) {
-        return connector.failedWith(PAGE);
+        return connector.failedWith(MessageParts.REUSED_OFFSETS);
     }
 }

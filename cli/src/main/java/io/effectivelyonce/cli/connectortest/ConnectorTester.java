@@ -5,6 +5,7 @@ import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.sink.InspectedRecord;
+import io.effectivelyonce.cli.sink.RecordInspector;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.cli.sink.UnrecognisedRetry;
 import io.effectivelyonce.sink.Outcome;
@@ -93,7 +94,7 @@ public record ConnectorTester(Sink sink, Duration timeout, Report report) {
     private Result deliver(DetachedTask task, TestRecord line, ConsumerRecord<byte[], byte[]> raw) {
         try {
             Result result = sink.records().write(task, raw, timeout);
-            String hint = result.reason().startsWith("key.converter fails")
+            String hint = result.reason().startsWith(RecordInspector.KEY_STAGE)
                     ? "; if the topic's keys aren't text, as with LongConverter, give the key's bytes in key-base64"
                     : "";
             return new Result(result.outcome(), readable(result.reason()) + hint);

@@ -2,6 +2,7 @@ package io.effectivelyonce.cli.deadletters;
 
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.Texts;
+import io.effectivelyonce.core.MessageParts;
 import io.effectivelyonce.sink.RecordException;
 import java.util.List;
 import java.util.Locale;
@@ -23,7 +24,8 @@ import org.apache.kafka.common.header.Header;
  */
 public record DeadLetter(String connector, ConsumerRecord<byte[], byte[]> original, String reason, String message) {
     private static final String PREFIX = "__connect.errors.";
-    private static final Pattern EVENT = Pattern.compile("^event (?!without id: )(.*?): ");
+    private static final Pattern EVENT =
+            Pattern.compile("^" + MessageParts.EVENT + "(?!" + MessageParts.WITHOUT_ID + ": )(.*?): ");
 
     /** Parses a record of the queue. Returns empty if the record lacks the headers in which Connect names the original record. */
     static Optional<DeadLetter> of(ConsumerRecord<byte[], byte[]> queued) {
@@ -72,7 +74,7 @@ public record DeadLetter(String connector, ConsumerRecord<byte[], byte[]> origin
     /** Returns a sink's error message without the record's position, event id and values. */
     public static String reasonIn(String message) {
         String withoutValues = message.split(Pattern.quote(RecordException.BEFORE_DETAIL), 2)[0];
-        return RecordPosition.removedFrom(withoutValues).replaceFirst("^event .*?: ", "");
+        return RecordPosition.removedFrom(withoutValues).replaceFirst("^" + MessageParts.EVENT + ".*?: ", "");
     }
 
     private static String header(ConsumerRecord<byte[], byte[]> queued, String name) {

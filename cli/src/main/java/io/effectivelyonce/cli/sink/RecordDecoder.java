@@ -88,7 +88,7 @@ final class RecordDecoder {
     }
 
     SchemaAndValue key(ConsumerRecord<byte[], byte[]> raw) {
-        return stage("key.converter", () -> keys.toConnectData(raw.topic(), raw.headers(), raw.key()));
+        return stage(RecordInspector.KEY_STAGE, () -> keys.toConnectData(raw.topic(), raw.headers(), raw.key()));
     }
 
     private SinkRecord with(ConsumerRecord<byte[], byte[]> raw, SchemaAndValue value) {

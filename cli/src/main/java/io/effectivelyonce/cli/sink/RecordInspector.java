@@ -30,6 +30,10 @@ import org.apache.kafka.connect.sink.SinkRecord;
 
 /** Decodes Kafka records as one connector does, and asks the sink's own code what they write and what the target shows of them. */
 public final class RecordInspector {
+
+    /** The reason for which a record is unreadable begins with this text if its key can't be converted. */
+    public static final String KEY_STAGE = "key.converter";
+
     private static final int BATCH = 2_000;
     private static final Pattern TEXT_CONVERTER = Pattern.compile("(?i)json|string|bytearray");
 

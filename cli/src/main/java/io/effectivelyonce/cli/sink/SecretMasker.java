@@ -65,7 +65,7 @@ public final class SecretMasker {
                 : maskPart(
                         value,
                         option -> name.equals("URL") && OF_URL.matcher(option).matches()));
-        String statement = effect.action().replaceFirst("^statement ", "statements.") + ".sql";
+        String statement = effect.action().replaceFirst("^" + Effect.STATEMENT, "statements.") + ".sql";
         return new Effect(
                 maskPart(effect.action(), option -> false),
                 maskPart(effect.sql(), statement::equals),

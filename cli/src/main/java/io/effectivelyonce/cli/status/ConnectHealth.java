@@ -3,6 +3,7 @@ package io.effectivelyonce.cli.status;
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.ReusedOffsets;
 import io.effectivelyonce.cli.kafka.RecordPosition;
+import io.effectivelyonce.core.MessageParts;
 import io.effectivelyonce.core.config.RawOptions;
 import java.util.List;
 import java.util.Optional;
@@ -47,10 +48,10 @@ final class ConnectHealth {
         if (ReusedOffsets.haveStopped(connector)) {
             return ReusedOffsets.REMEDY;
         }
-        if (failure.contains("behavior.on.unknown")) {
+        if (failure.contains(MessageParts.UNKNOWN_RESULT)) {
             return "see: effectively-once unknown list " + connector;
         }
-        if (connector.failedWith(".InvalidRowException")) {
+        if (connector.failedWith(MessageParts.INVALID_ROW)) {
             return "correct the transform's option if it names the wrong column; if only this row is wrong, set"
                     + " behavior.on.invalid.row=quarantine";
         }

@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.writer;
 
+import io.effectivelyonce.core.MessageParts;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.sink.RecordException;
@@ -49,6 +50,7 @@ public record JdbcEvent(
 
     /** Returns the error with the event's id before its message, if the event has one. */
     RecordException named(RecordException error) {
-        return id.map(known -> error.withContext("event " + known.text())).orElse(error);
+        return id.map(known -> error.withContext(MessageParts.EVENT + known.text()))
+                .orElse(error);
     }
 }

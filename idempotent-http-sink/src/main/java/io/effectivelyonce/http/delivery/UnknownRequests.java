@@ -1,5 +1,6 @@
 package io.effectivelyonce.http.delivery;
 
+import io.effectivelyonce.core.MessageParts;
 import io.effectivelyonce.core.RepeatedWarning;
 import io.effectivelyonce.http.config.DeliveryOptions;
 import io.effectivelyonce.http.config.OnUnknown;
@@ -49,7 +50,7 @@ final class UnknownRequests {
         return new RecordException(
                 RecordException.Reaction.FAIL,
                 "it is unknown whether the request was processed ("
-                        + delivery.doubt().orElseThrow().reason() + "), and " + DeliveryOptions.ON_UNKNOWN
+                        + delivery.doubt().orElseThrow().reason() + "), and " + MessageParts.UNKNOWN_RESULT
                         + " is fail. Ask the receiver; then set the status of the event in the delivery table to sent or to"
                         + " not_done, and restart the task");
     }

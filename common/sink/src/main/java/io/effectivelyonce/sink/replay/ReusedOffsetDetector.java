@@ -1,5 +1,6 @@
 package io.effectivelyonce.sink.replay;
 
+import io.effectivelyonce.core.MessageParts;
 import io.effectivelyonce.core.RepeatedWarning;
 import io.effectivelyonce.core.metrics.Metric;
 import io.effectivelyonce.core.metrics.TaskMetrics;
@@ -29,9 +30,9 @@ public final class ReusedOffsetDetector {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReusedOffsetDetector.class);
 
-    /** No short remedy is right both for an empty topic and for a mirror. The CLI recognises the name of the page. */
+    /** No short remedy is right both for an empty topic and for a mirror. */
     private static final String REMEDY =
-            "Do not skip the record or reset the offsets; follow \"Reused offsets\" in docs/runbook/another-cluster.md";
+            "Do not skip the record or reset the offsets; follow \"Reused offsets\" in " + MessageParts.REUSED_OFFSETS;
 
     private static final String CONSEQUENCE =
             "The topic was probably recreated or is on another cluster, so new events would be mistaken for old ones";
