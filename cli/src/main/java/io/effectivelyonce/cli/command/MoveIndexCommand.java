@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.kafka.connect.errors.ConnectException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -95,7 +94,7 @@ final class MoveIndexCommand extends AbstractCommand {
             copy.create(changes);
         }
         if (!moved) {
-            move(cluster.connect(), copy, report);
+            cluster.connect().stopFor(sink.connector(), () -> move(cluster.connect(), copy, report), () -> true);
         }
         cluster.connect().resume(connector);
         if (removeOld) {
@@ -126,13 +125,7 @@ final class MoveIndexCommand extends AbstractCommand {
     }
 
     private void move(ConnectClient connect, IndexMove copy, Report report) {
-        connect.stop(connector);
-        try {
-            report.field("copied", copy.copy(report));
-        } catch (CommandException | ConnectException e) {
-            connect.resume(connector);
-            throw new CommandException(e.getMessage() + ". " + connector + " continues in " + from);
-        }
+        report.field("copied", copy.copy(report));
         Map<String, String> config = new HashMap<>(connect.connector(connector).config());
         config.put(INDEX, to);
         connect.configure(connector, config);

@@ -71,14 +71,11 @@ final class ReplayCommand extends AbstractRepairCommand {
         if (!execute.confirms(describe(moved, sink.connector().is("PAUSED")), report)) {
             return ExitCodes.OK;
         }
-        if (!moved.isEmpty()) {
-            sink.connect().stop(connector);
-            new RemovedRecords(sink.cluster().deployedSink(connector)).keep().ifPresent(report::note);
-            checkAgain(moved, noting);
-        }
-        steps.store(replayed);
-        if (!moved.isEmpty()) {
-            OffsetMover.to(moved.stream().map(OffsetRange::first).toList(), sink);
+        if (moved.isEmpty()) {
+            steps.store(replayed);
+        } else {
+            sink.connect().requireAccessToOffsets(sink.connector());
+            sink.connect().stopFor(sink.connector(), () -> move(moved, noting), () -> true);
         }
         report.note(
                 sink.connect().restore(sink.connector())
@@ -92,6 +89,13 @@ final class ReplayCommand extends AbstractRepairCommand {
                 ? "to repair a restored index, replay --from beginning, because a later start can leave writes lost and"
                         + " bring deleted documents back. Accept the above with --force"
                 : "choose a later --from, or accept the above with --force";
+    }
+
+    private void move(List<OffsetRange> moved, Consumer<RecordEvidence> noting) {
+        new RemovedRecords(sink.cluster().deployedSink(connector)).keep().ifPresent(report::note);
+        checkAgain(moved, noting);
+        steps.store(replayed);
+        OffsetMover.to(moved.stream().map(OffsetRange::first).toList(), sink);
     }
 
     private void printOffsets(List<OffsetRange> moved, SinkOffsets offsets) {
@@ -139,10 +143,9 @@ final class ReplayCommand extends AbstractRepairCommand {
         }
         ReplayPlan plan = new SinkEvidence(sink).planReading(later, noting);
         if (!plan.isSafe() && !force) {
-            sink.connect().restore(sink.connector());
             plan.print(report);
             throw CommandException.refused("the offsets were not moved, because of what " + connector
-                    + " has read since the check; it goes on as before. Accept the above with --force");
+                    + " has read since the check; accept the above with --force");
         }
     }
 }

@@ -50,6 +50,9 @@ final class SkipCommand extends AbstractRepairCommand {
             description = "Skip although that, or reading the other records, is not known to be safe.")
     boolean force;
 
+    /** Once the CLI has written an earlier record, a task that starts at the old offset would write it again. */
+    private boolean hasWritten;
+
     @Override
     boolean stopsConnector() {
         return true;
@@ -107,7 +110,9 @@ final class SkipCommand extends AbstractRepairCommand {
         if (execute.confirms(action, report)) {
             new RemovedRecords(sink).keep().ifPresent(report::note);
             if (!passed) {
-                pass(record, own);
+                steps.startTask(false);
+                sink.connect().requireAccessToOffsets(sink.connector());
+                sink.connect().stopFor(sink.connector(), () -> pass(record, own), () -> !hasWritten);
             }
             report.note((sink.connect().restore(sink.connector()) ? "Resumed" : "Paused") + " after " + position
                     + ". A replay would meet the record again.");
@@ -173,8 +178,6 @@ final class SkipCommand extends AbstractRepairCommand {
     /** Writes the uncommitted records before the skipped one, which the new offset would pass too, and then moves the offset. */
     private void pass(RecordEvidence record, OffsetRange own) {
         RecordPosition position = record.position();
-        steps.startTask(false);
-        sink.connect().stop(connector);
         SinkEvidence evidence = new SinkEvidence(sink);
         SinkOffsets offsets = evidence.offsets();
         if (offsets.of(position) == ReadProgress.PASSED) {
@@ -198,11 +201,14 @@ final class SkipCommand extends AbstractRepairCommand {
         boolean mayBePassed = switch (ReplayEffect.of(record)) {
             case FILTERED -> true;
             case INVALID, STOP -> false;
-            default -> steps.write(record.corrected(), Optional.empty()).outcome() != Outcome.REJECTED;
+            default -> {
+                hasWritten = true;
+                yield steps.write(record.corrected(), Optional.empty()).outcome() != Outcome.REJECTED;
+            }
         };
         if (!mayBePassed) {
-            throw CommandException.refused("the earlier record " + record.position()
-                    + " can't be written either; skip that first. " + connector + " stays stopped");
+            throw CommandException.refused(
+                    "the earlier record " + record.position() + " can't be written either; skip that first");
         }
     }
 

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.output.Texts;
 import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,8 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 
 /** The client for Kafka Connect's REST API. Each of its changes is idempotent, so an interrupted subcommand can be run again. */
@@ -80,8 +83,48 @@ public final class ConnectClient {
                 .toList();
     }
 
+    /**
+     * Fails if Kafka refuses the admin client with which Connect changes a sink's offsets. A refused change would come
+     * too late, because Connect lets the sink change the offsets in its database before it asks Kafka.
+     */
+    public void requireAccessToOffsets(Connector sink) {
+        try {
+            http.get(path(sink.name(), "offsets"));
+        } catch (CommandException e) {
+            throw e.followedBy("Nothing was changed. " + grantForOffsets(sink));
+        }
+    }
+
+    /**
+     * Stops a connector for some work, and leaves it stopped if the work succeeds. After a failure the connector
+     * returns to its earlier state, and the error says in which state it is.
+     *
+     * @param mayGoBack returns false once the work has done something that the connector's tasks would do again
+     */
+    public void stopFor(Connector before, Runnable work, BooleanSupplier mayGoBack) {
+        try {
+            stop(before.name());
+            work.run();
+        } catch (RuntimeException e) {
+            String state =
+                    before.is("STOPPED") || !mayGoBack.getAsBoolean() ? before + " stays stopped" : goBack(before);
+            if (e instanceof KafkaException failure) {
+                throw new CommandException(Texts.reasonOf(failure)).followedBy(state);
+            }
+            throw e instanceof CommandException failure ? failure.followedBy(state) : e;
+        }
+    }
+
+    private String goBack(Connector before) {
+        try {
+            return before + (restore(before) ? " was resumed" : " is paused again");
+        } catch (CommandException e) {
+            return e.getMessage();
+        }
+    }
+
     /** Stops a connector, and returns when its tasks have ended. */
-    public void stop(String name) {
+    private void stop(String name) {
         changeState(
                 name,
                 "stop",
@@ -90,7 +133,7 @@ public final class ConnectClient {
     }
 
     public void resume(String name) {
-        changeState(name, "resume", "resumed", now -> !now.is("STOPPED") && !now.is("PAUSED"));
+        endStop(name, "resume", "resumed", now -> !now.is("STOPPED") && !now.is("PAUSED"));
     }
 
     /** Returns a stopped connector to its earlier state, which is either paused or running. Returns whether the connector runs. */
@@ -99,7 +142,7 @@ public final class ConnectClient {
             resume(before.name());
             return true;
         }
-        changeState(before.name(), "pause", "paused", now -> now.is("PAUSED"));
+        endStop(before.name(), "pause", "paused", now -> now.is("PAUSED"));
         return false;
     }
 
@@ -112,14 +155,32 @@ public final class ConnectClient {
     }
 
     /** Sets the offsets of a stopped sink. The request goes through Connect, so that the sink also updates the offsets stored in its database. */
-    public void moveOffsets(String name, List<RecordPosition> places) {
+    public void moveOffsets(Connector sink, List<RecordPosition> places) {
         List<Object> offsets = new ArrayList<>();
         for (RecordPosition position : places) {
             TopicPartition partition = position.partition();
             Object named = Map.of("kafka_topic", partition.topic(), "kafka_partition", partition.partition());
             offsets.add(Map.of("partition", named, "offset", Map.of("kafka_offset", position.offset())));
         }
-        http.send("PATCH", path(name, "offsets"), Map.of("offsets", offsets));
+        try {
+            http.send("PATCH", path(sink.name(), "offsets"), Map.of("offsets", offsets));
+        } catch (CommandException e) {
+            throw e.followedBy(grantForOffsets(sink));
+        }
+    }
+
+    /** Connect's response doesn't say whether Kafka has refused the request; only the worker's log does. */
+    private static String grantForOffsets(Connector sink) {
+        return "If Kafka has ACLs, the login in the connector's admin.override.*, or else the worker's, needs Read on"
+                + " group " + sink.group() + " and on the sink's topics";
+    }
+
+    private void endStop(String name, String action, String done, Predicate<Connector> condition) {
+        try {
+            changeState(name, action, done, condition);
+        } catch (CommandException e) {
+            throw e.followedBy(name + " may still be stopped; if so, PUT " + path(name, action));
+        }
     }
 
     private void changeState(String name, String action, String done, Predicate<Connector> condition) {

@@ -16,17 +16,22 @@ import javax.net.ssl.TrustManagerFactory;
 
 /** Builds the TLS context for Connect's REST API from {@code --ca-file} and from the key and trust stores in the worker's properties. */
 final class ConnectTls {
+    private static final String SSL = "listeners.https.ssl.";
+
     private ConnectTls() {}
 
     static SSLContext of(WorkerConfig worker, Optional<Path> authorities) {
-        Map<String, String> ssl = worker.under("listeners.https.ssl.");
+        // Only the stores that are used are resolved, because their passwords may exist only on the workers.
+        boolean needsKey = "required".equals(worker.under(SSL + "client.").get("auth"));
+        Map<String, String> key = needsKey ? worker.under(SSL + "key.") : Map.of();
+        Map<String, String> keyStore = needsKey ? worker.under(SSL + "keystore.") : Map.of();
         try {
             TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            trust.init(authorities.isPresent() ? pem(authorities.get()) : store(ssl, "truststore"));
+            trust.init(authorities.isPresent() ? pem(authorities.get()) : store(worker.under(SSL + "truststore.")));
             KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
             keys.init(
-                    "required".equals(ssl.get("client.auth")) ? store(ssl, "keystore") : null,
-                    ssl.getOrDefault("key.password", ssl.getOrDefault("keystore.password", ""))
+                    store(keyStore),
+                    key.getOrDefault("password", keyStore.getOrDefault("password", ""))
                             .toCharArray());
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
@@ -38,8 +43,7 @@ final class ConnectTls {
     }
 
     /** Returns null if the worker has no such store, which makes Java use its default. */
-    private static KeyStore store(Map<String, String> ssl, String name) throws GeneralSecurityException, IOException {
-        Map<String, String> own = ConfigFiles.under(name + ".", ssl);
+    private static KeyStore store(Map<String, String> own) throws GeneralSecurityException, IOException {
         if (!own.containsKey("location")) {
             return null;
         }

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -23,6 +24,10 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
     /** Matches the exceptions whose messages are safe to print. Other messages, such as those of parsers and drivers, may quote a record. */
     private static final Pattern WITHOUT_VALUES = Pattern.compile(
             "(?m)^(?:Caused by: )?(?:io\\.effectivelyonce\\.[\\w.]+|[\\w.]+\\.(?:Connect|Config|Debezium))Exception: (.*)");
+
+    /** Matches Kafka's refusal of a login or of access. Its message names at most a topic, a group or a producer. */
+    private static final Pattern REFUSAL = Pattern.compile(
+            "(?m)^(?:Caused by: )?org\\.apache\\.kafka\\.common\\.errors\\.(\\w*Auth(?:orization|entication)Exception: .*)");
 
     private static final String BEFORE_THE_SINK = "Tolerance exceeded in error handler";
 
@@ -93,16 +98,30 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
 
     /** Returns the reason for each failure of the connector or its tasks, without the contents of any record. */
     public List<String> failures() {
-        return traces().map(trace -> WITHOUT_VALUES
-                        .matcher(trace)
-                        .results()
-                        .map(found -> found.group(1))
-                        .reduce((outer, inner) -> RecordPosition.namedIn(outer).isPresent() ? outer : inner)
-                        .orElseGet(() -> trace.split("[:\n]", 2)[0]))
+        return traces().map(Connector::reasonIn)
                 .map(why -> why.split(Pattern.quote(RecordException.BEFORE_DETAIL), 2)[0])
                 .map(Texts::withoutInvalidValue)
                 .map(why -> why.replace(BEFORE_THE_SINK, "a converter or transform can't read a record"))
                 .toList();
+    }
+
+    private static String reasonIn(String trace) {
+        Optional<String> reason = WITHOUT_VALUES
+                .matcher(trace)
+                .results()
+                .map(found -> found.group(1))
+                .reduce((outer, inner) -> RecordPosition.namedIn(outer).isPresent() ? outer : inner);
+        Matcher refusal = REFUSAL.matcher(trace);
+        if (refusal.find()) {
+            // For some requests, only Connect's own exception names the topic.
+            return reason.map(outer -> outer.replaceFirst("[.:\\s]*$", ": ")).orElse("") + refusal.group(1);
+        }
+        return reason.orElseGet(() -> trace.split("[:\n]", 2)[0]);
+    }
+
+    /** Returns whether the connector or a task has failed because Kafka refuses its login or one of its requests. */
+    public boolean isRefusedByKafka() {
+        return traces().anyMatch(REFUSAL.asPredicate());
     }
 
     /** Returns the positions of the records at which tasks have failed, each with the reason for the failure. */

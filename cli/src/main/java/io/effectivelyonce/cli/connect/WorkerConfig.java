@@ -6,9 +6,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.config.ConfigTransformer;
@@ -16,22 +18,23 @@ import org.apache.kafka.common.config.provider.ConfigProvider;
 
 /** The properties of a Connect worker, from which the CLI takes Kafka's address and credentials, the default converters and the config providers. */
 public final class WorkerConfig {
-    private static final Pattern CLIENT_SETTING =
-            Pattern.compile("bootstrap\\.servers|isolation\\.level|(security|sasl|ssl)\\..*");
-    private static final Pattern REFERENCE = Pattern.compile("\\$\\{([\\w-]+):[^}]*}");
-    private static final int REQUEST_TIMEOUT_MS = 10_000;
+    /** Matches the options in which a connector gives an address or a login to one of its Kafka clients. */
+    private static final Pattern KAFKA_LOGIN =
+            Pattern.compile("(.*\\.)?(consumer|producer|admin)\\.(override\\.)?(bootstrap|security|sasl|ssl)\\..*");
 
-    /** The timeout of a call leaves time for retries, and for this JVM's first TLS handshake, which takes many seconds on an overloaded machine. */
-    private static final int CALL_TIMEOUT_MS = 40_000;
+    private static final Pattern REFERENCE = Pattern.compile("\\$\\{([\\w-]+):[^}]*}");
 
     private final Map<String, String> props = new HashMap<>();
     private final Map<String, ConfigProvider> providers = new HashMap<>();
-    private final Optional<String> bootstrap;
+    private final Set<String> providerNames = new HashSet<>();
     private final Plugins plugins;
     private final boolean given;
 
-    /** The bootstrap address and the plugin path, if they are given, replace those in the file. */
-    public WorkerConfig(Optional<Path> file, Optional<String> bootstrap, List<Path> pluginPath) {
+    /**
+     * @param commandConfig the operator's own properties, whose config providers are added to the worker's
+     * @param pluginPath replaces the path in the file, unless it is empty
+     */
+    public WorkerConfig(Optional<Path> file, Map<String, String> commandConfig, List<Path> pluginPath) {
         if (file.isPresent()) {
             props.put("header.converter", "org.apache.kafka.connect.storage.SimpleHeaderConverter");
             props.putAll(ConfigFiles.properties(file.get()));
@@ -40,14 +43,19 @@ public final class WorkerConfig {
             props.put("consumer.isolation.level", "read_committed");
         }
         this.given = file.isPresent();
-        this.bootstrap = bootstrap;
         List<Path> configured =
                 RawOptions.list(props, "plugin.path").stream().map(Path::of).toList();
         List<Path> libs = new ArrayList<>();
         Optional.ofNullable(System.getenv("KAFKA_HOME")).ifPresent(home -> libs.add(Path.of(home, "libs")));
         file.ifPresent(config -> libs.add(config.toAbsolutePath().resolveSibling("../libs")));
         this.plugins = new Plugins(pluginPath.isEmpty() ? configured : pluginPath, libs);
-        RawOptions.list(props, "config.providers").forEach(name -> providers.put(name, provider(name)));
+        providerNames.addAll(RawOptions.list(props, "config.providers"));
+        for (String name : RawOptions.list(commandConfig, "config.providers")) {
+            String prefix = "config.providers." + name + ".";
+            providerNames.add(name);
+            props.keySet().removeIf(key -> key.startsWith(prefix));
+            ConfigFiles.under(prefix, commandConfig).forEach((key, value) -> props.put(prefix + key, value));
+        }
     }
 
     private ConfigProvider provider(String name) {
@@ -62,7 +70,11 @@ public final class WorkerConfig {
 
     /** Returns the properties whose names begin with the prefix, without the prefix and with their references resolved. */
     public Map<String, String> under(String prefix) {
-        return resolve(ConfigFiles.under(prefix, props));
+        return resolve(unresolved(prefix));
+    }
+
+    Map<String, String> unresolved(String prefix) {
+        return ConfigFiles.under(prefix, props);
     }
 
     /** Returns the {@code auto.offset.reset} of the worker's consumers; empty if the worker's properties were not given. */
@@ -84,50 +96,46 @@ public final class WorkerConfig {
         return Duration.ofMillis(Long.parseLong(millis));
     }
 
-    /** Replaces references such as {@code ${env:PASSWORD}}, as the worker would. */
+    /**
+     * Replaces references such as {@code ${env:PASSWORD}}, as the worker would. The result lacks a connector's Kafka
+     * logins, because no plugin needs them here, and {@link KafkaLogins} resolves only the login that it uses.
+     */
     public synchronized Map<String, String> resolve(Map<String, String> config) {
+        Map<String, String> needed = new HashMap<>(config);
+        needed.keySet().removeIf(KAFKA_LOGIN.asMatchPredicate());
+        // A provider is loaded at its first use, because its jar or its folder may exist only on the workers.
+        for (String name : providerNames) {
+            if (needed.values().stream().anyMatch(value -> value.contains("${" + name + ":"))) {
+                providers.computeIfAbsent(name, this::provider);
+            }
+        }
         Map<String, String> resolved =
-                new ConfigTransformer(providers).transform(config).data();
+                new ConfigTransformer(providers).transform(needed).data();
         resolved.forEach((key, value) -> REFERENCE
                 .matcher(config.get(key))
                 .results()
-                .filter(reference -> value.contains(reference.group())
-                        && (providers.isEmpty() || providers.containsKey(reference.group(1))))
+                .filter(reference -> value.contains(reference.group()) && mayBeProvider(reference.group(1)))
                 .findFirst()
                 .ifPresent(reference -> {
                     throw new CommandException(reference.group() + " in " + key
                             + " has no value here; "
                             + (given ? "" : "give --worker-config, and ")
-                            + "export all variables that the worker has, or run this where its files are");
+                            + "export all variables that the worker has, or run this where its files are, or see"
+                            + " docs/operating/cli.md#use-your-own-login");
                 }));
         return resolved;
     }
 
+    private boolean mayBeProvider(String name) {
+        return !given || providerNames.isEmpty() || providerNames.contains(name);
+    }
+
     /** Replaces the references in the value of one option. */
     public String resolve(String option, String value) {
-        return resolve(Map.of(option, value)).get(option);
+        return resolve(Map.of(option, value)).getOrDefault(option, value);
     }
 
     public static List<String> referencesIn(String text) {
         return REFERENCE.matcher(text).results().map(MatchResult::group).toList();
-    }
-
-    /** Returns the settings for a Kafka client with the address and the credentials of a connector's {@code consumer} or {@code producer}. */
-    public Map<String, Object> client(String kind, Map<String, String> connector) {
-        Map<String, String> chosen = new HashMap<>(props);
-        chosen.remove("isolation.level");
-        chosen.putAll(ConfigFiles.under(kind + ".", props));
-        bootstrap.ifPresent(address -> chosen.put("bootstrap.servers", address));
-        chosen.putAll(ConfigFiles.under(kind + ".override.", connector));
-        chosen.keySet().removeIf(CLIENT_SETTING.asMatchPredicate().negate());
-        if (!chosen.containsKey("bootstrap.servers")) {
-            throw CommandException.usage("Kafka's address is missing; give --worker-config or --bootstrap-server");
-        }
-        Map<String, Object> settings = new HashMap<>(resolve(chosen));
-        settings.put("request.timeout.ms", REQUEST_TIMEOUT_MS);
-        settings.put("default.api.timeout.ms", CALL_TIMEOUT_MS);
-        settings.put("enable.metrics.push", false);
-        settings.put("metric.reporters", "");
-        return settings;
     }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.effectivelyonce.cli.connect.ConfigFiles;
 import io.effectivelyonce.cli.deadletters.DeadLetterQueue;
+import io.effectivelyonce.cli.kafka.ClientSettings;
 import io.effectivelyonce.cli.kafka.KafkaAdmin;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
@@ -11,14 +12,17 @@ import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Sink;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
@@ -48,21 +52,22 @@ public final class DecisionTopic implements AutoCloseable {
     }
 
     /**
-     * Reads the decisions from both topics. An error in reading {@code connect-NAME.resolved} is ignored, because that topic has no
-     * dismissals of dead letters, so without it the verdicts only become more cautious.
+     * Reads the decisions from both topics. An error in reading {@code connect-NAME.resolved} is only a warning,
+     * because that topic has no dismissals of dead letters, so without it the verdicts only become more cautious.
      */
     public static Decisions read(Sink sink) {
         Set<String> existing = sink.admin().topics();
         Map<String, Decision> byKey = new LinkedHashMap<>();
-        if (existing.contains(withoutQueue(sink))) {
-            read(sink, withoutQueue(sink), byKey);
-        }
-        Optional<String> readError = ofQueue(sink).flatMap(topic -> {
+        Function<String, Optional<String>> reading = topic -> {
             if (existing.contains(topic)) {
                 return read(sink, topic, byKey);
             }
-            return sink.admin().mayDescribe(topic) ? Optional.empty() : Optional.of(forbidden(topic));
-        });
+            return sink.admin().mayDescribe(topic) ? Optional.empty() : Optional.of(forbidden(sink, topic));
+        };
+        if (ofQueue(sink).isEmpty() || existing.contains(withoutQueue(sink))) {
+            reading.apply(withoutQueue(sink)).ifPresent(sink.cluster().report()::warn);
+        }
+        Optional<String> readError = ofQueue(sink).flatMap(reading);
         return new Decisions(byKey.values(), readError);
     }
 
@@ -82,7 +87,7 @@ public final class DecisionTopic implements AutoCloseable {
                 }
             });
         } catch (AuthorizationException e) {
-            return Optional.of(forbidden(topic));
+            return Optional.of(forbidden(sink, topic));
         }
         // Offsets order the decisions without relying on any clock, but only within one partition.
         Stream<Decision> ordered = found.values().stream();
@@ -94,19 +99,17 @@ public final class DecisionTopic implements AutoCloseable {
                         "the decision at " + position + " has an unknown format; use the newest version of the CLI");
     }
 
-    private static String forbidden(String topic) {
+    private static String forbidden(Sink sink, String topic) {
         return "the decisions in " + topic
-                + " can't be read; grant Describe and Read on that topic to the connector's consumer";
+                + " can't be read; grant Describe and Read on that topic to the principal in "
+                + sink.consumerSettings().origin();
     }
 
     /** Creates the topic and the producer. Call this before changing a sink, so that a missing permission fails while nothing is changed. */
     public void prepare() {
         if (producer == null) {
-            Map<String, Object> settings =
-                    sink.worker().client("producer", sink.connector().config());
-            try (KafkaAdmin admin = new KafkaAdmin(settings)) {
-                admin.createCompacted(topic);
-            }
+            admin().createCompacted(topic);
+            Map<String, Object> settings = new HashMap<>(login().properties());
             settings.put("linger.ms", 0);
             settings.put("max.request.size", 2 * ConfigFiles.MOST_BYTES);
             producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
@@ -125,7 +128,21 @@ public final class DecisionTopic implements AutoCloseable {
 
     private void send(Stream<ProducerRecord<byte[], byte[]>> records) {
         prepare();
-        records.map(producer::send).toList().forEach(sink.admin()::result);
+        String grant = "Write on topic " + topic;
+        KafkaAdmin admin = admin();
+        try {
+            records.map(producer::send).toList().forEach(sent -> admin.result(sent, grant));
+        } catch (KafkaException e) {
+            throw admin.explain(e, grant);
+        }
+    }
+
+    private ClientSettings login() {
+        return sink.cluster().logins().producer(sink.connector());
+    }
+
+    private KafkaAdmin admin() {
+        return sink.cluster().admin(login());
     }
 
     @Override

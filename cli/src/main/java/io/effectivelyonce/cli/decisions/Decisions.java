@@ -65,6 +65,17 @@ public final class Decisions {
                         .orElse(queued));
     }
 
+    /** Returns whether an operator has dismissed the record, or has written it since its last dead letter. */
+    public boolean closes(String identity, DeadLetterQueue queue) {
+        return about(Optional.of(identity), Optional.empty()).stream()
+                .filter(Decision::finished)
+                .anyMatch(decision -> decision.kind() == Decision.Kind.DISMISSED
+                        || (decision.kind().writes()
+                                && queue.rejection(identity)
+                                        .filter(decision::precedes)
+                                        .isEmpty()));
+    }
+
     /** Returns the last value with which an operator has corrected the record, or an identical record with the same event id. */
     public Optional<byte[]> correction(ConsumerRecord<byte[], byte[]> record, Optional<String> eventId) {
         if (all.isEmpty()) {

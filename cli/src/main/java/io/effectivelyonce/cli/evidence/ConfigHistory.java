@@ -3,8 +3,10 @@ package io.effectivelyonce.cli.evidence;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.cli.connect.ConfigFiles;
 import io.effectivelyonce.cli.connect.Connector;
+import io.effectivelyonce.cli.kafka.TopicReader;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Texts;
+import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.InspectedRecord;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.cli.sink.SinkOffsets;
@@ -38,20 +40,33 @@ final class ConfigHistory {
 
     private long deliveryTableSince = Long.MAX_VALUE;
 
+    private Runnable warning = () -> {};
+
     /** Returns an empty history if the config topic can't be read, because without a history the verdicts only become more cautious. */
     static ConfigHistory read(Sink sink) {
         List<ConsumerRecord<byte[], byte[]>> stored = new ArrayList<>();
         String key = "connector-" + sink.name();
         try {
             List<String> topic = sink.worker().configTopic().stream().toList();
-            sink.reader().forEach(sink.reader().ranges(topic), record -> {
+            if (topic.isEmpty()) {
+                return new ConfigHistory();
+            }
+            Cluster cluster = sink.cluster();
+            TopicReader reader = cluster.reader(
+                    cluster.firstThatMayRead(topic, List.of(sink::consumerSettings, cluster.logins()::worker)));
+            reader.forEach(reader.ranges(topic), record -> {
                 if (key.equals(Texts.of(record.key())) && record.value() != null) {
                     stored.add(record);
                 }
             });
             return of(stored, sink);
         } catch (IOException | CommandException | KafkaException e) {
-            return new ConfigHistory();
+            ConfigHistory empty = new ConfigHistory();
+            String text = "the workers' config topic can't be read ("
+                    + e.getClass().getSimpleName() + "), so it is unknown whether an earlier configuration of "
+                    + sink.name() + " filtered a record; ask again with the worker's login";
+            empty.warning = () -> sink.cluster().report().warn(text);
+            return empty;
         }
     }
 
@@ -76,9 +91,17 @@ final class ConfigHistory {
         return history;
     }
 
+    /** Few people may read the config topic, so the warning waits for a passed record without an effect. */
+    void warnIfUnreadable(Finding finding) {
+        if (UNWRITTEN.contains(finding)) {
+            warning.run();
+        }
+    }
+
     /** Returns what the earlier configurations say about a passed record whose effect the target lacks. */
     Optional<Judgement> judge(InspectedRecord record, SinkOffsets offsets) {
         Finding finding = record.evidence().finding();
+
         if (UNWRITTEN.contains(finding) && filtered(record.raw())) {
             return Judgement.is(RecordState.FILTERED, "the configuration of its time excluded it");
         }

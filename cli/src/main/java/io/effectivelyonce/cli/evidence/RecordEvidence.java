@@ -91,6 +91,10 @@ public record RecordEvidence(
         Optional<String> id = record.id().or(corrected::id);
         Context context = new Context();
         context.byConfigHistory = sink.source().configHistory().judge(record, sink.offsets());
+        if (sink.offsets().of(record.position()) == ReadProgress.PASSED
+                && identity.flatMap(sink.queue()::rejection).isEmpty()) {
+            sink.source().configHistory().warnIfUnreadable(record.evidence().finding());
+        }
         return new RecordEvidence(
                 sink,
                 Optional.of(new InspectedRecord(

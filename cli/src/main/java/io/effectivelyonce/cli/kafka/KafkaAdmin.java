@@ -1,11 +1,13 @@
 package io.effectivelyonce.cli.kafka;
 
 import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.output.Texts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,10 +20,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
@@ -36,50 +41,80 @@ public final class KafkaAdmin implements AutoCloseable {
 
     final Admin client;
     private final String address;
+    private final ClientSettings settings;
+    private final Report report;
 
-    public KafkaAdmin(Map<String, Object> settings) {
-        this.address = String.valueOf(settings.get("bootstrap.servers"));
+    public KafkaAdmin(ClientSettings settings, Report report) {
+        this.settings = settings;
+        this.report = report;
+        this.address = String.valueOf(settings.properties().get("bootstrap.servers"));
         try {
-            this.client = Admin.create(settings);
+            this.client = Admin.create(settings.properties());
         } catch (KafkaException e) {
             throw new CommandException("the settings for Kafka at " + address + " are unusable (" + Texts.reasonOf(e)
-                    + "); check bootstrap.servers, sasl.* and ssl.* in --worker-config");
+                    + "); check bootstrap.servers, sasl.* and ssl.* in " + settings.origin());
         }
     }
 
     public Set<String> topics() {
-        return result(client.listTopics().names());
+        return result(client.listTopics().names(), "Describe on topics");
     }
 
     public Map<TopicPartition, OffsetAndMetadata> committed(String group) {
-        Map<TopicPartition, OffsetAndMetadata> offsets =
-                new HashMap<>(result(client.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata()));
+        Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>(result(
+                client.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata(), "Describe on group " + group));
         offsets.values().removeIf(Objects::isNull);
         return offsets;
     }
 
     /** Commits offsets for a consumer group. Kafka refuses this while the group has members. */
     public void commit(String group, Map<TopicPartition, OffsetAndMetadata> offsets) {
-        result(client.alterConsumerGroupOffsets(group, offsets).all());
+        result(client.alterConsumerGroupOffsets(group, offsets).all(), "Read on group " + group);
     }
 
     /** Returns false if this principal may not describe the topic. In that case {@link #topics} leaves the topic out even if it exists. */
     public boolean mayDescribe(String topic) {
-        return result(client.describeTopics(List.of(topic))
-                .topicNameValues()
-                .get(topic)
-                .toCompletionStage()
-                .handle((description, failure) -> !(failure instanceof AuthorizationException
-                        || (failure != null && failure.getCause() instanceof AuthorizationException)))
-                .toCompletableFuture());
+        return result(
+                client.describeTopics(List.of(topic))
+                        .topicNameValues()
+                        .get(topic)
+                        .toCompletionStage()
+                        .handle((description, failure) -> !(failure instanceof AuthorizationException
+                                || (failure != null && failure.getCause() instanceof AuthorizationException)))
+                        .toCompletableFuture(),
+                "Describe on topic " + topic);
+    }
+
+    /** Returns whether this principal may read the topics. Of an absent topic, only Describe can be checked. */
+    public boolean mayRead(Collection<String> topics) {
+        Set<String> existing = topics();
+        DescribeTopicsOptions options = new DescribeTopicsOptions().includeAuthorizedOperations(true);
+        for (String topic : topics) {
+            if (existing.contains(topic)) {
+                Future<TopicDescription> request = client.describeTopics(List.of(topic), options)
+                        .topicNameValues()
+                        .get(topic);
+                // Not every service that speaks Kafka's protocol reports the operations.
+                Set<AclOperation> allowed =
+                        result(request, "Describe on topic " + topic).authorizedOperations();
+                if (allowed != null && !allowed.contains(AclOperation.READ)) {
+                    return false;
+                }
+            } else if (!mayDescribe(topic)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Creates a compacted topic with one partition, unless the topic exists. */
     public void createCompacted(String topic) {
         if (!topics().contains(topic)) {
-            result(client.createTopics(List.of(new NewTopic(topic, Optional.of(1), Optional.empty())
-                            .configs(Map.of("cleanup.policy", "compact"))))
-                    .all());
+            result(
+                    client.createTopics(List.of(new NewTopic(topic, Optional.of(1), Optional.empty())
+                                    .configs(Map.of("cleanup.policy", "compact"))))
+                            .all(),
+                    "Create on topic " + topic);
         }
     }
 
@@ -88,11 +123,20 @@ public final class KafkaAdmin implements AutoCloseable {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
         Future<Config> config =
                 client.describeConfigs(List.of(resource)).values().get(resource);
-        return CommandException.valueOr(() -> Optional.of(TopicRetention.of(result(config))), Optional.empty());
+        try {
+            return Optional.of(TopicRetention.of(result(config, "DescribeConfigs on topic " + topic)));
+        } catch (CommandException e) {
+            report.warn("the retention of " + topic + " is not checked: " + e.getMessage());
+            return Optional.empty();
+        }
     }
 
-    /** Waits for the result of a request to these brokers, and throws a one-line message if the request fails. */
-    public <T> T result(Future<T> request) {
+    /**
+     * Waits for the result of a request to these brokers, and throws a one-line message if the request fails.
+     *
+     * @param grant the permission that the request needs, such as "Read on topic orders"
+     */
+    public <T> T result(Future<T> request, String grant) {
         try {
             try {
                 return request.get(PATIENCE_MS, TimeUnit.MILLISECONDS);
@@ -105,8 +149,15 @@ public final class KafkaAdmin implements AutoCloseable {
         } catch (InterruptedException e) {
             throw CommandException.interrupted();
         } catch (ExecutionException e) {
-            throw failure(problem(e.getCause()));
+            throw explain(e.getCause(), grant);
         }
+    }
+
+    /** Explains the failure of a request that needs this permission. A producer wraps a refusal in another exception. */
+    public CommandException explain(Throwable cause, String grant) {
+        return cause instanceof AuthorizationException || cause.getCause() instanceof AuthorizationException
+                ? new CommandException(settings.refusal(grant))
+                : failure(problem(cause));
     }
 
     /** Returns whether one of the addresses in a list such as {@code a:9092,b:9092} accepts a TCP connection from this machine in time. */
@@ -129,15 +180,12 @@ public final class KafkaAdmin implements AutoCloseable {
         return new CommandException("Kafka at " + address + " " + problem);
     }
 
-    private static String problem(Throwable cause) {
+    private String problem(Throwable cause) {
         if (cause instanceof AuthenticationException) {
-            return "refuses the login (" + cause.getMessage() + "); check sasl.* and ssl.* in --worker-config";
-        }
-        if (cause instanceof AuthorizationException) {
-            return "refuses access (" + cause.getMessage() + "); grant it to the principal in --worker-config";
+            return "refuses the login (" + cause.getMessage() + "); check sasl.* and ssl.* in " + settings.origin();
         }
         return cause instanceof TimeoutException
-                ? "doesn't respond; check the address, and security.protocol in --worker-config"
+                ? "doesn't respond; check the address, and security.protocol in " + settings.origin()
                 : "reports: " + cause.getMessage();
     }
 

@@ -54,7 +54,8 @@ public record KafkaTransactions(KafkaAdmin admin) {
     private Map<TopicPartition, ListOffsetsResultInfo> ends(
             Map<TopicPartition, OffsetSpec> latest, IsolationLevel level) {
         return admin.result(
-                admin.client.listOffsets(latest, new ListOffsetsOptions(level)).all());
+                admin.client.listOffsets(latest, new ListOffsetsOptions(level)).all(),
+                "Describe on the topics of " + latest.keySet());
     }
 
     /** Prefers the coordinator's start time to the producer's timestamp, which is that of its last record and may belong to an old event. */
@@ -75,10 +76,11 @@ public record KafkaTransactions(KafkaAdmin admin) {
         ListTransactionsOptions filter =
                 new ListTransactionsOptions().filterProducerIds(List.of(producer.producerId()));
         for (TransactionListing listed :
-                admin.result(admin.client.listTransactions(filter).all())) {
+                admin.result(admin.client.listTransactions(filter).all(), "Describe on transactional ids")) {
             String id = listed.transactionalId();
-            TransactionDescription known =
-                    admin.result(admin.client.describeTransactions(List.of(id)).description(id));
+            TransactionDescription known = admin.result(
+                    admin.client.describeTransactions(List.of(id)).description(id),
+                    "Describe on transactional id " + id);
             if (known.topicPartitions().contains(heldBack.partition())) {
                 Optional<Long> start =
                         known.transactionStartTimeMs().stream().boxed().findFirst();
@@ -96,6 +98,8 @@ public record KafkaTransactions(KafkaAdmin admin) {
     private List<ProducerState> producers(TopicPartition partition) {
         DescribeProducersResult request = admin.client.describeProducers(List.of(partition));
         return CommandException.valueOr(
-                () -> admin.result(request.partitionResult(partition)).activeProducers(), List.of());
+                () -> admin.result(request.partitionResult(partition), "Read on topic " + partition.topic())
+                        .activeProducers(),
+                List.of());
     }
 }

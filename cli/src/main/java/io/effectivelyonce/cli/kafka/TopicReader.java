@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.CloseOptions;
@@ -20,6 +21,8 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndTimestamp;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /** Reads ranges of offsets from topics. It joins no consumer group, commits no offsets and creates no topics. Several threads may share it. */
@@ -28,10 +31,11 @@ public final class TopicReader implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(20);
 
     private final KafkaConsumer<byte[], byte[]> consumer;
+    private final ClientSettings settings;
     private final Report report;
 
-    public TopicReader(Map<String, Object> settings, Report report) {
-        Map<String, Object> all = new HashMap<>(settings);
+    public TopicReader(ClientSettings settings, Report report) {
+        Map<String, Object> all = new HashMap<>(settings.properties());
         all.put("allow.auto.create.topics", false);
         all.put("auto.offset.reset", "earliest");
         all.put("fetch.max.wait.ms", 10);
@@ -39,6 +43,7 @@ public final class TopicReader implements AutoCloseable {
         all.put("receive.buffer.bytes", -1);
         all.put("max.poll.records", 2_000);
         this.consumer = new KafkaConsumer<>(all, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+        this.settings = settings;
         this.report = report;
     }
 
@@ -47,7 +52,8 @@ public final class TopicReader implements AutoCloseable {
         List<TopicPartition> partitions = topics.stream()
                 .sorted()
                 .flatMap(topic -> IntStream.range(
-                                0, consumer.partitionsFor(topic).size())
+                                0,
+                                authorized(() -> consumer.partitionsFor(topic)).size())
                         .mapToObj(number -> new TopicPartition(topic, number)))
                 .toList();
         Map<TopicPartition, Long> first = consumer.beginningOffsets(partitions);
@@ -120,7 +126,7 @@ public final class TopicReader implements AutoCloseable {
         long lastProgress = System.nanoTime();
         while (!open.isEmpty()) {
             long before = left(open);
-            ConsumerRecords<byte[], byte[]> polled = consumer.poll(POLL);
+            ConsumerRecords<byte[], byte[]> polled = authorized(() -> consumer.poll(POLL));
             open.removeIf(range -> finishes(range, polled, wantsMore));
             if (left(open) < before) {
                 lastProgress = System.nanoTime();
@@ -145,6 +151,16 @@ public final class TopicReader implements AutoCloseable {
             consumer.pause(List.of(range.partition()));
         }
         return finished;
+    }
+
+    /** Names the grant that a refused request lacks. Read includes Describe, so it suffices for every request here. */
+    private <T> T authorized(Supplier<T> request) {
+        try {
+            return request.get();
+        } catch (TopicAuthorizationException e) {
+            throw new AuthorizationException(
+                    settings.refusal("Read on topic " + String.join(", ", e.unauthorizedTopics())));
+        }
     }
 
     private long left(List<OffsetRange> open) {

@@ -37,7 +37,9 @@ public record OutboxTopics(Connector connector, Map<String, String> router, Clus
     public Set<String> names() {
         Set<String> topics = new TreeSet<>(List.of(RawOptions.text(router, "route.topic.replacement"), quarantine()));
         topics.removeIf(topic -> topic.isEmpty() || topic.contains("$"));
-        if (connector.status().isPresent()) {
+        // A file often describes a deployed connector, with the operator's own database login.
+        if (connector.status().isPresent()
+                || cluster.deployed().stream().map(Connector::name).anyMatch(connector.name()::equals)) {
             try {
                 topics.addAll(cluster.connect().topics(connector.name()));
             } catch (CommandException e) {

@@ -73,7 +73,8 @@ public final class OutboxTrace {
         Predicate<ConsumerRecord<byte[], byte[]>> chosen =
                 record -> search.keys().contains(Texts.of(record.key()))
                         || outboxTopics.idOf(record).filter(ids::contains).isPresent();
-        for (ConsumerRecord<byte[], byte[]> record : search.matching(topics, cluster.reader(true), chosen)) {
+        for (ConsumerRecord<byte[], byte[]> record :
+                search.matching(topics, cluster.reader(connector, topics, true), chosen)) {
             Optional<String> id = outboxTopics.idOf(record);
             Optional<String> fault = OutboxTopics.faultOf(record);
             boolean pending = id.isPresent() && inTable.get(id.get()) == OutboxRowStatus.WAITING;

@@ -46,6 +46,21 @@ public final class CommandException extends RuntimeException {
         }
     }
 
+    /** Returns whether the step fails because a server, a secret or a permission is unavailable here. */
+    public static boolean fails(Runnable step) {
+        try {
+            step.run();
+            return false;
+        } catch (CommandException | KafkaException e) {
+            return true;
+        }
+    }
+
+    /** Returns the same failure with a further sentence. */
+    public CommandException followedBy(String sentence) {
+        return new CommandException(getMessage().replaceFirst("\\.?$", ". ") + sentence, exitCode);
+    }
+
     public int exitCode() {
         return exitCode;
     }

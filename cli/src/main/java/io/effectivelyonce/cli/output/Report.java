@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -28,6 +29,7 @@ public final class Report implements AutoCloseable {
     private final Map<String, Object> members = new LinkedHashMap<>();
     private final List<String> notes = new ArrayList<>();
     private final Map<String, Long> lastProgress = new ConcurrentHashMap<>();
+    private final Set<String> warnings = ConcurrentHashMap.newKeySet();
     private final LongSupplier nanoTime;
     private boolean printed;
 
@@ -119,6 +121,13 @@ public final class Report implements AutoCloseable {
         if (done < total && now - lastProgress.computeIfAbsent(activity, first -> now) > PROGRESS_EVERY.toNanos()) {
             beginProgress(activity);
             err.println(Texts.escaped(activity) + ": " + done + (total == Long.MAX_VALUE ? "" : " of " + total));
+        }
+    }
+
+    /** Prints a warning to standard error, once however many checks run into its cause. */
+    public void warn(String message) {
+        if (warnings.add(message)) {
+            err.println("effectively-once: warning: " + Texts.escaped(message));
         }
     }
 

@@ -4,8 +4,10 @@ import io.effectivelyonce.cli.connect.ConfigFiles;
 import io.effectivelyonce.cli.connect.ConnectClient;
 import io.effectivelyonce.cli.connect.ConnectHttp;
 import io.effectivelyonce.cli.connect.Connector;
+import io.effectivelyonce.cli.connect.KafkaLogins;
 import io.effectivelyonce.cli.connect.Plugins;
 import io.effectivelyonce.cli.connect.WorkerConfig;
+import io.effectivelyonce.cli.kafka.ClientSettings;
 import io.effectivelyonce.cli.kafka.KafkaAdmin;
 import io.effectivelyonce.cli.kafka.KafkaClassPreloader;
 import io.effectivelyonce.cli.kafka.TopicReader;
@@ -13,20 +15,23 @@ import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.sink.inspect.InspectorProvider;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 
 /** The Connect and Kafka clients of one run of the CLI. Each is created at its first use, and shared by connectors with the same settings. */
 public final class Cluster implements AutoCloseable {
     private final ClusterOptions options;
     private final Report report;
     private final WorkerConfig worker;
-    private final Map<Map<String, Object>, KafkaAdmin> admins = new ConcurrentHashMap<>();
-    private final Map<Map<String, Object>, TopicReader> readers = new ConcurrentHashMap<>();
+    private final KafkaLogins logins;
+    private final Map<ClientSettings, KafkaAdmin> admins = new ConcurrentHashMap<>();
+    private final Map<ClientSettings, TopicReader> readers = new ConcurrentHashMap<>();
     private final List<Sink> sinks = new CopyOnWriteArrayList<>();
     private ConnectClient connect;
 
@@ -34,7 +39,19 @@ public final class Cluster implements AutoCloseable {
         KafkaClassPreloader.preload();
         this.options = options;
         this.report = report;
-        this.worker = new WorkerConfig(options.workerConfig, options.bootstrap, options.pluginPath);
+        Map<String, String> commandConfig =
+                options.commandConfig.map(ConfigFiles::properties).orElse(Map.of());
+        this.worker = new WorkerConfig(options.workerConfig, commandConfig, options.pluginPath);
+        this.logins = new KafkaLogins(worker, options.bootstrap, commandConfig);
+    }
+
+    public KafkaLogins logins() {
+        return logins;
+    }
+
+    /** Returns whether the operator has their own Kafka login, and so isn't expected to have the worker's secrets. */
+    public boolean hasOwnLogin() {
+        return options.commandConfig.isPresent();
     }
 
     public WorkerConfig worker() {
@@ -112,22 +129,37 @@ public final class Cluster implements AutoCloseable {
                 : connect().connector(nameOrFile);
     }
 
-    public KafkaAdmin admin(Connector connector) {
-        return admins.computeIfAbsent(worker.client("consumer", connector.config()), KafkaAdmin::new);
+    public KafkaAdmin admin(ClientSettings settings) {
+        return admins.computeIfAbsent(settings, absent -> new KafkaAdmin(settings, report));
     }
 
-    /** Returns a reader for a source connector's topics. It logs in as the worker's consumers do, because a source has no consumer. */
-    public TopicReader reader(boolean committedOnly) {
+    /** Returns a login that may read a source's topics. A source only writes them, so its own login may not do. */
+    public ClientSettings loginToRead(Connector source, Collection<String> topics) {
+        return firstThatMayRead(
+                topics, List.of(() -> logins.consumer(source), () -> logins.producer(source), logins::defaultConsumer));
+    }
+
+    /** If no login may read the topics, returns the first one, so that its use fails with the reason. */
+    public ClientSettings firstThatMayRead(Collection<String> topics, List<Supplier<ClientSettings>> candidates) {
+        return candidates.stream()
+                .filter(login ->
+                        CommandException.valueOr(() -> admin(login.get()).mayRead(topics), false))
+                .findFirst()
+                .orElse(candidates.get(0))
+                .get();
+    }
+
+    /** Returns a reader for these topics of a source connector. */
+    public TopicReader reader(Connector source, Collection<String> topics, boolean committedOnly) {
         String level = committedOnly ? "read_committed" : "read_uncommitted";
-        return reader(new Connector(Map.of("consumer.override.isolation.level", level), Optional.empty()));
+        return reader(loginToRead(source, topics).with("isolation.level", level));
     }
 
-    public TopicReader reader(Connector connector) {
-        Map<String, Object> settings = worker.client("consumer", connector.config());
+    public TopicReader reader(ClientSettings settings) {
         if (!readers.containsKey(settings)) {
             // This call fails with a clear message if the address or the login is wrong. It is outside the map's lock,
             // so that several threads can wait for an unreachable broker at the same time.
-            admin(connector).topics();
+            admin(settings).topics();
         }
         return readers.computeIfAbsent(settings, absent -> new TopicReader(settings, report));
     }

@@ -31,6 +31,13 @@ public final class ClusterOptions {
     Optional<String> bootstrap = Optional.empty();
 
     @Option(
+            names = "--command-config",
+            paramLabel = "FILE",
+            defaultValue = "${env:EFFECTIVELY_ONCE_COMMAND_CONFIG}",
+            description = "Your own Kafka login, as for Kafka's tools. Default: EFFECTIVELY_ONCE_COMMAND_CONFIG.")
+    Optional<Path> commandConfig = Optional.empty();
+
+    @Option(
             names = "--plugin-path",
             paramLabel = "FOLDER",
             description = "Other converters and transforms, if not in the worker's plugin.path.")

@@ -23,13 +23,16 @@ public final class OffsetMover {
     private OffsetMover() {}
 
     public static void to(List<RecordPosition> targets, Sink sink) {
-        sink.connect().moveOffsets(sink.name(), targets);
+        sink.connect().moveOffsets(sink.connector(), targets);
         String note = NOTE + Instant.now().getEpochSecond();
         Function<RecordPosition, OffsetAndMetadata> noted = target -> new OffsetAndMetadata(target.offset(), note);
         try {
             sink.admin().commit(sink.group(), targets.stream().collect(toMap(RecordPosition::partition, noted)));
         } catch (CommandException e) {
-            // The sink must be resumed even without the note. Then status reports it as behind until its next commit.
+            // The sink must be resumed even without the note.
+            sink.cluster()
+                    .report()
+                    .warn("status may call " + sink.name() + " behind before its next commit: " + e.getMessage());
         }
     }
 

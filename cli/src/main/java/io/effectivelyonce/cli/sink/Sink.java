@@ -3,6 +3,7 @@ package io.effectivelyonce.cli.sink;
 import io.effectivelyonce.cli.connect.ConnectClient;
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.WorkerConfig;
+import io.effectivelyonce.cli.kafka.ClientSettings;
 import io.effectivelyonce.cli.kafka.KafkaAdmin;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.TopicReader;
@@ -106,12 +107,16 @@ public final class Sink implements AutoCloseable {
         return cluster.connect();
     }
 
+    public ClientSettings consumerSettings() {
+        return cluster.logins().consumer(connector);
+    }
+
     public KafkaAdmin admin() {
-        return cluster.admin(connector);
+        return cluster.admin(consumerSettings());
     }
 
     public TopicReader reader() {
-        return cluster.reader(connector);
+        return cluster.reader(consumerSettings());
     }
 
     /** Returns the topics that the connector lists, whether they exist or not, or the existing topics that match its pattern. */

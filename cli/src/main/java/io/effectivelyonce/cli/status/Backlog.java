@@ -54,8 +54,7 @@ final class Backlog {
         this.waiting = sink.reader().firstOfEach(unread).stream()
                 .sorted(Comparator.comparingLong(ConsumerRecord::timestamp))
                 .toList();
-        Map<String, Object> consumer =
-                sink.worker().client("consumer", sink.connector().config());
+        Map<String, Object> consumer = sink.consumerSettings().properties();
         boolean committedOnly = String.valueOf(consumer.get("isolation.level")).matches("(?i)\\s*read_committed\\s*");
         this.transactions =
                 committedOnly && !ranges.isEmpty() ? new KafkaTransactions(sink.admin()).open(ranges) : List.of();

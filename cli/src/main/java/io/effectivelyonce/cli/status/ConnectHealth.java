@@ -2,6 +2,7 @@ package io.effectivelyonce.cli.status;
 
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.ReusedOffsets;
+import io.effectivelyonce.cli.kafka.ClientSettings;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.core.MessageParts;
 import io.effectivelyonce.core.config.RawOptions;
@@ -59,7 +60,11 @@ final class ConnectHealth {
         boolean atRecord = connector.failedBeforeTheSink()
                 || RecordPosition.namedIn(failure).isPresent();
         String path = "/connectors/" + connector + "/";
-        return "repair the cause and POST " + path + String.join(" and " + path, connector.restarts())
+        String restart = "POST " + path + String.join(" and " + path, connector.restarts());
+        if (connector.isRefusedByKafka()) {
+            return "check its Kafka login and its grants (" + ClientSettings.GRANTS_PAGE + "), and " + restart;
+        }
+        return "repair the cause and " + restart
                 + (isSink && atRecord ? ", or see: effectively-once skip " + connector : "");
     }
 }

@@ -39,7 +39,7 @@ public final class ConnectorStatus {
         try {
             return cluster.asSink(connector)
                     .map(sink -> new SinkStatus(sink, this).check())
-                    .orElseGet(() -> SourceHealth.of(this, cluster.worker()));
+                    .orElseGet(() -> SourceHealth.of(this, cluster));
         } catch (CommandException | KafkaException e) {
             onFailure.accept(e);
             return ConnectHealth.of(connector)
@@ -49,6 +49,11 @@ public final class ConnectorStatus {
 
     void add(Notice.Kind kind, String text, boolean urgent) {
         add(new Notice(kind, text, urgent));
+    }
+
+    /** Names a check that is left out, because the operator has their own login and lacks the worker's files. */
+    void addUnchecked(String what) {
+        add(Notice.Kind.NOT_CHECKED, what + ", without the worker's secrets and settings", false);
     }
 
     /** Notices of one kind are joined, because each kind is one line of the text and one member of the JSON. */

@@ -22,12 +22,13 @@ public record Notice(Kind kind, String text, boolean urgent) {
         SHARED,
         QUEUE,
         NOT_PENDING,
+        NOT_CHECKED,
         ADVICE
     }
 
     /** Returns false for a notice that is only advice, which the text output has only with {@code --verbose}. */
     boolean isAlwaysShown() {
-        return urgent || kind == Kind.LOST || kind == Kind.NOT_PENDING;
+        return urgent || kind == Kind.LOST || kind == Kind.NOT_PENDING || kind == Kind.NOT_CHECKED;
     }
 
     Notice join(Notice other) {

@@ -2,10 +2,10 @@ package io.effectivelyonce.cli.status;
 
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.Polling;
-import io.effectivelyonce.cli.connect.WorkerConfig;
 import io.effectivelyonce.cli.kafka.KafkaAdmin;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Texts;
+import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.source.OutboxInspector;
 import io.effectivelyonce.source.OutboxStatus;
 import io.effectivelyonce.source.Stall;
@@ -13,13 +13,13 @@ import io.effectivelyonce.source.table.LeftAlone;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /** Diagnoses the polling outbox source from its table. The source counts as moving only if the CLI has seen it publish a row. */
-record OutboxHealth(OutboxInspector outbox, OutboxStatus rows, Connector connector, WorkerConfig worker) {
+record OutboxHealth(OutboxInspector outbox, OutboxStatus rows, Connector connector, Cluster cluster) {
     private static final Duration OVERDUE = Duration.ofMinutes(2);
 
     /**
@@ -27,8 +27,8 @@ record OutboxHealth(OutboxInspector outbox, OutboxStatus rows, Connector connect
      *
      * @param reported the problem that Connect reports for the connector, if it reports one
      */
-    static Health of(ConnectorStatus status, WorkerConfig worker, Optional<Health> reported) throws SQLException {
-        try (OutboxInspector outbox = OutboxInspector.open(worker.resolve(status.connector.config()))) {
+    static Health of(ConnectorStatus status, Cluster cluster, Optional<Health> reported) throws SQLException {
+        try (OutboxInspector outbox = OutboxInspector.open(cluster.worker().resolve(status.connector.config()))) {
             OutboxStatus rows = outbox.status();
             status.lag = Optional.of(rows.unpublished());
             for (String text : rows.advice()) {
@@ -38,7 +38,7 @@ record OutboxHealth(OutboxInspector outbox, OutboxStatus rows, Connector connect
                         notPending.filter(each -> each.heldByMark() > 0).isPresent();
                 status.add(notPending.isPresent() ? Notice.Kind.NOT_PENDING : Notice.Kind.ADVICE, text, urgent);
             }
-            OutboxHealth source = new OutboxHealth(outbox, rows, status.connector, worker);
+            OutboxHealth source = new OutboxHealth(outbox, rows, status.connector, cluster);
             return reported.isPresent() ? source.halted(reported.get()) : source.watchNextRow();
         }
     }
@@ -85,23 +85,25 @@ record OutboxHealth(OutboxInspector outbox, OutboxStatus rows, Connector connect
         if (stall.topics().isEmpty()) {
             return Health.stuck(stall.reason() + "; " + rows.line(), "repair that; the task continues by itself");
         }
-        List<String> missing = new ArrayList<>(stall.topics());
         // If Kafka can't be queried, no topic counts as missing, and the task's own note is the best explanation.
-        missing.removeAll(CommandException.valueOr(this::existingTopics, Set.copyOf(missing)));
+        List<String> missing = CommandException.valueOr(() -> missingAmong(stall.topics()), List.of());
         if (missing.isEmpty()) {
             return Health.stuck(
                     stall.reason() + "; " + rows.line(),
-                    "check the brokers, a schema registry, and the size limits of the producer and the topic");
+                    "check the brokers and their ACLs, a schema registry, and the size limits of the producer and the topic");
         }
         return Health.stuck(
                 "the topic " + String.join(", ", missing) + " doesn't exist; " + rows.line(),
                 "create it, or set topic.creation.default.partitions and topic.creation.default.replication.factor");
     }
 
-    private Set<String> existingTopics() {
-        try (KafkaAdmin admin = new KafkaAdmin(worker.client("producer", connector.config()))) {
-            return admin.topics();
-        }
+    /** Kafka doesn't list a topic that this principal may not describe, so such a topic doesn't count as missing. */
+    private List<String> missingAmong(Collection<String> topics) {
+        KafkaAdmin admin = cluster.admin(cluster.logins().producer(connector));
+        Set<String> listed = admin.topics();
+        return topics.stream()
+                .filter(topic -> !listed.contains(topic) && admin.mayDescribe(topic))
+                .toList();
     }
 
     /** Returns a health that names the unpublished rows after the cause, and that began with the oldest of these rows. */

@@ -133,8 +133,8 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unsettle
 
     private Optional<Health> missingTopic() {
         if (sink.topics().isEmpty()) {
-            return Optional.of(
-                    Health.stuck("no topic matches topics.regex", "correct the pattern, or create the topic"));
+            return Optional.of(Health.stuck(
+                    "no topic matches topics.regex", "correct the pattern, or create the topic, or grant Read on it"));
         }
         Set<String> existing = sink.admin().topics();
         return sink.topics().stream()

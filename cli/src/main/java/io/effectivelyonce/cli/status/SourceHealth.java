@@ -5,6 +5,7 @@ import io.effectivelyonce.cli.connect.SourceDatabase;
 import io.effectivelyonce.cli.connect.WorkerConfig;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Texts;
+import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.database.DatabaseException;
 import java.sql.SQLException;
 import java.util.Optional;
@@ -14,12 +15,19 @@ import org.apache.kafka.common.KafkaException;
 final class SourceHealth {
     private SourceHealth() {}
 
-    static Health of(ConnectorStatus status, WorkerConfig worker) {
+    static Health of(ConnectorStatus status, Cluster cluster) {
+        WorkerConfig worker = cluster.worker();
         Connector connector = status.connector;
         Optional<Health> reported = ConnectHealth.of(connector);
+        if (cluster.hasOwnLogin()
+                && connector.status().isPresent()
+                && CommandException.fails(() -> SourceDatabase.login(connector, worker))) {
+            status.addUnchecked("its database");
+            return reported.orElse(new Health(Health.State.RUNNING, "", ""));
+        }
         try {
             if (connector.pollsOutbox()) {
-                return OutboxHealth.of(status, worker, reported);
+                return OutboxHealth.of(status, cluster, reported);
             }
             return reported.isPresent() ? reported.get() : DebeziumHealth.of(connector, worker);
         } catch (SQLException e) {

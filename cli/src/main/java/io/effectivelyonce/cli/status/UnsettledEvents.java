@@ -1,5 +1,6 @@
 package io.effectivelyonce.cli.status;
 
+import io.effectivelyonce.cli.deadletters.DeadLetter;
 import io.effectivelyonce.cli.deadletters.DeadLetterQueue;
 import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.decisions.DecisionTopic;
@@ -51,8 +52,16 @@ final class UnsettledEvents {
         Optional<Long> inDoubt =
                 RawOptions.text(sink.connector().config(), DELIVERY_URL).isEmpty()
                         ? Optional.of(0L)
-                        : count(Notice.Kind.UNKNOWN, "requests in doubt", "unknown list", this::requestsInDoubt);
+                        : countRequestsInDoubt();
         inDoubt.ifPresent(count -> status.gauges.put(ConnectorStatus.Gauge.REQUESTS_IN_DOUBT, count));
+    }
+
+    private Optional<Long> countRequestsInDoubt() {
+        if (sink.cluster().hasOwnLogin() && CommandException.fails(sink::inspector)) {
+            status.addUnchecked("its requests in doubt");
+            return Optional.empty();
+        }
+        return count(Notice.Kind.UNKNOWN, "requests in doubt", "unknown list", this::requestsInDoubt);
     }
 
     private Optional<Long> countDeadLetters() {
@@ -62,14 +71,38 @@ final class UnsettledEvents {
             status.add(Notice.Kind.REJECTED, text, true);
             return Optional.empty();
         }
+        if (hasOnlyKafka()) {
+            String what = "dead letters that the CLI has neither re-driven nor dismissed";
+            return count(Notice.Kind.REJECTED, what, "dead-letters list", this::undecidedDeadLetters);
+        }
         return count(Notice.Kind.REJECTED, "open dead letters", "dead-letters list", this::openDeadLetters);
     }
 
-    private long openDeadLetters() {
+    /** Returns whether the operator has their own Kafka login, but not the sink's secrets or converters. */
+    private boolean hasOnlyKafka() {
+        return sink.cluster().hasOwnLogin() && CommandException.fails(sink::records);
+    }
+
+    /** Counts without the target, which alone would show that a replay has applied a dead letter's record since. */
+    private long undecidedDeadLetters() {
+        SinkEvidence evidence = readDeadLetters();
+        return evidence.queue().originals().stream()
+                        .filter(original ->
+                                !evidence.decisions().closes(DeadLetter.identity(original), evidence.queue()))
+                        .count()
+                + evidence.queue().withoutHeaders();
+    }
+
+    private SinkEvidence readDeadLetters() {
         SinkEvidence evidence = new SinkEvidence(sink, original -> true);
         evidence.decisions().readError().ifPresent(why -> {
             throw new CommandException(why);
         });
+        return evidence;
+    }
+
+    private long openDeadLetters() {
+        SinkEvidence evidence = readDeadLetters();
         return evidence.deadLetters().stream().filter(RecordEvidence::isOpen).count()
                 + evidence.queue().withoutHeaders();
     }
@@ -84,9 +117,10 @@ final class UnsettledEvents {
     private Optional<Long> count(Notice.Kind kind, String what, String command, LongSupplier counter) {
         try {
             // The ports are probed first, because the sink's own client would wait much longer for a dead server.
-            servers.unreachable(DELIVERY_URL, "connection.url").ifPresent(server -> {
-                throw new CommandException(server + " can't be reached from this machine");
-            });
+            Optional<String> server = servers.unreachable(DELIVERY_URL, "connection.url");
+            if (server.isPresent() && !hasOnlyKafka()) {
+                throw new CommandException(server.get() + " can't be reached from this machine");
+            }
             long count = counter.getAsLong();
             if (count > 0) {
                 status.add(kind, what + ": " + count + "; see: effectively-once " + command + " " + sink.name(), true);

@@ -77,7 +77,7 @@ record CatchUpWaiter(Verification run, Connector debezium, OnDemandConnection da
     }
 
     private List<OffsetRange> ends(Collection<String> topics) {
-        return run.cluster.reader(false).ranges(topics);
+        return run.cluster.reader(debezium, topics, false).ranges(topics);
     }
 
     /** Gives up after two offset commits and a minute, or as soon as the connector doesn't run. */

@@ -125,9 +125,10 @@ final class OutboxCheck {
      * a backlog, and the check starts earlier. If the row is gone, the application deletes rows too early for a check.
      */
     private boolean check(List<OutboxReader> outboxes, Instant since) {
-        TopicReader reader = run.cluster.reader(true);
+        Set<String> names = topics.names();
+        TopicReader reader = run.cluster.reader(connector, names, true);
         Set<String> firstIds = new HashSet<>();
-        reader.firstOfEach(reader.ranges(topics.names(), since))
+        reader.firstOfEach(reader.ranges(names, since))
                 .forEach(record -> topics.idOf(record).ifPresent(firstIds::add));
         if (firstIds.isEmpty() && !run.mayRun(connector)) {
             tally.fail("the rows from before the period", "It doesn't run, and has published nothing in the period");

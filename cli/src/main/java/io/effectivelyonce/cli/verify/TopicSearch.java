@@ -67,7 +67,10 @@ final class TopicSearch {
                 .min(Comparator.naturalOrder())
                 .orElseThrow();
         Instant since = first.minus(tolerance).minus(Verification.CLOCK_SKEW);
-        run.cluster.reader(true).ranges(topics, since).forEach(range -> starts.put(range.partition(), range.from()));
+        run.cluster
+                .reader(outbox.connector(), topics, true)
+                .ranges(topics, since)
+                .forEach(range -> starts.put(range.partition(), range.from()));
         ends.putAll(starts);
         return topics;
     }
@@ -95,7 +98,7 @@ final class TopicSearch {
         if (sought.isEmpty()) {
             return List.of();
         }
-        TopicReader reader = run.cluster.reader(committed);
+        TopicReader reader = run.cluster.reader(outbox.connector(), topics, committed);
         List<OffsetRange> ranges = reader.ranges(topics).stream().map(part).toList();
         reader.readWhile(ranges, batch -> {
             run.rate.acquire(batch.size());
@@ -127,11 +130,11 @@ final class TopicSearch {
 
     /** Reads the topic's first records instead of its retention, because the retention may have been shorter, and operators can delete records. */
     private Removals readRemovals(String topic) {
-        KafkaAdmin admin = run.cluster.admin(outbox.connector());
+        KafkaAdmin admin = run.cluster.admin(run.cluster.loginToRead(outbox.connector(), List.of(topic)));
         if (!admin.topics().contains(topic)) {
             return new Removals(false, Long.MIN_VALUE);
         }
-        TopicReader reader = run.cluster.reader(true);
+        TopicReader reader = run.cluster.reader(outbox.connector(), List.of(topic), true);
         List<OffsetRange> trimmed = new ArrayList<>(reader.ranges(List.of(topic)));
         trimmed.removeIf(range -> range.from() == 0);
         List<ConsumerRecord<byte[], byte[]>> first = reader.firstOfEach(trimmed);

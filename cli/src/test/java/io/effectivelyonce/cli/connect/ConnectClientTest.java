@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +30,7 @@ class ConnectClientTest {
             ConnectClient client = new ConnectClient(new ConnectHttp(
                     "http://127.0.0.1:" + worker.getAddress().getPort(),
                     Optional.empty(),
-                    new WorkerConfig(Optional.empty(), Optional.empty(), List.of()),
+                    new WorkerConfig(Optional.empty(), Map.of(), List.of()),
                     Optional.empty()));
 
             assertThat(client.connectors()).map(Connector::name).containsExactly("orders");

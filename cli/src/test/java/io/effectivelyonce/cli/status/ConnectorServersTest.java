@@ -25,7 +25,7 @@ class ConnectorServersTest {
     void serversAreNamedByHostAndPortAlone(String url, String names) {
         Connector connector = new Connector(Map.of("connection.url", url), Optional.empty());
 
-        assertThat(new ConnectorServers(connector, new WorkerConfig(Optional.empty(), Optional.empty(), List.of()))
+        assertThat(new ConnectorServers(connector, new WorkerConfig(Optional.empty(), Map.of(), List.of()))
                         .targetName())
                 .isEqualTo(names);
     }

@@ -2,8 +2,10 @@ package io.effectivelyonce.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.effectivelyonce.localstack.LocalStack;
+import io.effectivelyonce.localstack.connect.ConnectWorker;
 import io.effectivelyonce.localstack.connect.WorkerSettings;
 import io.effectivelyonce.localstack.database.Database;
 import io.effectivelyonce.localstack.elasticsearch.ElasticsearchVersion;
@@ -30,9 +32,20 @@ import javax.net.ssl.TrustManagerFactory;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** The servers of all tests: workers behind TLS and passwords, and a broker that has a listener with TLS and SASL. */
+/**
+ * The servers of all tests: workers behind TLS and passwords, and a broker with a listener for TLS and SASL. On that
+ * listener the broker denies whatever no ACL allows; its plain listener allows everything.
+ */
 final class SecuredStack implements AutoCloseable {
     static final String USER = "operator";
     static final String PASSWORD = "kept-in-a-file";
@@ -55,6 +68,7 @@ final class SecuredStack implements AutoCloseable {
     private final Path cliHome = Files.createDirectory(folder.resolve("cli"));
     private String javaOptions;
     private int asked;
+    private WorkerSettings otherCluster;
 
     SecuredStack() throws Exception {
         Path keys = certificates.signed("server", "ip:127.0.0.1");
@@ -81,16 +95,17 @@ final class SecuredStack implements AutoCloseable {
                 .postgres(postgres -> postgres.set("fsync", "off"))
                 .kafka(broker -> broker.sasl(keys, USER, PASSWORD)
                         .set("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
-                        .set("allow.everyone.if.no.acl.found", true)
                         .set("log.cleaner.backoff.ms", 500)
                         .set("super.users", "User:ANONYMOUS"))
                 // the newer servers of the tests lack the module for _reindex
                 .elasticsearch(node -> node.line(ElasticsearchVersion.ELASTICSEARCH_7))
                 .connect(settings)
                 .connect(settings.andThen(second -> second.later().set("heartbeat.interval.ms", 200)))
+                .connect(third -> otherCluster = third.later())
                 .start();
         database = servers.postgres().database("command");
         admin = servers.kafka().admin();
+        allowEverything(USER);
         Files.writeString(secrets, "database=" + servers.postgres().password() + "\ntoken=" + PASSWORD);
         producer = new KafkaProducer<>(
                 Map.of("bootstrap.servers", servers.kafka().bootstrapServers()),
@@ -100,6 +115,40 @@ final class SecuredStack implements AutoCloseable {
                 .directory(cliHome.toFile())
                 .start();
         assertThat(tar.waitFor()).isZero();
+    }
+
+    /** Uses ACLs and not {@code super.users}, so that a test can still deny something. */
+    private void allowEverything(String user) throws Exception {
+        AccessControlEntry all = new AccessControlEntry("User:" + user, "*", AclOperation.ALL, AclPermissionType.ALLOW);
+        List<AclBinding> acls = Stream.of(ResourceType.TOPIC, ResourceType.GROUP, ResourceType.TRANSACTIONAL_ID)
+                .map(type -> new AclBinding(new ResourcePattern(type, "*", PatternType.LITERAL), all))
+                .toList();
+        admin.createAcls(acls).all().get();
+        await().atMost(AbstractCommandIT.LIMIT)
+                .until(() ->
+                        admin.describeAcls(AclBindingFilter.ANY).values().get().containsAll(acls));
+    }
+
+    /** Starts a worker with the plugins and these settings, for a Connect cluster of its own. The caller ends it. */
+    ConnectWorker startOtherCluster(Consumer<WorkerSettings> settings) {
+        installPlugins(otherCluster);
+        settings.accept(otherCluster);
+        ConnectWorker other = servers.workers().get(2);
+        other.start();
+        return other;
+    }
+
+    /** The settings of a client for the broker's listener with TLS and SASL, without a login. */
+    Map<String, String> securedListener() {
+        return Map.of(
+                "bootstrap.servers",
+                servers.kafka().saslServers(),
+                "security.protocol",
+                "SASL_SSL",
+                "ssl.truststore.location",
+                trustStore.toString(),
+                "ssl.truststore.password",
+                TestCertificates.PASSWORD);
     }
 
     /** Each command reads this store, and opening one in the format PKCS12 would take longer than most commands. */
@@ -126,9 +175,13 @@ final class SecuredStack implements AutoCloseable {
                     .properties(worker)
                     .andJvm("-Djava.security.auth.login.config=" + jaas)
                     .secured(trust, USER, PASSWORD);
-            List.of("outbox-smt", "outbox-source", "dedupe-jdbc-sink", "es-versioned-sink", "idempotent-http-sink")
-                    .forEach(module -> settings.plugin(archive(module, ".zip")));
+            installPlugins(settings);
         };
+    }
+
+    private static void installPlugins(WorkerSettings settings) {
+        List.of("outbox-smt", "outbox-source", "dedupe-jdbc-sink", "es-versioned-sink", "idempotent-http-sink")
+                .forEach(module -> settings.plugin(archive(module, ".zip")));
     }
 
     private static Path archive(String module, String suffix) {
@@ -150,7 +203,7 @@ final class SecuredStack implements AutoCloseable {
         }
     }
 
-    private String file(Map<String, String> properties) {
+    String file(Map<String, String> properties) {
         return file(properties.entrySet().stream().map(Object::toString).collect(Collectors.joining("\n")));
     }
 
@@ -166,9 +219,7 @@ final class SecuredStack implements AutoCloseable {
 
     String securedWorkerConfig(String kafkaPassword) {
         Map<String, String> all = workerProperties(servers.kafka().saslServers());
-        all.put("security.protocol", "SASL_SSL");
-        all.put("ssl.truststore.location", trustStore.toString());
-        all.put("ssl.truststore.password", TestCertificates.PASSWORD);
+        all.putAll(securedListener());
         all.put("sasl.mechanism", "PLAIN");
         all.put(
                 "sasl.jaas.config",
@@ -266,7 +317,7 @@ final class SecuredStack implements AutoCloseable {
         }
     }
 
-    private static Run logged(String line, Run run) {
+    static Run logged(String line, Run run) {
         System.out.println("$ " + line + "\n" + run.out() + run.err());
         return run.hides(PASSWORD, TestCertificates.PASSWORD, "\tat ");
     }

@@ -19,12 +19,15 @@ public final class BrokerSettings extends BaseSettings<BrokerSettings> {
         return this;
     }
 
-    /** Adds a listener with TLS and SASL/PLAIN. The key store is one of {@link TestCertificates}. */
+    /** Adds a listener with TLS, SCRAM and one user for PLAIN. The key store is one of {@link TestCertificates}. */
     public BrokerSettings sasl(Path keyStore, String user, String password) {
         saslPort = OptionalInt.of(Ports.free());
         return set("ssl.keystore.location", keyStore)
                 .set("ssl.keystore.password", TestCertificates.PASSWORD)
-                .set("sasl.enabled.mechanisms", "PLAIN")
+                .set("sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-256")
+                .set(
+                        "listener.name.sasl_ssl.scram-sha-256.sasl.jaas.config",
+                        "org.apache.kafka.common.security.scram.ScramLoginModule required;")
                 .set(
                         "listener.name.sasl_ssl.plain.sasl.jaas.config",
                         "org.apache.kafka.common.security.plain.PlainLoginModule required user_" + user + "=\""
