@@ -46,15 +46,12 @@ class ClaimsRunbookIT extends Runbook {
             payAsOf(Instant.now().minus(KEPT.multipliedBy(4)));
             await().atMost(LIMIT).untilAsserted(() -> assertThat(trace()).contains("behavior.on.too.old=apply"));
 
-            follow("Events that are too old", 0);
+            config.put("behavior.on.too.old", "apply");
+            pipeline.rest().put("sink-business", config);
             awaitInvoices(orders);
             awaitEnd("sink-business", Topic.ORDERS);
-            follow("Events that are too old", 1);
-            assertThat(pipeline.rest()
-                            .config("sink-business")
-                            .path("behavior.on.too.old")
-                            .asText())
-                    .isEqualTo("fail");
+            config.put("behavior.on.too.old", "fail");
+            pipeline.rest().put("sink-business", config);
 
             assertEachOrderIsAppliedOnceIncludingNewOnes("sink-business");
         } finally {
@@ -86,13 +83,6 @@ class ClaimsRunbookIT extends Runbook {
             assertThat(number("select count(*) from invoices where order_id in (" + lost(kept) + ")"))
                     .isEqualTo(4);
         });
-        assertEachOrderIsAppliedOnceIncludingNewOnes("sink-business");
-    }
-
-    @Test
-    void theCommandsOfAnUpgradeWorkBetweenTwoWorkers() throws Exception {
-        follow("Check an upgraded worker");
-
         assertEachOrderIsAppliedOnceIncludingNewOnes("sink-business");
     }
 

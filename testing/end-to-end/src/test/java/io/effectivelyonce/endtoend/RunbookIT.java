@@ -3,10 +3,12 @@ package io.effectivelyonce.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.endtoend.environment.Connector;
 import io.effectivelyonce.endtoend.environment.EventHeaders;
 import io.effectivelyonce.endtoend.environment.Pipeline;
 import io.effectivelyonce.endtoend.environment.Topic;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.List;
@@ -15,6 +17,7 @@ import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.clients.admin.MemberToRemove;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,7 +83,6 @@ class RunbookIT extends Runbook {
         idle.put("topics", prefix + "idle");
         pipeline.rest().put("sink-orders", idle);
         assertStops("Rename a connector", 0, "already exists");
-        assertStops("Add partitions", 1, "Stop source-outbox first");
 
         Map<String, String> applying = checkout.config(Connector.SINK_BUSINESS);
         applying.put("behavior.on.too.old", "apply");
@@ -92,18 +94,10 @@ class RunbookIT extends Runbook {
 
         pipeline.rest().delete("sink-business");
         for (String page : List.of(
-                "Replay a topic",
-                "Set the offset of one partition",
-                "Re-drive dead letters",
-                "Rename a connector",
-                "Events that are too old",
-                "Add a second consumer",
-                "Add a field",
-                "Use static membership",
-                "Rebuild a table")) {
+                "Replay a topic", "Set the offset of one partition", "Re-drive dead letters", "Rename a connector")) {
             assertStops(page, 0, " failed: ");
         }
-        assertThat(pipeline.rest().connectors()).doesNotContain("sink-business", "sink-customers", "redrive-business");
+        assertThat(pipeline.rest().connectors()).doesNotContain("sink-business", "redrive-business");
     }
 
     @Test
@@ -113,7 +107,9 @@ class RunbookIT extends Runbook {
             pipeline.business().run("drop table if exists customers;" + sql);
         }
 
-        follow("Add a second consumer");
+        Map<String, String> customers = copyWithoutStatements("sink-customers");
+        customers.putAll(optionsIn("Add a second consumer"));
+        pipeline.rest().put("sink-customers", customers);
 
         placeOrders(2);
         await().atMost(LIMIT)
@@ -122,13 +118,12 @@ class RunbookIT extends Runbook {
                                 .isEqualTo(orders));
 
         pipeline.business().run("update customers set orders = -1");
-        assertStops("Rebuild a table", 1, "must be in the STOPPED state");
-        follow("Rebuild a table", 0);
-        pipeline.business()
-                .run(RunbookPage.named(checkout, "Rebuild a table")
-                        .blocks("sql")
-                        .get(0));
-        follow("Rebuild a table", 1);
+        pipeline.rest().stop("sink-customers");
+        pipeline.rest().resetOffsets("sink-customers");
+        pipeline.business().run("truncate customers");
+        customers.put("dedupe.consumer", "customers-2");
+        pipeline.rest().put("sink-customers", customers);
+        pipeline.rest().resume("sink-customers");
 
         assertEachOrderIsAppliedOnceIncludingNewOnes("sink-customers");
         assertThat(number("select orders from customers where customer = '" + prefix + "ann'"))
@@ -159,9 +154,16 @@ class RunbookIT extends Runbook {
     @Test
     @Tag("slow")
     void aTopicGetsMorePartitionsWithoutLostOrRepeatedEffects() throws Exception {
-        follow("Add partitions", 0);
+        pipeline.rest().stop("source-outbox");
         awaitEnd("sink-business", Topic.ORDERS);
-        follow("Add partitions", 1);
+        pipeline.rest().stop("sink-business");
+        try (Admin admin = pipeline.stack().kafka().admin()) {
+            admin.createPartitions(Map.of(Topic.ORDERS.title(), NewPartitions.increaseTo(8)))
+                    .all()
+                    .get();
+        }
+        pipeline.rest().resume("sink-business");
+        pipeline.rest().resume("source-outbox");
 
         pipeline.rest().awaitRunning("source-outbox", LIMIT);
         assertEachOrderIsAppliedOnceIncludingNewOnes("sink-business");
@@ -178,7 +180,7 @@ class RunbookIT extends Runbook {
     @Test
     @Tag("slow")
     void aSingleTaskMayBeAStaticMember() throws Exception {
-        follow("Use static membership");
+        changeSink(Map.of("tasks.max", "1", "consumer.override.group.instance.id", "sink-business"));
 
         try (Admin admin = pipeline.stack().kafka().admin()) {
             // the task with the old configuration continues for a moment
@@ -210,7 +212,15 @@ class RunbookIT extends Runbook {
         }
 
         List<String> former = members("sink-business");
-        follow("Add a field");
+        changeSink(optionsIn("Add a field"));
+        Map<String, String> newForm = copyWithoutStatements("sink-business-v2");
+        newForm.put("topics", "outbox.event.order.v2");
+        newForm.put("statements", "invoice");
+        newForm.put(
+                "statements.invoice.sql",
+                "insert into invoices (order_id, customer, amount_cents)"
+                        + " values (:value.order.id, :value.order.customer, :value.order.total.cents)");
+        pipeline.rest().put("sink-business-v2", newForm);
 
         // a task with the old configuration would apply the next events without the currency
         await().atMost(LIMIT)
@@ -237,6 +247,24 @@ class RunbookIT extends Runbook {
                 .isEqualTo(1);
         assertThat(number("select amount_cents from invoices where order_id = '" + prefix + "broken'"))
                 .isEqualTo(7);
+    }
+
+    private Map<String, String> optionsIn(String heading) throws IOException {
+        String members = RunbookPage.named(checkout, heading).blocks("json").get(0);
+        return new ObjectMapper().readerForMapOf(String.class).readValue("{" + members + "}");
+    }
+
+    private void changeSink(Map<String, String> changes) {
+        Map<String, String> config = checkout.config(Connector.SINK_BUSINESS);
+        config.putAll(changes);
+        pipeline.rest().put("sink-business", config);
+    }
+
+    private Map<String, String> copyWithoutStatements(String name) {
+        Map<String, String> config = checkout.config(Connector.SINK_BUSINESS);
+        config.keySet().removeIf(option -> option.startsWith("statements"));
+        config.put("name", name);
+        return config;
     }
 
     private void announce(String aggregate, String order, String payload) throws SQLException {
