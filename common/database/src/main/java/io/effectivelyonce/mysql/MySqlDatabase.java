@@ -1,7 +1,6 @@
 package io.effectivelyonce.mysql;
 
 import static java.util.stream.Collectors.toMap;
-import static java.util.stream.Collectors.toSet;
 
 import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.Database;
@@ -18,6 +17,7 @@ import io.effectivelyonce.mysql.MySqlTableDescription.Index;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -140,9 +140,9 @@ public final class MySqlDatabase implements Database {
         return new MySqlTableDescription(connection, table)
                 .indexes().stream()
                         .filter(Index::unique)
-                        .map(index -> index.parts().stream()
+                        .<Set<String>>map(index -> new LinkedHashSet<>(index.parts().stream()
                                 .map(part -> part.prefix() ? "" : lowerCase(part.column()))
-                                .collect(toSet()))
+                                .toList()))
                         .toList();
     }
 

@@ -17,6 +17,7 @@ import io.effectivelyonce.postgres.PostgresTableDescription.UniqueIndex;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -168,7 +169,7 @@ public final class PostgresDatabase implements Database {
         return new PostgresTableDescription(connection, table.sql())
                 .uniqueIndexes().stream()
                         .filter(UniqueIndex::conflictTarget)
-                        .map(index -> Set.copyOf(index.columns()))
+                        .<Set<String>>map(index -> new LinkedHashSet<>(index.columns()))
                         .toList();
     }
 

@@ -1,12 +1,16 @@
 package io.effectivelyonce.jdbc.config;
 
+import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseOptions;
+import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.SqlStateHints;
 import java.util.Map;
 
 /** The remedies that error messages of this sink suggest, by the SQLSTATE or error code of the database. */
 public final class DatabaseHints {
-    private static final String ORDER = "give the statements that change shared rows an order.by, and see batch.order";
+    private static final String ORDER =
+            "if this continues, find the other session in the database's report of the deadlock, and let it lock rows"
+                    + " in the order of their keys";
     private static final String SLOW = "find out what makes the statement so slow (locks, a missing index), lower "
             + BatchOptions.BATCH_SIZE + ", or raise connection.socketTimeout, of which a statement may take two thirds";
 
@@ -33,4 +37,12 @@ public final class DatabaseHints {
                             + ", or give the role more time with ALTER ROLE ... SET statement_timeout"));
 
     private DatabaseHints() {}
+
+    /** Returns the remedy for a failed write. Only statements have options for the order of their locks. */
+    public static String forWrite(DatabaseException error, JdbcSinkConfig config) {
+        boolean maySort =
+                error.reason() == FailureCause.DEADLOCK && config.table().isEmpty();
+        return BY_SQLSTATE.of(error)
+                + (maySort ? "; give the statements that change shared rows an order.by, and see batch.order" : "");
+    }
 }

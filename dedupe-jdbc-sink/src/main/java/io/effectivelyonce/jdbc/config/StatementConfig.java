@@ -1,5 +1,7 @@
 package io.effectivelyonce.jdbc.config;
 
+import io.effectivelyonce.jdbc.encoding.ColumnType;
+import io.effectivelyonce.jdbc.encoding.KeyType;
 import io.effectivelyonce.jdbc.encoding.NamedValueEncoder;
 import io.effectivelyonce.jdbc.event.SortKey;
 import io.effectivelyonce.jdbc.sql.NamedParameter;
@@ -119,6 +121,23 @@ public record StatementConfig(
 
     public boolean sorts() {
         return !orderBy.isEmpty();
+    }
+
+    /**
+     * Returns the type of each selector of {@code order.by}. That is the type of the parameter with the same selector,
+     * so that a number that arrives as text is sorted by its value.
+     */
+    public List<KeyType> sortTypes(List<? extends ColumnType> parameterTypes) {
+        List<String> selectors = sql.parameters().stream()
+                .map(each -> each instanceof NamedParameter.FromRecord field
+                        ? field.selector().canonical()
+                        : "")
+                .toList();
+        return orderBy.stream()
+                .map(selector -> selectors.indexOf(selector.canonical()))
+                .map(index ->
+                        index < 0 ? KeyType.OTHER : parameterTypes.get(index).keyType())
+                .toList();
     }
 
     /** Returns the key by which executions are sorted. */

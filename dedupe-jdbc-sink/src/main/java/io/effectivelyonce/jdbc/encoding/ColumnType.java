@@ -9,6 +9,11 @@ public interface ColumnType {
     /** Returns the type's name in the server's catalog, without length or precision. */
     String name();
 
+    /** Returns how keys of this type are sorted. */
+    default KeyType keyType() {
+        return KeyType.OTHER;
+    }
+
     /**
      * Returns the text that represents a value in this type, or null for a null value.
      *

@@ -1,17 +1,24 @@
 package io.effectivelyonce.jdbc.event;
 
 import io.effectivelyonce.jdbc.encoding.JsonEncoder;
+import io.effectivelyonce.jdbc.encoding.KeyType;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Date;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.Struct;
 
 /**
- * The key by which the executions of a statement are sorted. The order is the same in every task: first null and missing
- * values, then numbers by value, then everything else as text.
+ * The key by which rows and executions are sorted, part by part. The order is the same in every task: first null and
+ * missing values, then numbers by value, then texts, then keys with fields.
  *
- * @param parts a {@link BigDecimal} or a string for each selector of {@code order.by}; null if the selected value is null or
- *     missing
+ * @param parts a {@link BigDecimal}, a string, a further key or null for each column, or each selector of
+ *     {@code order.by}
  */
 public record SortKey(List<Comparable<?>> parts) implements Comparable<SortKey> {
     /** All executions of a statement without {@code order.by} have this key, so sorting keeps their order. */
@@ -19,12 +26,21 @@ public record SortKey(List<Comparable<?>> parts) implements Comparable<SortKey> 
 
     public static SortKey of(List<SelectedValue> values) {
         List<Comparable<?>> parts = new ArrayList<>(values.size());
-        values.forEach(value -> parts.add(part(value)));
+        values.forEach(value -> parts.add(part(value.schema(), value.value())));
         return new SortKey(parts);
     }
 
-    private static Comparable<?> part(SelectedValue selected) {
-        Object value = selected.value();
+    /** Returns this key with each text read as the type of its column. */
+    public SortKey withTypes(List<KeyType> types) {
+        List<Comparable<?>> typed = new ArrayList<>(parts.size());
+        for (int i = 0; i < parts.size(); i++) {
+            typed.add(parts.get(i) instanceof String text ? types.get(i).sortable(text) : parts.get(i));
+        }
+        return new SortKey(typed);
+    }
+
+    @SuppressWarnings("JavaUtilDate")
+    private static Comparable<?> part(Schema schema, Object value) {
         if (value == null || value instanceof String) {
             return (String) value;
         }
@@ -33,7 +49,24 @@ public record SortKey(List<Comparable<?>> parts) implements Comparable<SortKey> 
                     ? new BigDecimal(number.toString())
                     : number.toString();
         }
-        return JsonEncoder.of(selected.schema(), value);
+        if (value instanceof Date time) {
+            return BigDecimal.valueOf(time.getTime());
+        }
+        if (value instanceof byte[] bytes) {
+            return HexFormat.of().formatHex(bytes);
+        }
+        if (value instanceof Struct struct) {
+            return new SortKey(struct.schema().fields().stream()
+                    .<Comparable<?>>map(field -> part(field.schema(), struct.get(field)))
+                    .toList());
+        }
+        if (value instanceof Map<?, ?> map) {
+            return new SortKey(map.keySet().stream()
+                    .sorted(Comparator.comparing(String::valueOf))
+                    .<Comparable<?>>map(name -> part(null, map.get(name)))
+                    .toList());
+        }
+        return JsonEncoder.of(schema, value);
     }
 
     @Override
@@ -54,6 +87,9 @@ public record SortKey(List<Comparable<?>> parts) implements Comparable<SortKey> 
         if (left instanceof String text && right instanceof String another) {
             return text.compareTo(another);
         }
+        if (left instanceof SortKey fields && right instanceof SortKey another) {
+            return fields.compareTo(another);
+        }
         return Integer.compare(rank(left), rank(right));
     }
 
@@ -61,6 +97,9 @@ public record SortKey(List<Comparable<?>> parts) implements Comparable<SortKey> 
         if (part == null) {
             return 0;
         }
-        return part instanceof BigDecimal ? 1 : 2;
+        if (part instanceof BigDecimal) {
+            return 1;
+        }
+        return part instanceof String ? 2 : 3;
     }
 }

@@ -1,37 +1,58 @@
 package io.effectivelyonce.jdbc.statement;
 
+import io.effectivelyonce.jdbc.encoding.KeyType;
+import io.effectivelyonce.jdbc.event.SortKey;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.function.BiFunction;
 
 /**
- * Sorts rows by the text of their keys. The server is idle during the sort, so the sort is made fast: most comparisons use a numeric prefix
- * of the key, and don't load the text from memory.
+ * Sorts rows in the order in which applications lock them: numbers by value, and composite keys column by column.
+ *
+ * @param columns the columns of the key, in the order of its index
  */
-public final class KeySort {
+public record KeySort(List<Column> columns) {
     private static final int PREFIX = Long.SIZE / Character.SIZE;
 
-    private KeySort() {}
+    /** A column of the key, with the position of its value among the values of a row. */
+    public record Column(int position, KeyType type) {}
 
-    /** @param prefix the first characters of the key, packed into a number */
-    private record Keyed<R>(long prefix, String key, R row) {
+    /**
+     * @param prefix the first characters of a key that begins with a text, packed into a number. The server is idle
+     *     during the sort, and with this prefix most comparisons don't load the text from memory.
+     */
+    private record Keyed<R>(long prefix, SortKey key, R row) {
         int compare(Keyed<R> other) {
             return prefix == other.prefix ? key.compareTo(other.key) : Long.compareUnsigned(prefix, other.prefix);
         }
     }
 
-    /** Returns the rows in the order of their keys. Rows with equal keys keep their order, and a null key counts as the empty text. */
-    public static <R> List<R> sorted(List<R> rows, Function<R, String> key) {
-        return rows.stream()
-                .map(row -> {
-                    String text = Objects.requireNonNullElse(key.apply(row), "");
-                    return new Keyed<>(prefix(text), text, row);
-                })
-                .sorted(Keyed::compare)
-                .map(Keyed::row)
-                .collect(Collectors.toCollection(ArrayList::new));
+    /**
+     * Returns the rows in the order of their keys. Rows with equal keys keep their order.
+     *
+     * @param value gives the encoded value of a row at a position
+     */
+    public <R> List<R> sorted(List<R> rows, BiFunction<R, Integer, String> value) {
+        return columns.isEmpty()
+                ? rows
+                : rows.stream()
+                        .map(row -> keyed(row, value))
+                        .sorted(Keyed::compare)
+                        .map(Keyed::row)
+                        .toList();
+    }
+
+    /** Returns whether the sink knows the order of all the key's types. */
+    public boolean knowsOrder() {
+        return columns.stream().noneMatch(column -> column.type() == KeyType.OTHER);
+    }
+
+    private <R> Keyed<R> keyed(R row, BiFunction<R, Integer, String> value) {
+        List<Comparable<?>> parts = new ArrayList<>(columns.size());
+        for (Column column : columns) {
+            parts.add(column.type().sortable(value.apply(row, column.position())));
+        }
+        return new Keyed<>(parts.get(0) instanceof String text ? prefix(text) : 0, new SortKey(parts), row);
     }
 
     private static long prefix(String key) {

@@ -1,8 +1,13 @@
 package io.effectivelyonce.jdbc.statement;
 
 import io.effectivelyonce.jdbc.config.BatchOrder;
+import io.effectivelyonce.jdbc.config.StatementConfig;
+import io.effectivelyonce.jdbc.encoding.KeyType;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 
 /** Orders the statement executions of a batch, as the options {@code batch.order} and {@code order.by} demand. */
 public final class RunOrder {
@@ -11,19 +16,29 @@ public final class RunOrder {
     /**
      * Returns the executions in the order in which they are sent. Every sort is stable, so executions with equal keys stay in the order of
      * their events.
+     *
+     * @param sortTypes gives the types of a statement's {@code order.by}
      */
-    public static List<StatementRun> arranged(BatchOrder order, List<StatementRun> inEventOrder) {
-        if (order == BatchOrder.STATEMENT) {
-            return inEventOrder.stream()
-                    .sorted(Comparator.comparingInt(
-                                    (StatementRun run) -> run.statement().position())
-                            .thenComparing(StatementRun::sortKey))
-                    .toList();
+    public static List<StatementRun> arranged(
+            BatchOrder order, List<StatementRun> inEventOrder, Function<StatementConfig, List<KeyType>> sortTypes) {
+        List<StatementRun> runs = order == BatchOrder.STATEMENT
+                ? inEventOrder.stream()
+                        .sorted(Comparator.comparingInt(run -> run.statement().position()))
+                        .toList()
+                : inEventOrder;
+        List<StatementRun> arranged = new ArrayList<>(runs.size());
+        for (List<StatementRun> same : adjacent(runs)) {
+            StatementConfig statement = same.get(0).statement();
+            arranged.addAll(statement.sorts() ? sorted(same, sortTypes.apply(statement)) : same);
         }
-        return adjacent(inEventOrder).stream()
-                .flatMap(same -> same.get(0).statement().sorts()
-                        ? same.stream().sorted(Comparator.comparing(StatementRun::sortKey))
-                        : same.stream())
+        return arranged;
+    }
+
+    private static List<StatementRun> sorted(List<StatementRun> runs, List<KeyType> types) {
+        return runs.stream()
+                .map(run -> Map.entry(run.sortKey().withTypes(types), run))
+                .sorted(Map.Entry.comparingByKey())
+                .map(Map.Entry::getValue)
                 .toList();
     }
 

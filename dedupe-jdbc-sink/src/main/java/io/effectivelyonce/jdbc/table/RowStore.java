@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.table;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.sink.inspect.Effect;
 import java.sql.SQLException;
+import java.util.Collection;
 import java.util.List;
 
 /** Reads, locks and writes rows, in the transaction of one connection. */
@@ -13,6 +14,15 @@ public interface RowStore {
      * @param lock whether the rows that exist are locked until the transaction ends
      */
     List<RowState> read(List<EncodedChange> rows, boolean lock) throws SQLException;
+
+    /**
+     * Prepares a batch of several changes so that it doesn't deadlock with sessions that lock rows in the order of their
+     * keys.
+     *
+     * @param groups the changes of each table
+     * @param readsFirst whether {@link #read} will lock the rows before they are written
+     */
+    default void avoidDeadlocks(Collection<List<EncodedChange>> groups, boolean readsFirst) throws SQLException {}
 
     /**
      * Performs the planned writes, which may be for several tables, with the same result as if they ran one by one.

@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc.table;
 
 import io.effectivelyonce.jdbc.encoding.ColumnType;
+import io.effectivelyonce.jdbc.statement.KeySort;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +14,7 @@ import java.util.Set;
  * @param sql the table's name in SQL, with its schema
  * @param columns the columns by name
  * @param required the columns for which a new row needs a value
- * @param keys the columns of each unique key that can identify a row
+ * @param keys the columns of each unique key that can identify a row, in the order of its index
  * @param countsRows whether no trigger, rule or row security can change the number of rows that a write reports
  * @param hasForeignKeys whether the table has foreign keys or is referenced by one
  * @param numbered the columns whose default depends on the order in which rows are inserted, such as those with a sequence
@@ -95,6 +96,20 @@ public record TableDefinition(
 
     public boolean unique(Set<String> key) {
         return keys.stream().anyMatch(own -> own.size() == key.size() && own.containsAll(key));
+    }
+
+    /** Returns the order of rows whose values begin with these key columns. The key's index says which comes first. */
+    public KeySort orderOf(List<String> key) {
+        List<String> index = keys.stream()
+                .filter(own -> own.size() == key.size() && own.containsAll(key))
+                .findFirst()
+                .map(List::copyOf)
+                .orElse(key);
+        return new KeySort(index.stream()
+                .flatMap(name -> key.stream().filter(name::equalsIgnoreCase))
+                .map(name -> new KeySort.Column(
+                        key.indexOf(name), column(name).type().keyType()))
+                .toList());
     }
 
     /** Hashes only the table's name, because the hash is computed for each row and few definitions share a name. */

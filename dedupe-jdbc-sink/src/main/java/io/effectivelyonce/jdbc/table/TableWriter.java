@@ -206,6 +206,9 @@ public final class TableWriter {
         List<WritePlanner.Step> steps = new ArrayList<>(rows.size());
         WritePlanner plan = new WritePlanner(config, steps);
         List<Outcome> outcomes = rows.stream().map(plan::addWithoutState).toList();
+        if (rows.size() > 1) {
+            store.avoidDeadlocks(groups(rows).values(), false);
+        }
         store.write(steps, false);
         return outcomes;
     }
@@ -218,16 +221,15 @@ public final class TableWriter {
     }
 
     private static Map<Group, List<EncodedChange>> groups(List<EncodedChange> rows) {
-        return rows.stream()
-                .collect(Collectors.groupingBy(
-                        Group::of,
-                        () -> new TreeMap<>(Comparator.comparing(Group::table)
-                                .thenComparing(group -> group.key().toString())),
-                        Collectors.toList()));
+        Map<Group, List<EncodedChange>> sorted = new TreeMap<>(Comparator.comparing(Group::table)
+                .thenComparing(group -> group.key().toString()));
+        sorted.putAll(rows.stream().collect(Collectors.groupingBy(Group::of)));
+        return sorted;
     }
 
     /**
-     * Plans each change for a transaction of its own, as if the previous changes had been written. This method writes nothing.
+     * Plans each change for a transaction of its own, as if the previous changes had been written. This method
+     * writes and locks nothing, because each of those transactions locks its row and checks the planned state.
      *
      * @return the plans for the changes that precede the first invalid change
      */
@@ -236,7 +238,7 @@ public final class TableWriter {
         try {
             versions.check(changes);
             List<EncodedChange> rows = encodedUntilInvalid(changes);
-            List<RowState> states = mustLock(config, rows) ? states(groups(rows), rows.size()) : List.of();
+            List<RowState> states = mustLock(config, rows) ? states(groups(rows), rows.size(), false) : List.of();
             List<WritePlanner.Step> steps = new ArrayList<>();
             Map<Group, WritePlanner> plans = new HashMap<>();
             for (EncodedChange row : rows) {
@@ -287,9 +289,12 @@ public final class TableWriter {
     private List<Outcome> lockAndWrite(List<EncodedChange> rows) throws SQLException, DatabaseException {
         Map<Group, List<EncodedChange>> groups = groups(rows);
         lockDeletedRows(groups);
+        if (rows.size() > 1) {
+            store.avoidDeadlocks(groups.values(), true);
+        }
         List<WritePlanner.Step> steps = new ArrayList<>(rows.size());
         Map<Group, WritePlanner> plans = new LinkedHashMap<>();
-        List<RowState> states = states(groups, rows.size());
+        List<RowState> states = states(groups, rows.size(), true);
         List<Outcome> outcomes = new ArrayList<>(rows.size());
         for (EncodedChange row : rows) {
             WritePlanner plan = plans.computeIfAbsent(Group.of(row), group -> new WritePlanner(config, steps));
@@ -318,12 +323,12 @@ public final class TableWriter {
         }
     }
 
-    private List<RowState> states(Map<Group, List<EncodedChange>> groups, int size) throws SQLException {
+    private List<RowState> states(Map<Group, List<EncodedChange>> groups, int size, boolean lock) throws SQLException {
         List<RowState> states = new ArrayList<>(Collections.nCopies(size, null));
         for (List<EncodedChange> group : groups.values()) {
-            List<RowState> locked = access.states(group, true);
+            List<RowState> found = access.states(group, lock);
             for (int i = 0; i < group.size(); i++) {
-                states.set(group.get(i).index(), locked.get(i));
+                states.set(group.get(i).index(), found.get(i));
             }
         }
         return states;

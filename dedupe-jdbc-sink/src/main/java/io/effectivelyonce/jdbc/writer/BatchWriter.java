@@ -358,7 +358,7 @@ final class BatchWriter {
         queue.pause(outage.failed(
                 error.sqlState(),
                 error.getMessage() + ". First to be written: " + first + ". What to do: "
-                        + DatabaseHints.BY_SQLSTATE.of(error)));
+                        + DatabaseHints.forWrite(error, task.config())));
         references.restart();
     }
 
@@ -366,6 +366,6 @@ final class BatchWriter {
         queue.close();
         task.results()
                 .fail(new ConnectException(error.getMessage() + ". Nothing has been written; "
-                        + DatabaseHints.BY_SQLSTATE.of(error) + ". Then restart the task"));
+                        + DatabaseHints.forWrite(error, task.config()) + ". Then restart the task"));
     }
 }

@@ -29,8 +29,11 @@ public final class WriterMetrics {
             "retries-total",
             "Transactions that were rolled back and retried since the task started, by SQLSTATE; its first two characters are"
                     + " the class. none if the server sent no SQLSTATE.");
-    private static final Metric DEADLOCKS =
-            Metric.of("deadlocks-total", "Transactions that the database ended to resolve a deadlock (40P01).");
+    private static final Metric DEADLOCKS = Metric.of(
+            "deadlocks-total",
+            "Transactions of this task that the database ended to resolve a deadlock (40P01, or 1213 on MySQL)."
+                    + " A deadlock that another session loses isn't counted. MySQL ends the smaller transaction,"
+                    + " which is usually the application's.");
     private static final Metric TIES = Metric.of(
             "version-ties-total",
             "Records with a new event id and the same version as their row. They count as duplicate, but may"

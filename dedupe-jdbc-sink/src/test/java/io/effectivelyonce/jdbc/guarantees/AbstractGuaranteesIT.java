@@ -49,6 +49,13 @@ abstract class AbstractGuaranteesIT {
     }
 
     @Nested
+    class LockOrder extends AbstractLockOrderIT {
+        LockOrder() {
+            super(server());
+        }
+    }
+
+    @Nested
     class Poison extends AbstractPoisonIT {
         Poison() {
             super(server());

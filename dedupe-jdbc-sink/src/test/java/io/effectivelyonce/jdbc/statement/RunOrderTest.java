@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.jdbc.config.BatchOrder;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import io.effectivelyonce.jdbc.encoding.KeyType;
 import io.effectivelyonce.jdbc.writer.JdbcEvent;
 import io.effectivelyonce.jdbc.writer.JdbcRecordConverter;
 import io.effectivelyonce.sink.RecordConverter;
@@ -40,7 +41,9 @@ class RunOrderTest {
                 runs.add(call);
             }
         }
-        return RunOrder.arranged(order, runs).stream().map(names::get).collect(Collectors.joining(", "));
+        return RunOrder.arranged(order, runs, statement -> List.of(KeyType.TEXT)).stream()
+                .map(names::get)
+                .collect(Collectors.joining(", "));
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.MySqlLiterals;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.config.StatementConfig;
+import io.effectivelyonce.jdbc.encoding.KeyType;
 import io.effectivelyonce.jdbc.mysql.value.Collations;
 import io.effectivelyonce.jdbc.mysql.value.MySqlParameter;
 import io.effectivelyonce.jdbc.mysql.value.MySqlValues;
@@ -29,6 +30,7 @@ final class MySqlStatement {
     private final StatementConfig config;
     private final SqlTemplate sql;
     private final List<MySqlParameter> types;
+    private final List<KeyType> sortTypes;
     private final boolean runsUnknownCode;
 
     private Optional<MultiRowInsert> insert = Optional.empty();
@@ -40,6 +42,8 @@ final class MySqlStatement {
         this.config = footprint.config();
         this.sql = new SqlTemplate(footprint.all());
         this.types = ParameterTypeResolver.of(connection, config.sql());
+        this.sortTypes =
+                config.sortTypes(types.stream().map(MySqlParameter::type).toList());
         this.runsUnknownCode = footprint.batchRestrictions().findAny().isPresent();
         try {
             TableStatement statement = TableStatement.of(config.sql());
@@ -89,6 +93,10 @@ final class MySqlStatement {
 
     private String row(StatementRun run) {
         return insert.orElseThrow().row().with(literals(arguments(run)));
+    }
+
+    List<KeyType> sortTypes() {
+        return sortTypes;
     }
 
     int position() {

@@ -92,7 +92,10 @@ public final class MySqlStatements implements Statements {
 
     @Override
     public void run(List<StatementRun> inEventOrder, BatchOrder order, boolean alone) throws DatabaseException {
-        List<StatementRun> runs = RunOrder.arranged(restriction.isPresent() ? BatchOrder.EVENT : order, inEventOrder);
+        List<StatementRun> runs = RunOrder.arranged(
+                restriction.isPresent() ? BatchOrder.EVENT : order,
+                inEventOrder,
+                statement -> byPosition.get(statement.position()).sortTypes());
         try {
             if (alone) {
                 sender.sendEach(singly(runs));

@@ -8,6 +8,7 @@ import io.effectivelyonce.jdbc.sql.NotCombinableException;
 import io.effectivelyonce.jdbc.sql.TableStatement;
 import io.effectivelyonce.jdbc.statement.IncrementSums;
 import io.effectivelyonce.jdbc.statement.KeySort;
+import io.effectivelyonce.mysql.MySqlDatabase;
 import io.effectivelyonce.mysql.MySqlSessions;
 import io.effectivelyonce.sql.Expression;
 import io.effectivelyonce.sql.Token;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -63,6 +65,9 @@ final class SummedUpdate {
      */
     private final Map<Integer, MySqlType> key = new TreeMap<>();
 
+    /** The order has no columns if the statement has an {@code order.by}, by which its executions are already sorted. */
+    private final KeySort order;
+
     private final SqlTemplate sql;
 
     SummedUpdate(Connection connection, MySqlStatementFootprint footprint) throws NotCombinableException, SQLException {
@@ -88,6 +93,23 @@ final class SummedUpdate {
             }
         });
         this.sql = new SqlTemplate(statement.all(), constants, scales.length);
+        this.order = new KeySort(footprint.config().sorts() ? List.of() : keyColumns(connection));
+    }
+
+    /** Returns the columns that select the row, in the order of the table's unique index on them, if it has one. */
+    private List<KeySort.Column> keyColumns(Connection connection) throws SQLException {
+        Map<String, Integer> parameters = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        parameters.putAll(statement.equalities());
+        parameters.values().retainAll(key.keySet());
+        Set<String> index = new MySqlDatabase()
+                .uniqueKeys(connection, table.name()).stream()
+                        .filter(parameters.keySet()::containsAll)
+                        .findFirst()
+                        .orElse(parameters.keySet());
+        return index.stream()
+                .map(name -> new KeySort.Column(
+                        parameters.get(name), columns.get(name).keyType()))
+                .toList();
     }
 
     /** Returns whether the statement is an UPDATE that adds to a column. */
@@ -155,7 +177,10 @@ final class SummedUpdate {
 
     /** Returns whether {@link #comparable} can tell which values of this type the server treats as equal. */
     private static boolean hasOneSpelling(MySqlType type) {
-        return isExactNumber(type) || type.family() == MySqlType.Family.TEXT || type.family() == MySqlType.Family.BYTES;
+        return isExactNumber(type)
+                || type.family() == MySqlType.Family.TEXT
+                || type.family() == MySqlType.Family.BYTES
+                || type.family() == MySqlType.Family.DATE;
     }
 
     /**
@@ -178,13 +203,19 @@ final class SummedUpdate {
         Function<List<String>, String> keyOf = row -> spellings.entrySet().stream()
                 .map(part -> part.getValue().get(row.get(part.getKey())))
                 .collect(Collectors.joining("\0"));
+        BiFunction<List<String>, Integer, String> keyValue =
+                (row, parameter) -> spellings.get(parameter).get(row.get(parameter));
         return IncrementSums.of(literals, scales, keyOf)
-                .map(sums -> KeySort.sorted(sums, keyOf).stream().map(sql::with).toList());
+                .map(sums ->
+                        order.sorted(sums, keyValue).stream().map(sql::with).toList());
     }
 
     /** Maps the literal of each key value to a normal form. Values that match the same rows get the same normal form. */
     private static Map<String, String> comparable(Map<String, Object> values, MySqlType type, Collations collations)
             throws SQLException {
+        if (type.family() == MySqlType.Family.DATE) {
+            return values.keySet().stream().collect(Collectors.toMap(literal -> literal, literal -> literal));
+        }
         Map<String, String> texts = collations.comparable(
                 values.values().stream()
                         .filter(String.class::isInstance)

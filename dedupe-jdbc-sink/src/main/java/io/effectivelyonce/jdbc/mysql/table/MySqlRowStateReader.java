@@ -12,6 +12,9 @@ import java.util.OptionalLong;
 
 /** Reads whether rows exist and which versions they have, and locks them if asked to. The rows have one table and the same key columns. */
 final class MySqlRowStateReader {
+    /** MariaDB turns a list of 1,000 values into a join, which would lock the rows in another order. */
+    private static final int MOST_LISTED_VALUES = 999;
+
     private final SqlRunner runner;
     private final String version;
 
@@ -32,12 +35,12 @@ final class MySqlRowStateReader {
             parameters.put(keys.get(i), statements.row(rows.get(i).key()));
             states.put(keys.get(i), new RowState(i, false, OptionalLong.empty(), OptionalLong.empty()));
         }
-        List<List<String>> sorted =
-                KeySort.sorted(List.copyOf(states.keySet()), key -> sortable(key, parameters.get(key)));
+        KeySort order = first.definition().orderOf(first.keyNames());
+        List<List<String>> sorted = order.sorted(List.copyOf(states.keySet()), List::get);
         for (List<List<String>> part : runner.split(
                 sorted, RowStatementBuilder.MOST_KEYS, key -> statements.sizeWithKeys(parameters.get(key)))) {
             BoundSql sql = statements.select(part.stream().map(parameters::get).toList(), version);
-            runner.query(lock ? sql.add(" FOR UPDATE") : sql, row -> {
+            runner.query(lock ? statements.locking(sql, order) : sql, row -> {
                 List<String> key = part.get(row.getInt(1));
                 long stored = row.getLong(2);
                 states.put(
@@ -47,13 +50,20 @@ final class MySqlRowStateReader {
         return keys.stream().map(states::get).toList();
     }
 
-    /** Returns a text that sorts like the key in the index, where a number with more digits comes later. */
-    private static String sortable(List<String> key, List<Object> values) {
-        StringBuilder text = new StringBuilder();
-        for (int i = 0; i < key.size(); i++) {
-            text.append((char) (values.get(i) instanceof Number ? key.get(i).length() : 0))
-                    .append(key.get(i));
+    /** Locks the rows that exist in the order of their keys, which costs the server less than {@link #read}. */
+    void lock(List<EncodedChange> rows) throws SQLException {
+        EncodedChange first = rows.get(0);
+        RowStatementBuilder statements = new RowStatementBuilder(
+                first.definition(), first.keyNames(), first.key().size());
+        KeySort order = first.definition().orderOf(first.keyNames());
+        List<List<String>> distinct =
+                rows.stream().map(EncodedChange::key).distinct().toList();
+        // The server sorts the keys of one query by their collation. This sort only divides them among the queries.
+        List<List<Object>> keys =
+                order.sorted(distinct, List::get).stream().map(statements::row).toList();
+        for (List<List<Object>> part :
+                runner.split(keys, MOST_LISTED_VALUES / first.key().size(), statements::sizeWithKeys)) {
+            runner.query(statements.locking(statements.find(part), order), row -> {});
         }
-        return text.toString();
     }
 }

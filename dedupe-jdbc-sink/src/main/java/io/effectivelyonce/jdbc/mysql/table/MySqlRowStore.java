@@ -18,6 +18,7 @@ import io.effectivelyonce.jdbc.table.WritePlanner;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.inspect.Effect;
 import java.sql.SQLException;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -58,6 +59,17 @@ final class MySqlRowStore implements RowStore {
     public List<RowState> read(List<EncodedChange> rows, boolean lock) throws SQLException {
         target = "table " + rows.get(0).definition().sql();
         return states.read(rows, lock);
+    }
+
+    /** The binary log shows the order of the writes, so they aren't sorted. Their rows are locked first instead. */
+    @Override
+    public void avoidDeadlocks(Collection<List<EncodedChange>> groups, boolean readsFirst) throws SQLException {
+        if (config.keyed() && !readsFirst) {
+            for (List<EncodedChange> rows : groups) {
+                target = "table " + rows.get(0).definition().sql();
+                states.lock(rows);
+            }
+        }
     }
 
     @Override

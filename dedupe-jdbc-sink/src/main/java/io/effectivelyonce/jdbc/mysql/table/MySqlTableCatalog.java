@@ -20,8 +20,10 @@ import io.effectivelyonce.mysql.MySqlTableDescription.Column;
 import io.effectivelyonce.mysql.MySqlTableDescription.Entry;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -116,8 +118,16 @@ final class MySqlTableCatalog implements TableCatalog {
     private List<Set<String>> keys(TableName table) throws SQLException {
         return new MySqlDatabase()
                 .uniqueKeys(connection, table).stream()
-                        .map(key -> inAnyCase(List.copyOf(key)))
+                        .map(key -> inIndexOrder(List.copyOf(key)))
                         .toList();
+    }
+
+    /** Returns a set that keeps the order of these names, which are in lower case, and that finds them in any case. */
+    private static Set<String> inIndexOrder(List<String> columns) {
+        Set<String> names =
+                new TreeSet<>(Comparator.comparingInt(name -> columns.indexOf(name.toLowerCase(Locale.ROOT))));
+        names.addAll(columns);
+        return names;
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.mysql.value.MySqlType;
 import io.effectivelyonce.jdbc.mysql.value.MySqlValues;
+import io.effectivelyonce.jdbc.statement.KeySort;
 import io.effectivelyonce.jdbc.table.TableDefinition;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
 
 /**
  * Builds MySQL statements for any number of rows with the same columns. The server handles the rows in the given order, each with its
@@ -145,6 +147,25 @@ final class RowStatementBuilder {
     /** Builds a query that returns, for each row that exists, the position of its key in the list and the value of an expression. */
     BoundSql select(List<List<Object>> rows, String expression) {
         return where(index(new BoundSql("SELECT "), rows).add(", " + expression + " FROM " + table), rows);
+    }
+
+    /** Builds a query that only finds the rows. The server searches a list after IN, and doesn't try each key. */
+    BoundSql find(List<List<Object>> keys) {
+        BoundSql sql = new BoundSql(
+                "SELECT 1 FROM " + table + " WHERE (" + String.join(", ", columns.subList(0, keyColumns)) + ") IN ((");
+        return sql.list(
+                        keys.size(),
+                        "),(",
+                        key -> sql.list(
+                                keyColumns, ",", i -> sql.bind(keys.get(key).get(i))))
+                .add("))");
+    }
+
+    /** Makes a query lock its rows. The server locks rows as it reads them, so ORDER BY makes it use the key's index. */
+    BoundSql locking(BoundSql query, KeySort order) {
+        return query.add(order.columns().stream()
+                .map(key -> columns.get(key.position()))
+                .collect(Collectors.joining(", ", " ORDER BY ", " FOR UPDATE")));
     }
 
     private BoundSql inOrder(BoundSql sql, List<List<Object>> rows) {

@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.mysql.value;
 
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.encoding.ColumnType;
+import io.effectivelyonce.jdbc.encoding.KeyType;
 import io.effectivelyonce.mysql.MySqlTableDescription;
 import io.effectivelyonce.mysql.MySqlTableDescription.Column;
 import io.effectivelyonce.sink.RecordException;
@@ -168,6 +169,15 @@ public record MySqlType(
     public MySqlType changedTo(String other) {
         String[] parts = other.split(" COLLATE ", 2);
         return of(parts[0], parts.length == 2 ? parts[1] : collation, false);
+    }
+
+    @Override
+    public KeyType keyType() {
+        return switch (family) {
+            case INTEGER, DECIMAL, FLOAT -> KeyType.NUMBER;
+            case TEXT, BYTES, DATE, DATETIME -> KeyType.TEXT;
+            case TIME, GEOMETRY, OTHER -> KeyType.OTHER;
+        };
     }
 
     public boolean isNumber() {

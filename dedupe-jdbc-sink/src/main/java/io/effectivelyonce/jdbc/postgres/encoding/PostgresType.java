@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.postgres.encoding;
 
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.encoding.ColumnType;
+import io.effectivelyonce.jdbc.encoding.KeyType;
 import io.effectivelyonce.postgres.Catalog;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import java.sql.Connection;
@@ -77,6 +78,16 @@ public record PostgresType(String name) implements ColumnType {
                             + " by default. Send it as 2026-03-04, or state its order in a statement, as in to_date(:name, 'DD/MM/YYYY').");
         }
         return ValueEncoder.of(selected.schema(), selected.value(), this, decodesJson);
+    }
+
+    @Override
+    public KeyType keyType() {
+        return switch (name) {
+            case "int2", "int4", "int8", "numeric", "float4", "float8" -> KeyType.NUMBER;
+            case "uuid" -> KeyType.UUID;
+            case "text", "varchar", "bpchar", "date", "bytea" -> KeyType.TEXT;
+            default -> KeyType.OTHER;
+        };
     }
 
     public boolean array() {

@@ -8,7 +8,6 @@ import io.effectivelyonce.jdbc.repeat.RepeatException;
 import io.effectivelyonce.jdbc.repeat.RepeatReason;
 import io.effectivelyonce.jdbc.sql.TableStatement;
 import io.effectivelyonce.jdbc.statement.DistinctKeyBatches;
-import io.effectivelyonce.jdbc.statement.KeySort;
 import io.effectivelyonce.jdbc.statement.OptimisticWrites;
 import io.effectivelyonce.jdbc.statement.RowToInsert;
 import io.effectivelyonce.sql.Expression;
@@ -68,7 +67,7 @@ final class CombinedExecution {
         List<List<String>> executions = summed.orElse(rows);
         if (key.isPresent() && plan.maySort()) {
             // Tasks that lock rows in the same order don't deadlock, and adjacent keys share pages of the index.
-            executions = KeySort.sorted(executions, key.get()::of);
+            executions = key.get().order(plan.footprint().orElseThrow()).sorted(executions, List::get);
         }
         Optional<UnnestInsert> arrays =
                 summed.isPresent() ? plan.sums().orElseThrow().arrays() : plan.arrays();

@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.postgres.statement;
 
+import io.effectivelyonce.jdbc.encoding.KeyType;
 import io.effectivelyonce.jdbc.statement.KeySort;
 import io.effectivelyonce.jdbc.statement.RowToInsert;
 import java.util.List;
@@ -29,6 +30,6 @@ record InsertKeyOrder(int place) {
 
     /** Returns the rows in this order. Only their keys are encoded for the sort, because the server is idle until the first rows arrive. */
     <R extends RowToInsert> List<R> sorted(List<R> rows) {
-        return KeySort.sorted(rows, row -> row.textValue(place));
+        return new KeySort(List.of(new KeySort.Column(place, KeyType.TEXT))).sorted(rows, RowToInsert::textValue);
     }
 }

@@ -184,7 +184,7 @@ public final class PostgresStatements implements Statements {
     /** Returns the executions of one event in the form that the server's commit loop takes. */
     public List<LoopStatement.Execution> inLoop(List<StatementRun> ofEvent) {
         List<LoopStatement.Execution> executions = new ArrayList<>(ofEvent.size());
-        for (StatementRun run : RunOrder.arranged(BatchOrder.EVENT, ofEvent)) {
+        for (StatementRun run : arranged(BatchOrder.EVENT, ofEvent)) {
             executions.add(executor(run.statement()).inLoop().with(arguments(run)));
         }
         return executions;
@@ -241,6 +241,10 @@ public final class PostgresStatements implements Statements {
             throw new RepeatException(RepeatReason.PARAMETER_TYPES_OUTDATED);
         }
         new StatementBatcher(this, shared.isPresent() ? BatchOrder.EVENT : order, alone).run(inEventOrder);
+    }
+
+    List<StatementRun> arranged(BatchOrder order, List<StatementRun> runs) {
+        return RunOrder.arranged(order, runs, statement -> executor(statement).sortTypes());
     }
 
     Optional<ServerLoop> loop() {

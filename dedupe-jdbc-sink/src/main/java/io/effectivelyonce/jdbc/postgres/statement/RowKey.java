@@ -4,9 +4,11 @@ import static io.effectivelyonce.jdbc.sql.NotCombinableException.refuseIf;
 
 import io.effectivelyonce.jdbc.sql.NotCombinableException;
 import io.effectivelyonce.jdbc.sql.TableStatement;
+import io.effectivelyonce.jdbc.statement.KeySort;
 import io.effectivelyonce.postgres.PostgresTableDescription;
 import io.effectivelyonce.sql.Expression;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -92,6 +94,20 @@ record RowKey(List<Part> parts) {
                         == CanonicalKeyFormat.of(
                                 footprint.types().get(parameter).name());
         return new Part(name, parameter, known ? form : CanonicalKeyFormat.UNKNOWN);
+    }
+
+    /** Returns the order of this key, whose columns are compared in the order of the unique index that has them. */
+    KeySort order(StatementFootprint footprint) {
+        List<String> index = footprint.table().keys().stream()
+                .filter(key -> key.containsAll(columns()))
+                .findFirst()
+                .orElse(columns());
+        return new KeySort(parts.stream()
+                .sorted(Comparator.comparingInt(part -> index.indexOf(part.column())))
+                .map(part -> new KeySort.Column(
+                        part.parameter(),
+                        footprint.types().get(part.parameter()).keyType()))
+                .toList());
     }
 
     List<String> columns() {

@@ -53,13 +53,13 @@ final class StatementBatcher {
     void run(List<StatementRun> inEventOrder) throws DatabaseException {
         try {
             if (!alone && statements.batchRestriction().isPresent()) {
-                runGroup(RunOrder.adjacent(RunOrder.arranged(order, inEventOrder)));
+                runGroup(RunOrder.adjacent(statements.arranged(order, inEventOrder)));
                 return;
             }
             List<List<StatementRun>> groups = alone || order == BatchOrder.STATEMENT
-                    ? RunOrder.adjacent(RunOrder.arranged(order, inEventOrder))
+                    ? RunOrder.adjacent(statements.arranged(order, inEventOrder))
                     : statements.groups().of(inEventOrder).stream()
-                            .map(group -> RunOrder.arranged(order, group))
+                            .map(group -> statements.arranged(order, group))
                             .toList();
             for (List<StatementRun> group : groups) {
                 runGroup(RunOrder.adjacent(group));

@@ -4,6 +4,7 @@ import io.effectivelyonce.database.BoundValue;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.jdbc.config.StatementConfig;
+import io.effectivelyonce.jdbc.encoding.KeyType;
 import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
 import io.effectivelyonce.jdbc.statement.AffectedRows;
 import io.effectivelyonce.jdbc.statement.StatementRun;
@@ -28,6 +29,7 @@ public final class StatementExecutor {
     private final PreparedStatement prepared;
     private final List<String> types;
     private final ArgumentEncoder encoder;
+    private final List<KeyType> sortTypes;
     private final boolean returnsRows;
     private final LoopStatement inLoop;
     private final StatementPlan plan;
@@ -45,6 +47,7 @@ public final class StatementExecutor {
         }
         this.types = types(prepared, statement);
         this.encoder = new ArgumentEncoder(statement, PostgresType.named(connection, types));
+        this.sortTypes = statement.sortTypes(encoder.types());
         this.returnsRows = returnsRows(connection, sql);
         this.inLoop = LoopStatement.of(statement, types, returnsRows);
         this.plan = new StatementPlan(connection, statement, types);
@@ -136,6 +139,10 @@ public final class StatementExecutor {
 
     StatementPlan plan() {
         return plan;
+    }
+
+    List<KeyType> sortTypes() {
+        return sortTypes;
     }
 
     int position() {

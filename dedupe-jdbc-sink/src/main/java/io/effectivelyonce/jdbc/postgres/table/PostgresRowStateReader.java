@@ -13,6 +13,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
 
 /** Reads the existence and versions of rows. If it locks them, it does so in the order of their keys to avoid deadlocks. */
 final class PostgresRowStateReader {
@@ -43,6 +44,9 @@ final class PostgresRowStateReader {
     private String sql(EncodedChange row, String locking) {
         int size = row.keyNames().size();
         String keyColumns = SqlFragments.listed(size, i -> "k" + i);
+        String order = row.definition().orderOf(row.keyNames()).columns().stream()
+                .map(key -> "t." + column(row, key.position()))
+                .collect(Collectors.joining(", "));
         return "WITH requested AS (SELECT ord, "
                 + SqlFragments.listed(
                         size,
@@ -54,8 +58,7 @@ final class PostgresRowStateReader {
                 + " AS version FROM " + row.definition().sql() + " AS t JOIN (SELECT DISTINCT " + keyColumns
                 + " FROM requested) a ON "
                 + SqlFragments.joined(size, " AND ", i -> "t." + column(row, i) + " = a.k" + i) + " ORDER BY "
-                + SqlFragments.listed(size, i -> "t." + column(row, i))
-                + locking
+                + order + locking
                 + ") SELECT dense_rank() OVER (ORDER BY " + SqlFragments.listed(size, i -> "requested.k" + i)
                 + "), held.k0 IS NOT NULL, held.version FROM requested LEFT JOIN held ON "
                 + SqlFragments.joined(size, " AND ", i -> "held.k" + i + " = requested.k" + i) + " ORDER BY ord";

@@ -7,7 +7,6 @@ import io.effectivelyonce.jdbc.postgres.statement.SqlFragments;
 import io.effectivelyonce.jdbc.repeat.RepeatException;
 import io.effectivelyonce.jdbc.repeat.RepeatReason;
 import io.effectivelyonce.jdbc.statement.DistinctKeyBatches;
-import io.effectivelyonce.jdbc.statement.KeySort;
 import io.effectivelyonce.jdbc.table.RowWrite;
 import io.effectivelyonce.jdbc.table.RowWrite.Form;
 import io.effectivelyonce.jdbc.table.RowWrite.Kind;
@@ -201,13 +200,12 @@ final class RowWriter {
         checkAffected(locked, first, writes.size(), affected);
     }
 
-    /** Sorts the writes by key in the same way in every task, so that two tasks can't deadlock on shared rows. */
+    /** Sorts writes of one form by their keys, so that they don't deadlock with other tasks or with the application. */
     private static List<RowWrite> sorted(List<RowWrite> writes) {
-        return KeySort.sorted(
-                writes,
-                write -> write.keyColumns() == 1
-                        ? write.textValues().get(0)
-                        : String.join("\0", write.textValues().subList(0, write.keyColumns())));
+        RowWrite first = writes.get(0);
+        return first.definition()
+                .orderOf(first.columns().subList(0, first.keyColumns()))
+                .sorted(writes, RowWrite::textValue);
     }
 
     private void oneByOne(List<RowWrite> writes, boolean locked) throws SQLException, DatabaseException {
