@@ -7,6 +7,12 @@ package io.effectivelyonce.jdbc.sharing;
  * @param reason a clause for the log that names the cause, such as a trigger and its table
  */
 public record BatchRestriction(Need need, String reason) {
+    /** These words stand between a table and its trigger in a reason. */
+    public static final String HAS_TRIGGER = " has trigger ";
+
+    private static final String ADVICE_FOR_TRIGGERS = " " + TransactionPerEvent.OPTION
+            + "=never is faster, but the events of a batch then share now() and the transaction id, and equal"
+            + " notifications are merged, so a trigger that keeps a history can lose rows.";
 
     /**
      * Tells how far events must be kept apart to get the same result as one by one. Each constant includes the restrictions of the later
@@ -34,11 +40,13 @@ public record BatchRestriction(Need need, String reason) {
     /** Returns a sentence for the log that says how the sink writes events, and why. */
     @Override
     public String toString() {
+        String advice = reason.contains(HAS_TRIGGER) ? ADVICE_FOR_TRIGGERS : "";
         return switch (need) {
-            case OWN_TRANSACTION -> "Each event gets a transaction of its own, which is slow, because " + reason + ".";
+            case OWN_TRANSACTION ->
+                "Each event gets a transaction of its own, which is slow, because " + reason + "." + advice;
             case OWN_COMMIT ->
                 "Each event commits separately in a loop on the server, with one flush for many events, because "
-                        + reason + ".";
+                        + reason + "." + advice;
             case OWN_STATEMENTS, EVENT_ORDER ->
                 "Events share a transaction, and executions run singly in the order of events, whatever batch.order says, because "
                         + reason + ".";

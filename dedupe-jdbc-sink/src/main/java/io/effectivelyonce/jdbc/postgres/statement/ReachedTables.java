@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc.postgres.statement;
 
 import io.effectivelyonce.database.Sql;
+import io.effectivelyonce.jdbc.sharing.BatchRestriction;
 import io.effectivelyonce.postgres.Catalog;
 import java.io.IOException;
 import java.io.InputStream;
@@ -148,7 +149,7 @@ public final class ReachedTables {
         List<String> timeColumns = Catalog.texts(row, row.findColumn("time_columns"));
         return new Trigger(
                 row.getLong("trigger_table"),
-                row.getString("description"),
+                row.getString("table_name") + BatchRestriction.HAS_TRIGGER + row.getString("trigger_name"),
                 timestamp.filter(found -> beforeEachRow && timeColumns.containsAll(found.columns())));
     }
 

@@ -161,7 +161,8 @@ column_rows AS (
 trigger_rows AS (
     SELECT 'trigger' AS kind, row_number() OVER (ORDER BY id, tgname) AS ordinal,
         id AS trigger_table,
-        concat(id::regclass, ' has trigger ', tgname) AS description,
+        id::regclass AS table_name,
+        tgname AS trigger_name,
         tgtype & 3 = 3 AND tgqual IS NULL AND operation <> 8 AS before_each_row,
         CASE WHEN lanname = 'plpgsql' THEN prosrc ELSE '' END AS body,
         CASE WHEN lanname = 'c' AND prosrc = 'moddatetime' AND probin ~ '(^|/)moddatetime$'
