@@ -46,8 +46,13 @@ public interface TransactionStarter {
     /** Creates the missing partitions for these days, if the claims table is partitioned. Must be called between transactions. */
     default void createPartitions(Collection<LocalDate> days) throws DatabaseException {}
 
-    /** Notes that the server has ended a transaction of this connection to resolve a deadlock. */
-    default void deadlocked() {}
+    /** Returns whether this failure of the current batch means that the batch is in the way of another session. */
+    default boolean givesWayAfter(DatabaseException error) {
+        return false;
+    }
+
+    /** Makes the next batches of this connection wait for those of the consumer's other tasks that take turns too. */
+    default void takeTurns() {}
 
     void rollback() throws SQLException;
 }

@@ -83,6 +83,14 @@ public interface WriteSession extends AutoCloseable {
         return Optional.empty();
     }
 
+    /**
+     * Asks the server whether {@link #loop} can commit events that may also share a transaction. This method must be
+     * called between transactions.
+     */
+    default boolean acceptsLoop() {
+        return loop().isPresent();
+    }
+
     /** Returns a warning about this database that the task logs for the operator, if there is one. */
     default Optional<String> warning() {
         return Optional.empty();

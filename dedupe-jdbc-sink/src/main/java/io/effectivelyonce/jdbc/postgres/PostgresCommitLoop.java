@@ -6,6 +6,7 @@ import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.claims.TransactionStarter;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.dialect.CommitLoop;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
 import io.effectivelyonce.jdbc.postgres.claims.PostgresOffsetsTable;
@@ -85,6 +86,11 @@ final class PostgresCommitLoop implements CommitLoop {
             FROM unnest("loop input"[3]::text[], "loop input"[4]::int[], "loop input"[5]::bigint[], "loop input"[6]::int[])
                 AS bound (topic, partition, next_offset, commits)
             WHERE commits > "loop commits" GROUP BY topic, partition""";
+
+    private static final LoopStatement TAKE_TURN = LoopStatement.own(
+            "PERFORM " + PostgresTransactionStarter.CONSUMER_LOCK.replace("?", LoopStatement.variable(0)),
+            1,
+            StatementConfig.ExpectedRows.ANY);
 
     private static final String TIMEOUT = "statement_timeout";
 
@@ -182,7 +188,11 @@ final class PostgresCommitLoop implements CommitLoop {
     }
 
     private List<Execution> executions(Event event, Optional<ServerLoopRowStatements> rows) {
-        List<Execution> executions = new ArrayList<>(claims.of(event));
+        List<Execution> executions = new ArrayList<>();
+        if (begin.takesTurns() && event.runs().size() > 1) {
+            executions.add(TAKE_TURN.with(List.of(config.offsets().orElseThrow().consumer())));
+        }
+        executions.addAll(claims.of(event));
         executions.addAll(statements.inLoop(event.runs()));
         event.row().ifPresent(row -> executions.addAll(rows.orElseThrow().of(row)));
         return executions;

@@ -15,6 +15,7 @@ import io.effectivelyonce.jdbc.postgres.claims.PostgresClaimsTable;
 import io.effectivelyonce.jdbc.postgres.claims.PostgresOffsetsTable;
 import io.effectivelyonce.jdbc.postgres.claims.PostgresTransactionStarter;
 import io.effectivelyonce.jdbc.postgres.claims.SharedConsumerCheck;
+import io.effectivelyonce.jdbc.postgres.locks.LockTimeout;
 import io.effectivelyonce.jdbc.postgres.statement.PostgresStatements;
 import io.effectivelyonce.jdbc.postgres.table.PostgresTableMode;
 import io.effectivelyonce.jdbc.statement.Statements;
@@ -56,18 +57,22 @@ public final class PostgresDialect implements Dialect {
 
     @Override
     public Statements describe(Connection connection) throws DatabaseException {
-        return PostgresStatements.describe(connection, config);
+        return PostgresStatements.describe(connection, config, new LockTimeout(connection));
     }
 
     @Override
     public TableModeContext tables(Connection connection, ConnectionFactory others) {
         return PostgresTableMode.on(
-                connection, others, config, config.table().orElseThrow().replica());
+                connection,
+                others,
+                config,
+                new LockTimeout(connection),
+                config.table().orElseThrow().replica());
     }
 
     @Override
     public TransactionStarter claimsOnly(Connection connection) throws SQLException {
-        return new PostgresTransactionStarter(connection, config, Map.of());
+        return new PostgresTransactionStarter(connection, config, Map.of(), new LockTimeout(connection));
     }
 
     @Override

@@ -15,7 +15,9 @@ import io.effectivelyonce.jdbc.dialect.JdbcSession;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.jdbc.postgres.claims.PostgresTransactionStarter;
 import io.effectivelyonce.jdbc.postgres.claims.SharedConsumerCheck;
+import io.effectivelyonce.jdbc.postgres.locks.LockTimeout;
 import io.effectivelyonce.jdbc.postgres.statement.PostgresStatements;
+import io.effectivelyonce.jdbc.postgres.statement.ServerLoopCheck;
 import io.effectivelyonce.jdbc.postgres.table.BlockedChangeFinder;
 import io.effectivelyonce.jdbc.postgres.table.PostgresTableMode;
 import io.effectivelyonce.jdbc.postgres.table.PostgresTriggersAndCascades;
@@ -75,13 +77,14 @@ final class PostgresSession extends JdbcSession {
         super(DatabaseKind.POSTGRES, connection, offsets);
         this.sharedConsumer = sharedConsumer;
         this.executor = connection.unwrap(BaseConnection.class).getQueryExecutor();
-        this.statements = PostgresStatements.describe(connection, config);
+        LockTimeout lockTimeout = new LockTimeout(connection);
+        this.statements = PostgresStatements.describe(connection, config, lockTimeout);
         this.commitIfCurrent = statements.commitIfCurrent();
         this.tableConfig = config.table();
         this.copyRules =
                 tableConfig.isPresent() ? Optional.of(copyRules(connection, tableConfig.get())) : Optional.empty();
         this.tables = copyRules.map(rules -> new TableWriter(PostgresTableMode.on(
-                connection, others, config, !rules.settings().isEmpty())));
+                connection, others, config, lockTimeout, !rules.settings().isEmpty())));
         if (tables.isPresent()) {
             tables.get().prepareGuardTable(connection, connectedBefore, OffsetsTable.traces(connection, offsets));
         }
@@ -90,7 +93,7 @@ final class PostgresSession extends JdbcSession {
             settings.putAll(BY_INDEX);
             settings.putAll(rules.settings());
         });
-        this.starter = new PostgresTransactionStarter(connection, config, settings);
+        this.starter = new PostgresTransactionStarter(connection, config, settings, lockTimeout);
         ReplicaRoleScope replicaRole = settings.containsKey("session_replication_role")
                 ? ReplicaRoleScope.establish(connection)
                 : ReplicaRoleScope.NOTHING_IN_LOOP;
@@ -156,6 +159,14 @@ final class PostgresSession extends JdbcSession {
     @Override
     public Optional<CommitLoop> loop() {
         return loop;
+    }
+
+    @Override
+    public boolean acceptsLoop() {
+        return loop.isPresent()
+                && statements.canRunInLoop()
+                && lookUp(() -> Sql.execute(connection, ServerLoopCheck.TRIAL_COMMIT))
+                        .isPresent();
     }
 
     @Override

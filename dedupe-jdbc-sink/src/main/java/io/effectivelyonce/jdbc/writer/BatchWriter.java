@@ -47,6 +47,7 @@ final class BatchWriter {
     private final SessionProvider sessions;
     private final TransactionWriter transactions;
     private final CommitLoopWriter loop;
+    private final LockContention contention;
     private final WriterContext task;
     private final Optional<JdbcOffsetStore<JdbcEvent>> offsets;
     private final int index;
@@ -72,7 +73,8 @@ final class BatchWriter {
         this.queue = queue;
         this.sessions = sessions;
         this.transactions = transactions;
-        this.loop = new CommitLoopWriter(transactions, task, index);
+        this.contention = new LockContention(task.config(), task.scheduler());
+        this.loop = new CommitLoopWriter(transactions, contention, task, index);
         this.task = task;
         this.offsets = task.offsets();
         this.index = index;
@@ -179,7 +181,8 @@ final class BatchWriter {
             recover(part, FailurePolicy.classify(e, false, false), history);
             return;
         }
-        int allowed = Math.max(1, task.limit().current() / task.config().writers());
+        int share = Math.max(1, task.limit().current() / task.config().writers());
+        int allowed = Math.min(share, contention.batchLimit());
         int sharing = countSharingTransaction(session, part.subList(0, Math.min(allowed, part.size())));
         int inLoop = loop.recordsForNextMessage(session, part.subList(0, sharing));
         int size = inLoop > 0 ? inLoop : sharing;
@@ -266,6 +269,7 @@ final class BatchWriter {
         switch (action) {
             case REPEAT -> putBack(records);
             case SPLIT -> split(records);
+            case GIVE_WAY -> giveWay(records, (Refusal) failure);
             case REJECT -> reject(records.get(0), failure);
             case KEEP -> keep(records, (Refusal) failure, history);
             case PROBE_NEXT_RECORDS ->
@@ -294,6 +298,12 @@ final class BatchWriter {
         int half = records.size() / 2;
         putBack(records.subList(half, records.size()));
         putBack(records.subList(0, half));
+    }
+
+    private void giveWay(List<PendingRecord<JdbcEvent>> records, Refusal failure) {
+        task.metrics().gaveWay(failure.error());
+        contention.giveWay(sessions.current().orElseThrow(), records.size());
+        putBack(records);
     }
 
     private void reject(PendingRecord<JdbcEvent> record, Failure failure) throws InterruptedException {

@@ -35,6 +35,7 @@ final class CommitLoopWriter {
     private static final int FEWEST_RECORDS = 16;
 
     private final TransactionWriter transactions;
+    private final LockContention contention;
     private final Optional<CommitLoopProgress> progress;
 
     /** Holds the records of a failed message, each with the result that applies if the server committed the record before the failure. */
@@ -48,8 +49,9 @@ final class CommitLoopWriter {
     private int messageSize = MOST_RECORDS;
 
     /** @param writer the writer's number in its task */
-    CommitLoopWriter(TransactionWriter transactions, WriterContext task, int writer) {
+    CommitLoopWriter(TransactionWriter transactions, LockContention contention, WriterContext task, int writer) {
         this.transactions = transactions;
+        this.contention = contention;
         this.progress = task.config().claims().isPresent()
                 ? Optional.empty()
                 : Optional.of(new CommitLoopProgress(writer, task.scheduler().random()));
@@ -75,7 +77,8 @@ final class CommitLoopWriter {
                 && records.stream()
                         .anyMatch(
                                 record -> session.needsOwnCommit(record.event().row()));
-        return needed ? Math.min(messageSize, records.size()) : 0;
+        boolean givesWay = records.size() > 1 && contention.commitsEachEvent(session);
+        return needed || givesWay ? Math.min(messageSize, records.size()) : 0;
     }
 
     /**

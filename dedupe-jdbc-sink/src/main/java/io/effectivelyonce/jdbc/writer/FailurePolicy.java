@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.writer;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseException.Kind;
 import io.effectivelyonce.database.FailureCause;
+import io.effectivelyonce.jdbc.writer.TransactionResult.Contended;
 import io.effectivelyonce.jdbc.writer.TransactionResult.Failure;
 import io.effectivelyonce.jdbc.writer.TransactionResult.Misconfigured;
 import io.effectivelyonce.jdbc.writer.TransactionResult.RecordFailed;
@@ -45,6 +46,8 @@ final class FailurePolicy {
          * order.
          */
         SPLIT,
+        /** Write the same records again at once, with fewer locks at a time; see {@link LockContention}. */
+        GIVE_WAY,
         /** Report the single record as invalid. Its event is not claimed, so it can be sent again. */
         REJECT,
         /**
@@ -143,6 +146,9 @@ final class FailurePolicy {
                 return Action.SPLIT;
             }
             return history.repeats().size() < REPEATS_BEFORE_PAUSE ? Action.REPEAT : Action.PAUSE;
+        }
+        if (failure instanceof Contended) {
+            return Action.GIVE_WAY;
         }
         if (failure instanceof WaitsForRow && history.mayWait()) {
             return Action.KEEP;

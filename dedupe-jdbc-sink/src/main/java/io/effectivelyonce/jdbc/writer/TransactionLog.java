@@ -52,6 +52,7 @@ final class TransactionLog {
         return switch (action) {
             case REPEAT -> "Repeating";
             case SPLIT -> "Splitting";
+            case GIVE_WAY -> "Giving way to another session with";
             case REJECT -> "Rejecting";
             case KEEP -> "Setting aside what waits for another row among";
             case PROBE_NEXT_RECORDS -> "Trying the records after";

@@ -47,6 +47,9 @@ sealed interface TransactionResult {
     /** Either one of the records is invalid, or the table refuses all records. */
     record RecordOrTable(DatabaseException error) implements Refusal {}
 
+    /** A batch has met the locks of another session, with which its single events might not conflict. */
+    record Contended(DatabaseException error) implements Refusal {}
+
     /** The server is down, full or locked. */
     record Unavailable(DatabaseException error) implements Refusal {}
 

@@ -2,7 +2,6 @@ package io.effectivelyonce.jdbc.writer;
 
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseException.Kind;
-import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.jdbc.claims.ClaimResult;
 import io.effectivelyonce.jdbc.claims.TransactionStarter;
 import io.effectivelyonce.jdbc.config.BatchOrder;
@@ -16,6 +15,7 @@ import io.effectivelyonce.jdbc.repeat.RepeatReason;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.jdbc.writer.TransactionResult.Committed;
+import io.effectivelyonce.jdbc.writer.TransactionResult.Contended;
 import io.effectivelyonce.jdbc.writer.TransactionResult.Failure;
 import io.effectivelyonce.jdbc.writer.TransactionResult.RecordFailed;
 import io.effectivelyonce.sink.Outcome;
@@ -95,8 +95,8 @@ final class TransactionWriter {
             afterCommit(applied.results(), offsets);
             return applied;
         } catch (DatabaseException e) {
-            if (e.reason() == FailureCause.DEADLOCK) {
-                session.start().deadlocked();
+            if (records.size() > 1 && session.start().givesWayAfter(e)) {
+                return new Contended(e);
             }
             return FailurePolicy.classify(actualCause(session, records, e), !records.isEmpty(), replacesRows);
         } catch (RecordException e) {

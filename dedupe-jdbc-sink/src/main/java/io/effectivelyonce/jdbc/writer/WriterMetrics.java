@@ -34,6 +34,10 @@ public final class WriterMetrics {
             "Transactions of this task that the database ended to resolve a deadlock (40P01, or 1213 on MySQL)."
                     + " A deadlock that another session loses isn't counted. MySQL ends the smaller transaction,"
                     + " which is usually the application's.");
+    private static final Metric GIVEN_WAY = Metric.of(
+            "batches-given-way-total",
+            "Batches that were rolled back on PostgreSQL because another session had locked their rows. For a few"
+                    + " seconds after each, the sink commits each event separately or writes smaller batches.");
     private static final Metric TIES = Metric.of(
             "version-ties-total",
             "Records with a new event id and the same version as their row. They count as duplicate, but may"
@@ -59,6 +63,7 @@ public final class WriterMetrics {
     static final List<Metric> METRICS = BatchMetrics.and(
             RETRIES,
             DEADLOCKS,
+            GIVEN_WAY,
             TIES,
             SharedVersionWarning.CONFLICTS,
             EVENT_TO_COMMIT_AVG,
@@ -68,6 +73,7 @@ public final class WriterMetrics {
 
     private final BatchMetrics batches;
     private final LongAdder deadlocks = new LongAdder();
+    private final LongAdder givenWay = new LongAdder();
     private final LongAdder ties = new LongAdder();
     private final WindowedStat eventToCommit = new WindowedStat();
     private final TaggedCounter retries;
@@ -78,6 +84,7 @@ public final class WriterMetrics {
         this.retries = new TaggedCounter(RETRIES, metrics);
         this.batches = new BatchMetrics(metrics);
         metrics.show(DEADLOCKS, deadlocks::sum);
+        metrics.show(GIVEN_WAY, givenWay::sum);
         metrics.show(TIES, ties::sum);
 
         metrics.show(EVENT_TO_COMMIT_AVG, eventToCommit::average);
@@ -128,6 +135,14 @@ public final class WriterMetrics {
         retries.add(error.sqlState().isEmpty() ? "none" : error.sqlState());
         if (error.reason() == FailureCause.DEADLOCK) {
             deadlocks.increment();
+        }
+    }
+
+    /** Records a batch that has given way. Its short lock timeout is intended, so only a deadlock counts as a retry. */
+    void gaveWay(DatabaseException error) {
+        givenWay.increment();
+        if (error.reason() == FailureCause.DEADLOCK) {
+            retried(error);
         }
     }
 }

@@ -3,21 +3,29 @@ package io.effectivelyonce.jdbc.integration;
 import static io.effectivelyonce.sink.testing.SinkRecords.event;
 import static io.effectivelyonce.sink.testing.SinkRecords.id;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.FutureTask;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Four tasks reduce the stock of 200 hot articles in random order, and a fifth of the events is delivered to another task too.
@@ -79,6 +87,91 @@ class HotKeysIT {
 
         assertThat(postgres.count("bookings")).isEqualTo(ALL);
         assertThat(deadlocks()).isZero();
+    }
+
+    /** The events lock their two rows in any order, so even single events could deadlock. */
+    @Test
+    void finishesUnsortedEventsWithSeveralRows() throws InterruptedException {
+        run(stock().without("statements.take.order.by")
+                .set(
+                        "statements.take.sql",
+                        "UPDATE stock SET quantity = quantity - :item.quantity WHERE sku IN (:item.sku)"));
+    }
+
+    /**
+     * The batch locks rows 4 to 1 and then meets row 0, which the application holds. The application can then lock row
+     * 4 without a deadlock. The number of transactions that wrote the first four rows tells the loop from halving.
+     */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            statement | transaction.per.event | auto  | 4
+            statement | transaction.per.event | never | 2
+            statement | dedupe.mode           | none  | 2
+            statement | offsets.mode          | none  | 2
+            table     | dedupe.mode           | none  | 2
+            table     | transaction.per.event | auto  | 4
+            """)
+    void givesWayToApplication(String mode, String option, String value, int transactions) throws SQLException {
+        // The sink can't sort rows if it may change a second unique key.
+        postgres.run("ALTER TABLE stock ADD code int UNIQUE");
+        JdbcSinkProperties sink = mode.equals("table")
+                ? JdbcSinkProperties.rows(postgres)
+                        .set("table.name.format", "stock")
+                        .set("insert.mode", "upsert")
+                        .set("pk.mode", "record_value")
+                        .set("pk.fields", "sku")
+                : JdbcSinkProperties.oneStatement(postgres)
+                        .set(
+                                "statements.one.sql",
+                                "UPDATE stock SET quantity = quantity + :quantity, code = :code WHERE sku = :sku");
+        List<SinkRecord> records = IntStream.range(0, 5)
+                .mapToObj(n -> SinkRecords.row(n, null, Map.of("sku", 4 - n, "quantity", 1, "code", n)))
+                .toList();
+
+        try (SinkTaskHarness task = sink.set(option, value).start();
+                Connection application = postgres.connection()) {
+            application.setAutoCommit(false);
+            Sql.run(application, "SELECT FROM stock WHERE sku = 0 FOR UPDATE");
+            task.put(records);
+            await().until(() -> postgres.count("stock WHERE quantity = 1") == 4);
+            Sql.run(application, "SELECT FROM stock WHERE sku = 4 FOR UPDATE NOWAIT");
+            assertThat(task.metric("waiting").intValue()).isZero();
+            application.commit();
+
+            assertThat(task.awaitOutcomes().deadLetters()).isEmpty();
+            assertThat(task.metric("batches-given-way-total")).isEqualTo(1L);
+        }
+        assertThat(postgres.count("stock WHERE quantity = 1")).isEqualTo(5);
+        assertThat(postgres.rows("SELECT DISTINCT xmin::text FROM stock WHERE sku BETWEEN 1 AND 4"))
+                .hasSize(transactions);
+    }
+
+    /** A task of version 0.5.0 locks row 10 before row 2. Another session holds the batch up until that task waits. */
+    @Test
+    void finishesBesideTaskThatSortsKeysAsText() throws Exception {
+        List<SinkRecord> records = IntStream.of(2, 3, 10)
+                .mapToObj(sku ->
+                        SinkRecords.row(sku, null, Map.of("lines", List.of(Map.of("sku", sku, "quantity", 1)))))
+                .toList();
+
+        try (SinkTaskHarness task = stock().start();
+                Connection oldTask = postgres.connection();
+                Connection other = postgres.connection()) {
+            Sql.run(oldTask, "BEGIN; SET deadlock_timeout = '5min'; SELECT FROM stock WHERE sku = 10 FOR UPDATE");
+            Sql.run(other, "BEGIN; SELECT FROM stock WHERE sku = 3 FOR UPDATE");
+            task.put(records);
+            postgres.awaitBlockedBackend();
+            FutureTask<Integer> oldBatch =
+                    new FutureTask<>(() -> Sql.execute(oldTask, "SELECT FROM stock WHERE sku = 2 FOR UPDATE; COMMIT"));
+            new Thread(oldBatch).start();
+            await().until(() -> postgres.blockedBackends().size() == 2);
+            Sql.run(other, "COMMIT");
+            oldBatch.get();
+
+            assertThat(task.awaitOutcomes().metric("deadlocks-total")).isEqualTo(1L);
+            assertThat(task.metric("batches-given-way-total")).isEqualTo(1L);
+        }
+        assertThat(postgres.count("stock WHERE quantity = -1")).isEqualTo(3);
     }
 
     private static void run(JdbcSinkProperties setup) throws InterruptedException {

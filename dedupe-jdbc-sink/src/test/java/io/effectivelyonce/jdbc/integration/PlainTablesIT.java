@@ -189,7 +189,7 @@ class PlainTablesIT {
                 }
             }
             tasks.forEach(task -> task.awaitOutcomes(Duration.ofMinutes(5)));
-            // Once the last task has had its first deadlock, all tasks take the lock, and there is no further deadlock.
+            // Once the last task has given way, all tasks take the lock, and there is no further deadlock.
             assertThat(tasks.stream()
                             .mapToInt(task -> task.metric("deadlocks-total").intValue())
                             .min()

@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.simulation;
 
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseKind;
+import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.claims.TransactionStarter;
 import io.effectivelyonce.jdbc.config.BatchOrder;
@@ -88,7 +89,7 @@ final class MemorySession implements WriteSession {
 
     @Override
     public Optional<CommitLoop> loop() {
-        return Optional.of(new MemoryLoop(client, table, statements, config, new Start(false)));
+        return config.offsets().map(any -> new MemoryLoop(client, table, statements, config, new Start(false)));
     }
 
     @Override
@@ -205,6 +206,12 @@ final class MemorySession implements WriteSession {
 
         Start(boolean writes) {
             this.writes = writes;
+        }
+
+        /** The model sorts no rows, so each batch gives way, although only after the usual timeout. */
+        @Override
+        public boolean givesWayAfter(DatabaseException error) {
+            return error.reason() == FailureCause.DEADLOCK || error.reason() == FailureCause.LOCK_TIMEOUT;
         }
 
         @Override

@@ -65,7 +65,7 @@ final class SummedUpdate {
      */
     private final Map<Integer, MySqlType> key = new TreeMap<>();
 
-    /** The order has no columns if the statement has an {@code order.by}, by which its executions are already sorted. */
+    /** The order has no columns if the statement has an {@code order.by}, which has already sorted the executions. */
     private final KeySort order;
 
     private final SqlTemplate sql;

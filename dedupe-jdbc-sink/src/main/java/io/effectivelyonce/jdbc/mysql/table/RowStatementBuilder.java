@@ -161,7 +161,7 @@ final class RowStatementBuilder {
                 .add("))");
     }
 
-    /** Makes a query lock its rows. The server locks rows as it reads them, so ORDER BY makes it use the key's index. */
+    /** Makes a query lock its rows. The server locks rows as it reads them, and ORDER BY chooses the key's index. */
     BoundSql locking(BoundSql query, KeySort order) {
         return query.add(order.columns().stream()
                 .map(key -> columns.get(key.position()))

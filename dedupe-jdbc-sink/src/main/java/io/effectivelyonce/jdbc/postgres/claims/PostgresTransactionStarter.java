@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.postgres.claims;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseKind;
+import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.claims.TransactionStarter;
@@ -10,6 +11,7 @@ import io.effectivelyonce.jdbc.config.ClaimsConfig;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.OffsetsConfig;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
+import io.effectivelyonce.jdbc.postgres.locks.LockTimeout;
 import io.effectivelyonce.sink.event.EventId;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -39,16 +41,17 @@ public final class PostgresTransactionStarter implements TransactionStarter {
     private static final String CONSTRAINTS_IMMEDIATE = "; SET CONSTRAINTS ALL IMMEDIATE";
 
     /**
-     * Batches that have to keep the order of their events can't lock rows in a common order, so tasks on the same rows
-     * would deadlock again and again. After a deadlock, a connection therefore takes this lock before any other, and
-     * the affected tasks of a consumer write one after the other.
+     * Tasks that lock the same rows out of order would give way to each other again and again, and even their single
+     * events can deadlock if each changes several rows. After a batch has given way, its connection therefore takes
+     * this lock before any other, so that the affected tasks take turns. The placeholder stands for the consumer.
      */
-    private static final String CONSUMER_LOCK =
-            "; SELECT pg_advisory_xact_lock(hashtextextended('effectively once batches ' || ?, 0))";
+    public static final String CONSUMER_LOCK =
+            "pg_advisory_xact_lock(hashtextextended('effectively once batches ' || ?, 0))";
 
-    private static final int LOCKED_BATCHES_AFTER_DEADLOCK = 1_000;
+    private static final int BATCHES_IN_TURNS = 100;
 
     private final Connection connection;
+    private final LockTimeout lockTimeout;
     private final TransactionSettings settings;
     private final Optional<ClaimsConfig> claims;
     private final Optional<PostgresClaimsTable> claimsTable;
@@ -59,9 +62,11 @@ public final class PostgresTransactionStarter implements TransactionStarter {
     private final String consumer;
     private int lockedBatchesLeft;
 
-    public PostgresTransactionStarter(Connection connection, JdbcSinkConfig config, Map<String, String> moreSettings)
+    public PostgresTransactionStarter(
+            Connection connection, JdbcSinkConfig config, Map<String, String> moreSettings, LockTimeout lockTimeout)
             throws SQLException {
         this.connection = connection;
+        this.lockTimeout = lockTimeout;
         this.settings = new TransactionSettings(connection, config.timeZone(), moreSettings);
         this.claims = config.claims();
         this.claimsTable = claims.map(PostgresClaimsTable::new);
@@ -76,6 +81,7 @@ public final class PostgresTransactionStarter implements TransactionStarter {
 
     private PostgresTransactionStarter(PostgresTransactionStarter writing) {
         this.connection = writing.connection;
+        this.lockTimeout = writing.lockTimeout;
         this.settings = writing.settings;
         this.claims = writing.claims;
         this.claimsTable = writing.claimsTable;
@@ -111,8 +117,18 @@ public final class PostgresTransactionStarter implements TransactionStarter {
     }
 
     @Override
-    public void deadlocked() {
-        lockedBatchesLeft = LOCKED_BATCHES_AFTER_DEADLOCK;
+    public boolean givesWayAfter(DatabaseException error) {
+        return error.reason() == FailureCause.DEADLOCK
+                || (error.reason() == FailureCause.LOCK_TIMEOUT && lockTimeout.isShort());
+    }
+
+    @Override
+    public void takeTurns() {
+        lockedBatchesLeft = BATCHES_IN_TURNS;
+    }
+
+    public boolean takesTurns() {
+        return lockedBatchesLeft > 0;
     }
 
     @Override
@@ -137,9 +153,10 @@ public final class PostgresTransactionStarter implements TransactionStarter {
     private MultiStatementResult send(
             Optional<OffsetUpdates> offsets, boolean alone, String claimsSql, List<Object> claimsArguments)
             throws SQLException {
-        boolean locks = !alone && lockedBatchesLeft > 0;
+        lockTimeout.reset();
+        boolean locks = writes && !alone && takesTurns();
         String sql = settings.sql()
-                + (locks ? CONSUMER_LOCK : "")
+                + (locks ? "; SELECT " + CONSUMER_LOCK : "")
                 + (writes && !alone ? CONSTRAINTS_IMMEDIATE : "")
                 + offsetsTable.map(table -> "; " + table.update()).orElse("")
                 + (claimsSql.isEmpty() ? "" : "; " + claimsSql);

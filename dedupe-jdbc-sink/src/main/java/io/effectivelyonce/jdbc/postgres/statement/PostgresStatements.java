@@ -9,6 +9,7 @@ import io.effectivelyonce.jdbc.config.BatchOrder;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
+import io.effectivelyonce.jdbc.postgres.locks.LockTimeout;
 import io.effectivelyonce.jdbc.repeat.RepeatException;
 import io.effectivelyonce.jdbc.repeat.RepeatReason;
 import io.effectivelyonce.jdbc.sharing.BatchRestriction;
@@ -71,6 +72,7 @@ public final class PostgresStatements implements Statements {
             "bytea");
 
     private final Connection connection;
+    private final LockTimeout lockTimeout;
     private final List<StatementExecutor> byPosition = new ArrayList<>();
     private final StatementGroups groups;
     private final CatalogVersion version;
@@ -85,15 +87,17 @@ public final class PostgresStatements implements Statements {
     private Optional<ServerLoop> loop = Optional.empty();
     private Optional<String> withoutLoop = Optional.empty();
 
-    private PostgresStatements(Connection connection, JdbcSinkConfig config) throws DatabaseException {
+    private PostgresStatements(Connection connection, JdbcSinkConfig config, LockTimeout lockTimeout)
+            throws DatabaseException {
         this.connection = connection;
+        this.lockTimeout = lockTimeout;
         String doing = "looking at the tables of the statements";
         try {
             // The version is read first, so that any migration during the following steps makes the version outdated.
             this.version = readVersion(config.statements());
             for (StatementConfig statement : config.statements()) {
                 doing = "statement '" + statement + "'";
-                byPosition.add(new StatementExecutor(connection, statement));
+                byPosition.add(new StatementExecutor(connection, statement, lockTimeout));
             }
             doing = "looking at the tables of the statements";
             this.checksSingleEvents = !byPosition.stream()
@@ -119,8 +123,9 @@ public final class PostgresStatements implements Statements {
      *
      * @throws DatabaseException if a statement is invalid or the server fails
      */
-    public static PostgresStatements describe(Connection connection, JdbcSinkConfig config) throws DatabaseException {
-        return new PostgresStatements(connection, config);
+    public static PostgresStatements describe(Connection connection, JdbcSinkConfig config, LockTimeout lockTimeout)
+            throws DatabaseException {
+        return new PostgresStatements(connection, config, lockTimeout);
     }
 
     private CatalogVersion readVersion(List<StatementConfig> statements) throws SQLException {
@@ -179,6 +184,10 @@ public final class PostgresStatements implements Statements {
                 .map(each ->
                         new BatchRestriction(BatchRestriction.Need.EVENT_ORDER, each + " uses currval() or lastval()"))
                 .toList();
+    }
+
+    public boolean canRunInLoop() {
+        return withoutLoop.isEmpty();
     }
 
     /** Returns the executions of one event in the form that the server's commit loop takes. */
@@ -240,7 +249,7 @@ public final class PostgresStatements implements Statements {
             Sql.closeQuietly(connection);
             throw new RepeatException(RepeatReason.PARAMETER_TYPES_OUTDATED);
         }
-        new StatementBatcher(this, shared.isPresent() ? BatchOrder.EVENT : order, alone).run(inEventOrder);
+        new StatementBatcher(this, lockTimeout, shared.isPresent() ? BatchOrder.EVENT : order, alone).run(inEventOrder);
     }
 
     List<StatementRun> arranged(BatchOrder order, List<StatementRun> runs) {

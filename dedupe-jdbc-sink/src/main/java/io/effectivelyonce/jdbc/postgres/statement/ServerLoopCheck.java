@@ -60,6 +60,9 @@ public final class ServerLoopCheck {
             WHERE NOT (class = 'pg_proc'::regclass AND id IN (SELECT reader FROM readers))
             ORDER BY class, id, name LIMIT 1""".formatted(CALLS_READER);
 
+    /** This message fails unless the server, the role and the driver's settings allow a block that commits. */
+    public static final String TRIAL_COMMIT = "COMMIT; DO $$ BEGIN COMMIT AND CHAIN; END $$; SELECT 1";
+
     private ServerLoopCheck() {}
 
     /** Returns the names of the server's and the extensions' functions that read the client's statement. */
@@ -100,8 +103,7 @@ public final class ServerLoopCheck {
             refuseIf(!storesOffsets, OffsetOptions.MODE + " is none");
             refuseIfCodeCouldNotice(connection);
             String begin = connection.getAutoCommit() ? "BEGIN; " : "";
-            refuseIfFails(
-                    () -> Sql.execute(connection, begin + "COMMIT; DO $$ BEGIN COMMIT AND CHAIN; END $$; SELECT 1"));
+            refuseIfFails(() -> Sql.execute(connection, begin + TRIAL_COMMIT));
             return new BatchRestriction(Need.OWN_COMMIT, reason);
         } catch (NotCombinableException e) {
             return withoutLoop(reason, e.getMessage());

@@ -4,13 +4,16 @@ import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.config.BatchOrder;
+import io.effectivelyonce.jdbc.postgres.locks.LockTimeout;
 import io.effectivelyonce.jdbc.postgres.statement.ServerLoop.Execution;
 import io.effectivelyonce.jdbc.statement.RunOrder;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Runs the executions of one transaction with as few round trips as possible. Executions of the same statement are made consecutive ({@link
@@ -28,9 +31,13 @@ final class StatementBatcher {
     private static final int FEW = 16;
 
     private final PostgresStatements statements;
+    private final LockTimeout lockTimeout;
     private final BatchOrder order;
     private final boolean alone;
     private final List<Execution> pending = new ArrayList<>();
+
+    /** Holds the OIDs of the tables in which the transaction may have locked rows. */
+    private final Set<Long> lockedTables = new HashSet<>();
 
     /** Names the statement that is running, for error messages. */
     private Object running = "no statement";
@@ -39,8 +46,9 @@ final class StatementBatcher {
      * @param alone whether the executions belong to a single event. Each statement is then sent separately, so that an error names the
      *     statement that failed.
      */
-    StatementBatcher(PostgresStatements statements, BatchOrder order, boolean alone) {
+    StatementBatcher(PostgresStatements statements, LockTimeout lockTimeout, BatchOrder order, boolean alone) {
         this.statements = statements;
+        this.lockTimeout = lockTimeout;
         this.order = order;
         this.alone = alone;
     }
@@ -74,6 +82,9 @@ final class StatementBatcher {
     }
 
     private void runGroup(List<List<StatementRun>> parts) throws SQLException, DatabaseException {
+        if (!alone) {
+            chooseLockTimeout(parts);
+        }
         for (List<StatementRun> same : parts) {
             StatementExecutor executor = statements.executor(same.get(0).statement());
             // A single event runs exactly as configured, so that a failure can't come from combining executions.
@@ -87,6 +98,35 @@ final class StatementBatcher {
             add(executor, together ? executor.runCombined(same) : executor.arguments(same));
         }
         flush();
+    }
+
+    /** A group waits as long as usual only if it is one sorted pass over a table where the batch has no locks yet. */
+    private void chooseLockTimeout(List<List<StatementRun>> parts) throws SQLException {
+        List<StatementExecutor> locking = parts.stream()
+                .map(same -> statements.executor(same.get(0).statement()))
+                .filter(executor -> executor.plan().locksRows())
+                .toList();
+        if (locking.size() == 1 && locksInOrder(locking.get(0), parts.size() == 1)) {
+            lockTimeout.restore();
+        } else if (!locking.isEmpty()) {
+            lockTimeout.shorten();
+        }
+        locking.stream().distinct().forEach(executor -> executor.plan().target().ifPresent(this::noteLocks));
+    }
+
+    private boolean locksInOrder(StatementExecutor executor, boolean wholeGroup) {
+        boolean sorted = executor.plan().config().sorts()
+                || (wholeGroup && statements.batchRestriction().isEmpty() && executor.sortsRows());
+        return sorted
+                && executor.plan()
+                        .target()
+                        .filter(table -> lockedTables.contains(table.root()))
+                        .isEmpty();
+    }
+
+    private void noteLocks(TargetTable table) {
+        lockedTables.add(table.root());
+        table.foreignKeys().forEach(key -> lockedTables.add(key.parent()));
     }
 
     private void add(StatementExecutor executor, List<List<String>> executions) {

@@ -6,6 +6,7 @@ import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.encoding.KeyType;
 import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
+import io.effectivelyonce.jdbc.postgres.locks.LockTimeout;
 import io.effectivelyonce.jdbc.statement.AffectedRows;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import java.sql.Connection;
@@ -36,7 +37,7 @@ public final class StatementExecutor {
     private final CombinedExecution combined;
 
     /** Describes and plans the statement. It must be called outside of transactions. */
-    StatementExecutor(Connection connection, StatementConfig statement) throws SQLException {
+    StatementExecutor(Connection connection, StatementConfig statement, LockTimeout lockTimeout) throws SQLException {
         this.statement = statement;
         this.sql = statement.sql().bareDriverText();
         this.prepared = connection.prepareStatement(sql);
@@ -51,7 +52,7 @@ public final class StatementExecutor {
         this.returnsRows = returnsRows(connection, sql);
         this.inLoop = LoopStatement.of(statement, types, returnsRows);
         this.plan = new StatementPlan(connection, statement, types);
-        this.combined = new CombinedExecution(connection, this, plan);
+        this.combined = new CombinedExecution(connection, this, plan, lockTimeout);
     }
 
     /** Lets the server describe the statement, which reveals missing tables and columns before any record is written. */
@@ -131,6 +132,11 @@ public final class StatementExecutor {
 
     boolean returnsRows() {
         return returnsRows;
+    }
+
+    /** Returns whether {@link #runCombined} sorts the executions by their rows, if their keys are canonical. */
+    boolean sortsRows() {
+        return !returnsRows && plan.sortsRows();
     }
 
     boolean isCall() {

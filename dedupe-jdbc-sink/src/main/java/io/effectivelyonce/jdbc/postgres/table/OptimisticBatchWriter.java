@@ -25,14 +25,17 @@ final class OptimisticBatchWriter {
 
     private final TableConfig config;
     private final RowWriter writer;
+    private final LockOrderCheck lockOrder;
     private final Optional<DeletedRowsTable> deletedRows;
     private final OptimisticWrites newRows = new OptimisticWrites();
     private final OptimisticWrites higherVersions = new OptimisticWrites();
 
-    OptimisticBatchWriter(TableConfig config, RowWriter writer, Optional<DeletedRowsTable> deletedRows) {
+    OptimisticBatchWriter(
+            TableConfig config, RowWriter writer, LockOrderCheck lockOrder, Optional<DeletedRowsTable> deletedRows) {
 
         this.config = config;
         this.writer = writer;
+        this.lockOrder = lockOrder;
         this.deletedRows = deletedRows;
     }
 
@@ -86,6 +89,7 @@ final class OptimisticBatchWriter {
         if (deletedRows.isPresent()) {
             deletedRows.get().lock(rows.get(0).definition(), false);
         }
+        lockOrder.chooseTimeout(List.of(rows), false);
         write.run();
         if (deletedRows.isPresent() && deletedRows.get().hasNewerDelete(rows)) {
             throw new RepeatException(RepeatReason.NEWER_DELETE);

@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.postgres.table;
 
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.postgres.locks.LockTimeout;
 import io.effectivelyonce.jdbc.table.DeletedRowsTable;
 import io.effectivelyonce.jdbc.table.EncodedChange;
 import io.effectivelyonce.jdbc.table.RowState;
@@ -12,6 +13,7 @@ import io.effectivelyonce.jdbc.table.WritePlanner;
 import io.effectivelyonce.sink.inspect.Effect;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,23 +25,31 @@ final class PostgresRowStore implements RowStore {
 
     private final RowSqlBuilder sql;
     private final RowWriter writer;
+    private final LockOrderCheck lockOrder;
     private final OptimisticBatchWriter backlog;
 
     PostgresRowStore(
             Connection connection,
             PostgresTableCatalog catalog,
             TableConfig config,
-            Optional<DeletedRowsTable> deletedRows) {
+            Optional<DeletedRowsTable> deletedRows,
+            LockTimeout lockTimeout) {
         this.locker = new PostgresRowStateReader(connection, config);
 
         this.sql = new RowSqlBuilder(config.guard().map(TableConfig.Guard::column));
         this.writer = new RowWriter(connection, catalog::batching, sql);
-        this.backlog = new OptimisticBatchWriter(config, writer, deletedRows);
+        this.lockOrder = new LockOrderCheck(config, catalog::batching, lockTimeout);
+        this.backlog = new OptimisticBatchWriter(config, writer, lockOrder, deletedRows);
     }
 
     @Override
     public List<RowState> read(List<EncodedChange> rows, boolean lock) throws SQLException {
         return locker.read(rows, lock);
+    }
+
+    @Override
+    public void avoidDeadlocks(Collection<List<EncodedChange>> groups, boolean readsFirst) throws SQLException {
+        lockOrder.chooseTimeout(groups, readsFirst);
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.postgres.locks.LockTimeout;
 import io.effectivelyonce.jdbc.table.ColumnTypeRules;
 import io.effectivelyonce.jdbc.table.DeletedRowsTable;
 import io.effectivelyonce.jdbc.table.TableModeContext;
@@ -22,7 +23,11 @@ public final class PostgresTableMode {
      *     so a privilege that is granted later doesn't count.
      */
     public static TableModeContext on(
-            Connection connection, ConnectionFactory others, JdbcSinkConfig sink, boolean switchesOffTriggers) {
+            Connection connection,
+            ConnectionFactory others,
+            JdbcSinkConfig sink,
+            LockTimeout lockTimeout,
+            boolean switchesOffTriggers) {
         TableConfig config = sink.table().orElseThrow();
         PostgresTableCatalog catalog =
                 new PostgresTableCatalog(connection, sink.offsets().isPresent(), switchesOffTriggers);
@@ -37,7 +42,7 @@ public final class PostgresTableMode {
                 catalog,
                 columns,
                 new PostgresSchemaEvolver(others, config, columns),
-                new PostgresRowStore(connection, catalog, config, deletedRows),
+                new PostgresRowStore(connection, catalog, config, deletedRows, lockTimeout),
                 deletedRows);
     }
 }

@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.postgres.statement;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
+import io.effectivelyonce.jdbc.postgres.locks.LockTimeout;
 import io.effectivelyonce.jdbc.statement.StatementExplanation;
 import io.effectivelyonce.localstack.PostgresExtension;
 import java.sql.Connection;
@@ -16,7 +17,8 @@ final class Explanations {
     static List<StatementExplanation> of(PostgresExtension postgres, JdbcSinkProperties setup) {
         JdbcSinkConfig config = JdbcSinkConfig.of(setup.config());
         try (Connection connection = postgres.connection()) {
-            return PostgresStatements.describe(connection, config).explain(config.runOrder());
+            return PostgresStatements.describe(connection, config, new LockTimeout(connection))
+                    .explain(config.runOrder());
         } catch (SQLException | DatabaseException e) {
             throw new IllegalStateException(e);
         }
