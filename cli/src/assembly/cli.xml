@@ -13,6 +13,11 @@
       <fileMode>0755</fileMode>
     </file>
     <file>
+      <source>src/main/sh/effectively-once-functions.sh</source>
+      <outputDirectory>bin</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
       <source>${project.root}/LICENSE</source>
       <outputDirectory>doc</outputDirectory>
     </file>

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -19,6 +20,7 @@ import java.util.regex.Pattern;
 public record RunbookPage(Path docs, String heading) {
     private static final List<String> PAGES =
             List.of("guides/testing.md", "runbook/replay.md", "runbook/failover.md", "reference/rest-api.md");
+    private static final String FUNCTIONS = "cli/src/main/sh/effectively-once-functions.sh";
     private static final Pattern SECTION = Pattern.compile("(?m)^#{2,} ");
     private static final Pattern BLOCK = Pattern.compile("```(\\w+)\n(.*?)```", Pattern.DOTALL);
     private static final Pattern ENDED = Pattern.compile("block ended with (\\d+)");
@@ -52,17 +54,24 @@ public record RunbookPage(Path docs, String heading) {
     }
 
     /**
-     * Types the runbook's functions and then the block into a bash without options, which goes on after errors as an operator's does.
+     * Loads the runbook's functions and then types the block into a bash without options, which goes on after errors as an operator's does.
      *
      * @param variables the addresses, and whatever else the shell is to have in its environment
      * @return the exit code of the block, and all output
      * @throws IOException if the block has closed the shell
      */
     public ProgramOutput paste(String block, Map<String, String> variables) throws IOException, InterruptedException {
-        String functions = new RunbookPage(docs, "Setup").blocks("sh").get(1);
+        Map<String, String> environment = new HashMap<>(variables);
+        environment.put("FUNCTIONS", docs.resolveSibling(FUNCTIONS).toString());
+        return pasteWithoutFunctions("source \"$FUNCTIONS\"\n" + block, environment);
+    }
+
+    /** Like {@link #paste}, for a block that loads the functions itself. */
+    public ProgramOutput pasteWithoutFunctions(String block, Map<String, String> variables)
+            throws IOException, InterruptedException {
         Path typed = Files.createTempFile("runbook", ".sh");
         try {
-            Files.writeString(typed, functions + block + "\ncode=$?\nfalse\necho \"block ended with $code\"\n");
+            Files.writeString(typed, block + "\ncode=$?\nfalse\necho \"block ended with $code\"\n");
             ProcessBuilder bash = new ProcessBuilder("bash").redirectInput(typed.toFile());
             bash.environment().putAll(variables);
             String text = ProgramOutput.of(bash, LIMIT).text();

@@ -56,7 +56,7 @@ abstract class AbstractMySqlMoveIT {
             back.awaitMirror();
             List.of(SOURCE, SINK).forEach(back.oldConnect()::stop);
             pay();
-            back.follow("An unplanned failover", 0);
+            back.follow("An unplanned failover", 1);
             back.startConnectors();
             payAndAssertBookedOnce(back.newTopic(TOPIC));
         } finally {

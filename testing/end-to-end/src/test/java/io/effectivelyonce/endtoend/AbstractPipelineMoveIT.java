@@ -41,6 +41,13 @@ abstract class AbstractPipelineMoveIT {
             "sink-emails",
             "outbox.event.email");
 
+    /** An event that an earlier sink has applied. It has no claim, so a snapshot would give it a second effect. */
+    private static final String EVENT_BEFORE_TAKEOVER = """
+            insert into outbox
+            select '01000000-0000-7000-8000-000000000000', aggregatetype, 'o-0', type, version,
+                payload || '{"orderId": "o-0"}'
+            from deleted where aggregateid = 'o-1' and type = 'OrderPaid'""";
+
     private final TwoClusters clusters;
     private final Pipeline pipeline;
     /** The last move. Its new cluster runs the pipeline. */
@@ -127,13 +134,15 @@ abstract class AbstractPipelineMoveIT {
         placeOrders(4);
         // The page's check compares the topics with the outbox, so it needs the rows that the planned move has deleted.
         pipeline.shop().run("insert into outbox table deleted");
-        move.follow("An unplanned failover", 0);
-        pipeline.business().run(forEmails(ClusterMove.block("An unplanned failover", "sql", 0)));
-        move.startConnectors();
+        pipeline.shop().run(EVENT_BEFORE_TAKEOVER);
+        move.followFromColdStart("An unplanned failover", 1);
+        pipeline.shop().run(ClusterMove.block("An unplanned failover", "sql", 0));
+        pipeline.business().run(forEmails(ClusterMove.block("An unplanned failover", "sql", 1)));
+        move.followFromColdStart("Start the connectors", 0);
 
         placeOrders(4);
         assertEachEffectOnce();
-        move.follow("Start the connectors", 1);
+        move.followFromColdStart("Start the connectors", 1);
     }
 
     @Test

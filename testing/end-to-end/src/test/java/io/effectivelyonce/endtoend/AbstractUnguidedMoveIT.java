@@ -66,7 +66,7 @@ abstract class AbstractUnguidedMoveIT {
         move.awaitMirror();
         move.oldConnect().stop(payments.bookings);
         clusters.postgres().restore(payments.database, standby);
-        move.follow("An unplanned failover", 0);
+        move.follow("An unplanned failover", 1);
         payments.abort(move.to(), 300);
         move.paste("begin_at " + payments.bookings + " end");
         assertThat(payments.database.rows("select topic from processed_offsets where next_offset between 200 and 999"))

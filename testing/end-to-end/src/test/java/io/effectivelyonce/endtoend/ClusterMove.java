@@ -70,20 +70,30 @@ record ClusterMove(LocalStack from, LocalStack to, Path folder, Map<String, Stri
 
     /** Runs commands in a shell that has the page's variables and functions. */
     String paste(String commands) throws IOException, InterruptedException {
-        Checkout checkout = Checkout.find();
         Map<String, String> environment = to.connect().commandEnvironment();
         environment.putAll(variables);
         environment.put("OLD_CONNECT", from.connect().url());
         environment.put("OLD_KAFKA", from.kafka().bootstrapServers());
         environment.put("CONNECT", to.connect().url());
         environment.put("KAFKA", to.kafka().bootstrapServers());
+        return run("source effectively-once-functions.sh\n" + commands, environment);
+    }
+
+    /** Runs a block as in a failover: the shell has only the worker's own variables, and loads what was saved. */
+    void followFromColdStart(String heading, int index) throws IOException, InterruptedException {
+        Map<String, String> environment = to.connect().commandEnvironment();
+        environment.keySet().removeIf(name -> name.startsWith("EFFECTIVELY_ONCE_"));
+        run(block("An unplanned failover", "sh", 0) + block(heading, "sh", index), environment);
+    }
+
+    private String run(String commands, Map<String, String> environment) throws IOException, InterruptedException {
+        Checkout checkout = Checkout.find();
         environment.put("JAVA_OPTS", CliJvm.options());
         Path cli = checkout.root().resolve("cli/target/unpacked/unpacked/bin");
         environment.put("PATH", cli + File.pathSeparator + CommandLineTools.path(checkout));
-        String setup = "cd " + KafkaScripts.quoted(folder.toString()) + "\n" + block("What you need", "sh", 1)
-                + block("Reused offsets", "sh", 0);
-        ProgramOutput output =
-                RunbookPage.named(checkout, "Another Kafka cluster").paste(setup + commands, environment);
+        String setup = "cd " + KafkaScripts.quoted(folder.toString()) + "\n";
+        ProgramOutput output = RunbookPage.named(checkout, "Another Kafka cluster")
+                .pasteWithoutFunctions(setup + commands, environment);
         assertThat(output.code()).as(commands + output.text()).isZero();
         return output.text().replace("block ended with 0", "").strip();
     }

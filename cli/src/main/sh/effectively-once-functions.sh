@@ -1,0 +1,107 @@
+# shellcheck shell=bash
+# The functions that the manual's procedures use. Load them with: source effectively-once-functions.sh
+#
+# They need curl and jq, and act on the worker at $CONNECT. begin_at also needs GNU date, Kafka's scripts and a broker
+# at $KAFKA. The file sets no shell options and never exits, because it is loaded into an operator's own shell.
+
+# connect METHOD PATH [JSON]: repeats the request for a minute while the workers are busy
+connect() {
+  local answer
+  for _ in {1..60}; do
+    answer=$(curl -sS -m 120 -X "$1" -H 'Content-Type: application/json' ${3+--data-binary @-} \
+      -w ' %{http_code}' "$CONNECT$2" <<<"${3-}") || return
+    case $answer in
+      *' 2'??) if [ "$1" = GET ]; then printf '%s\n' "${answer% *}"; fi; return ;;
+      *'already exists'*) break ;;
+      *' 409' | *' 500') sleep 1 ;;
+      *) break ;;
+    esac
+  done
+  echo "$1 $2 failed: $answer" >&2
+  return 1
+}
+
+# await_status NAME CONDITION
+await_status() {
+  local status
+  for _ in {1..120}; do
+    status=$(curl -sS -m 10 "$CONNECT/connectors/$1/status") || return
+    if [ "$(jq "$2" <<<"$status")" = true ]; then return; fi
+    sleep 1
+  done
+  echo "$1 is not ready: $status" >&2
+  return 1
+}
+
+stop_connector() {
+  connect PUT "/connectors/$1/stop" && await_status "$1" '.connector.state == "STOPPED" and .tasks == []'
+}
+
+# config_of NAME: the configuration, with the consumer's name written out
+config_of() {
+  connect GET "/connectors/$1/config" | jq '
+    def keep(key): if (.[key] // "") == "" then .[key] = .name else . end;
+    if ."connector.class" | test("DedupeJdbc") then keep("dedupe.consumer")
+    elif (."delivery.table" // "") != "" then keep("delivery.consumer") else . end'
+}
+
+# check_replay NAME: fails if the configuration lets events have a second effect
+check_replay() {
+  connect GET "/connectors/$1/config" | jq '
+    def option($key): .[$key] // "" | ascii_downcase | gsub(" "; "");
+    if option("behavior.on.too.old") == "apply" then "behavior.on.too.old is apply"
+    elif option("dedupe.mode") == "none" and option("version.from") == "" then "dedupe.mode is none"
+    elif option("connector.class") | test("idempotenthttp") | not then empty
+    elif [option("delivery.table", "idempotency.key.header", "idempotency.key.body.field", "webhook.secrets")] | add == ""
+      then "it has neither delivery.table nor idempotency keys"
+    elif option("behavior.on.too.old") == "" then "behavior.on.too.old is not set; set it to fail"
+    else empty end | "Events could have their effect twice: \(.)\n" | halt_error(1)'
+}
+
+# create_stopped NAME: creates the connector from NAME.config, stopped and without offsets
+create_stopped() {
+  local connector
+  connector=$(jq '{name, config: ., initial_state: "STOPPED"}' "$1.config") || return
+  connect DELETE "/connectors/$1" 2>/dev/null || true
+  connect POST /connectors "$connector" && stop_connector "$1" && connect DELETE "/connectors/$1/offsets"
+}
+
+# begin_at SINK TIME: lets a stopped sink begin with the first record since TIME, or at the "end"
+begin_at() {
+  local topics millis ends firsts=
+  topics=$(connect GET "/connectors/$1/config" | jq -er '."topics.regex" // (.topics | gsub(" *, *"; "|"))') &&
+    ends=$(kafka-get-offsets.sh --bootstrap-server "$KAFKA" --topic "$topics") || return
+  if [ "${2:?}" != end ]; then
+    millis=$(date -d "$2" +%s%3N) &&
+      firsts=$(kafka-get-offsets.sh --bootstrap-server "$KAFKA" --topic "$topics" --time "$millis") || return
+  fi
+  connect PATCH "/connectors/$1/offsets" "$(printf '%s\n' $ends $firsts | jq -Rn '
+    [inputs | split(":") | .[1:] |= map(tonumber)] | group_by(.[:2]) | {offsets: map(min |
+      {partition: {kafka_topic: .[0], kafka_partition: .[1]}, offset: {kafka_offset: .[2]}})}')"
+}
+
+# partitions_behind SINK...: lists the partitions in which the connector "mirror" is behind a sink at $OLD_CONNECT
+partitions_behind() {
+  local mirror name offsets
+  mirror=$(connect GET /connectors/mirror/offsets) || return
+  for name in "$@"; do
+    offsets=$(CONNECT=${OLD_CONNECT:?} connect GET "/connectors/$name/offsets") || return
+    jq -r --argjson mirror "$mirror" '
+      ([$mirror.offsets[] | {"\(.partition.topic)-\(.partition.partition)": (.offset.offset + 1)}] | add) as $mirrored |
+      .offsets[] | "\(.partition.kafka_topic)-\(.partition.kafka_partition)" as $partition |
+      select(.offset.kafka_offset > ($mirrored[$partition] // 0)) | $partition' <<<"$offsets" || return
+  done
+}
+
+# set_generation SINK GENERATION: appends GENERATION to the consumer name, the index name and the keys' prefix
+set_generation() {
+  local config
+  config=$(config_of "$1" | jq -e --arg suffix "-${2:?}" '
+    def append(key; default): .[key] = (.[key] // default | rtrimstr($suffix)) + $suffix;
+    if ."dedupe.consumer" then append("dedupe.consumer"; "") else . end |
+    if ."delivery.consumer" then append("delivery.consumer"; "") else . end |
+    if ."connector.class" | test("Elasticsearch") then append("index.name.format"; "${topic}") else . end |
+    if ."idempotency.key.header" // ."idempotency.key.body.field" // ."webhook.secrets"
+      then append("idempotency.key.prefix"; "key") else . end') &&
+    connect PUT "/connectors/$1/config" "$config"
+}
