@@ -109,7 +109,6 @@ nav:
       - contributing/README.md
       - contributing/design.md
       - contributing/invariants.md
-      - contributing/evidence.md
       - contributing/stored-formats.md
       - contributing/guarantee-tests.md
       - contributing/simulation.md

@@ -12,7 +12,7 @@ class EvidencePageTest {
 
     @Test
     void thePageExplainsEveryOutcome() throws IOException {
-        String page = Files.readString(Path.of(System.getProperty("project.root"), "docs/contributing/evidence.md"));
+        String page = Files.readString(Path.of(System.getProperty("project.root"), "docs/operating/cli.md"));
 
         assertThat(RecordState.values())
                 .allSatisfy(state -> assertThat(page).contains("| `" + Texts.word(state) + "`"));
