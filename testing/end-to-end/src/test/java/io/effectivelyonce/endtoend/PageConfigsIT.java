@@ -78,7 +78,8 @@ class PageConfigsIT {
         orders.awaitReadBy(register(sink));
         assertThat(business.rows("select order_id from invoices")).isEmpty();
         assertThat(Files.readString(pipeline.stack().connect().log()))
-                .containsIgnoringWhitespaces(PageConfig.blocks(page, "text").get(2));
+                .containsIgnoringWhitespaces("statements.invoice.when.in lists the type 'OrderPayed',"
+                        + " which this task has not seen, but not the similar type 'OrderPaid'");
 
         pipeline.rest().stop(sink.name());
         send(topic, "o-2", order.formatted("o-2"), paid, id());
