@@ -37,8 +37,9 @@ public final class LostBytes {
         }
         // The numbers below 128 lose no bytes. They are refused too, or the target would keep them under wrong ids.
         boolean binaryNumber = text.length() <= Long.BYTES && text.startsWith("\0");
-        boolean replaced =
-                text.indexOf(REPLACEMENT) >= 0 && (from.root() == SelectorRoot.HEADER || isOfStringConverter(found));
+        // Transforms such as Cast replace the converter's schema, so binary data is refused with any schema.
+        boolean replaced = text.indexOf(REPLACEMENT) >= 0
+                && (from.root() == SelectorRoot.HEADER || isOfStringConverter(found) || !isDamagedText(found));
         if (mayBeDecoded(from, found) && (binaryNumber || replaced)) {
             throw notText(from);
         }

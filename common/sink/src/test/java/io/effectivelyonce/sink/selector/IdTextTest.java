@@ -151,4 +151,10 @@ class IdTextTest {
                     .isEqualTo("shop.Paid");
         }
     }
+
+    @Test
+    void refusesBinaryKeyWhoseSchemaWasRebuilt() {
+        SelectedValue key = SelectedValue.of(SchemaBuilder.string().optional().build(), "\1\uFFFDa\uFFFD");
+        assertThatThrownBy(() -> IdText.of(Selector.parse("key"), key)).hasMessageContaining("not UTF-8");
+    }
 }
