@@ -87,7 +87,7 @@ final class ReplayCommand extends AbstractRepairCommand {
     private String adviceIfUnsafe() {
         return sink.inspector().cluster().isPresent()
                 ? "to repair a restored index, replay --from beginning, because a later start can leave writes lost and"
-                        + " bring deleted documents back. Accept the above with --force"
+                        + " bring deleted documents back. Add --force only if you accept the above"
                 : "choose a later --from, or accept the above with --force";
     }
 
