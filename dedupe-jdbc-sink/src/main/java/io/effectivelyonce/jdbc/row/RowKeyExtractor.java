@@ -9,12 +9,15 @@ import io.effectivelyonce.sink.selector.LostBytes;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import io.effectivelyonce.sink.selector.Selector;
 import io.effectivelyonce.sink.selector.SelectorRoot;
+import io.effectivelyonce.sink.selector.UnionStructs;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaBuilder;
+import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /** Extracts the key of a row from its record. */
@@ -105,7 +108,27 @@ public final class RowKeyExtractor {
     private ColumnValue checked(String name, Selector from, SelectedValue value) {
         LostBytes.refuseInDatabase(from, value);
         boolean convertedHeader = from.root() == SelectorRoot.HEADER && !(value.value() instanceof String);
-        return new ColumnValue(config.tables().column(name), value, convertedHeader);
+        return new ColumnValue(config.tables().column(name), withoutUnions(value), convertedHeader);
+    }
+
+    /**
+     * Turns the unions of Protobuf and JSON Schema into ordinary structs. Existing rows and the versions of deleted rows
+     * have the JSON of these structs as their key, so the value of the branch would address another row.
+     */
+    private static SelectedValue withoutUnions(SelectedValue key) {
+        if (!UnionStructs.isJsonStruct(key)) {
+            return key;
+        }
+        SchemaBuilder schema = SchemaBuilder.struct().optional();
+        Map<String, Object> values = new HashMap<>();
+        for (ColumnValue field : RecordFields.of(key.schema(), key.value(), "key")) {
+            SelectedValue part = withoutUnions(field.value());
+            schema.field(field.name(), part.hasValue() ? part.schema() : Schema.OPTIONAL_STRING_SCHEMA);
+            values.put(field.name(), part.value());
+        }
+        Struct plain = new Struct(schema.build());
+        values.forEach(plain::put);
+        return SelectedValue.of(plain.schema(), plain);
     }
 
     private ColumnValue column(String name, SelectedValue value) {

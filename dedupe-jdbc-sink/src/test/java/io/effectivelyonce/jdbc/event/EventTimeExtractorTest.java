@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.testing.Unions;
 import java.time.Clock;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -127,5 +128,11 @@ class EventTimeExtractorTest {
                         () -> inside.of(record, Optional.of(UUID.fromString("018bcfe5-6800-4abc-8def-0123456789ab"))))
                 .isInstanceOf(RecordException.class)
                 .hasMessageContaining("version 7");
+    }
+
+    @Test
+    void readsTimeFromUnion() {
+        assertThat(at(Unions.textOrNumber(NOW.toString()))).isEqualTo(NOW);
+        assertThat(at(Unions.textOrNumber(NOW.toEpochMilli()))).isEqualTo(NOW);
     }
 }

@@ -480,12 +480,27 @@ abstract class AbstractTableModeIT extends TableModePart {
         Struct ref = Unions.textOrNumber("A-7");
         Schema schema = SchemaBuilder.struct()
                 .field("v", ref.schema())
-                .field("doc", SchemaBuilder.array(ref.schema()).build())
+                .field("doc", ref.schema())
                 .build();
         try (SinkTaskHarness task = upserts().start()) {
-            task.write(row(0, 1, new Struct(schema).put("v", ref).put("doc", List.of(ref))));
+            task.write(row(0, 1, new Struct(schema).put("v", ref).put("doc", ref)));
         }
-        assertThat(db.rows("SELECT v, doc FROM orders")).containsExactly("A-7 [\"A-7\"]");
+        assertThat(db.rows("SELECT v, doc FROM orders")).containsExactly("A-7 \"A-7\"");
+    }
+
+    @Test
+    void findsOlderRowWhoseKeyIsUnion() {
+        String stored = "{\"io.confluent.connect.json.OneOf.field.0\":\"A-7\","
+                + "\"io.confluent.connect.json.OneOf.field.1\":null}";
+        db.run("CREATE TABLE orders (id varchar(200) PRIMARY KEY, v text)");
+        db.run("INSERT INTO orders VALUES ('" + stored + "', 'old'), ('{\"ref\":" + stored + "}', 'old')");
+        Struct ref = Unions.textOrNumber("A-7");
+        Struct nested =
+                new Struct(SchemaBuilder.struct().field("ref", ref.schema()).build()).put("ref", ref);
+        try (SinkTaskHarness task = upserts().start()) {
+            task.write(row(0, Map.of("id", ref), Map.of("v", "new")), row(1, Map.of("id", nested), Map.of("v", "new")));
+        }
+        assertThat(db.rows("SELECT v FROM orders")).containsExactly("new", "new");
     }
 
     @Test

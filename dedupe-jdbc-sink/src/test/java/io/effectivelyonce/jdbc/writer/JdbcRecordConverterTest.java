@@ -11,11 +11,15 @@ import io.effectivelyonce.sink.RecordException.Reaction;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
+import io.effectivelyonce.sink.testing.Unions;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaBuilder;
+import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.header.ConnectHeaders;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.BeforeEach;
@@ -285,5 +289,14 @@ class JdbcRecordConverterTest {
             converter.convert(SinkRecords.event(0, SinkRecords.id(1), "Noted", value));
             converter.convert(SinkRecords.event(1, SinkRecords.id(2), "Noted", value));
         });
+    }
+
+    @Test
+    void runsForEachElementOfUnion() {
+        config.put("statements.line.sql", "INSERT INTO lines VALUES (:item)");
+        Struct lines = Unions.oneOf(
+                0, List.of("a", "b"), SchemaBuilder.array(Schema.STRING_SCHEMA).build());
+        assertThat(values(event(SinkRecords.event(0, SinkRecords.id(1), "Placed", Map.of("no", 1, "lines", lines)))))
+                .containsSequence("a", "b");
     }
 }

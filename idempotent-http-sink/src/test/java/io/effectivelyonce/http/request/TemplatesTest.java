@@ -9,6 +9,7 @@ import io.effectivelyonce.http.testing.Records;
 import io.effectivelyonce.sink.RecordConverter.Converted;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.testing.LogCapture;
+import io.effectivelyonce.sink.testing.Unions;
 import java.math.BigDecimal;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -220,5 +221,20 @@ class TemplatesTest {
                         .event()
                         .body(),
                 StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void readsSectionsFromUnions() {
+        Struct tags = Unions.oneOf(
+                0, List.of("a", "b"), SchemaBuilder.array(Schema.STRING_SCHEMA).build());
+        Struct note = Unions.textOrNumber("");
+        Schema order = SchemaBuilder.struct()
+                .field("tags", tags.schema())
+                .field("note", note.schema())
+                .build();
+        assertThat(body(
+                        new Struct(order).put("tags", tags).put("note", note),
+                        text("{{#tags}}{{.}}{{/tags}}{{#note}}never{{/note}}")))
+                .isEqualTo("ab");
     }
 }

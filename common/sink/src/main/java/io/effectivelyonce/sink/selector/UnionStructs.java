@@ -1,5 +1,6 @@
 package io.effectivelyonce.sink.selector;
 
+import io.effectivelyonce.core.data.LogicalType;
 import java.util.Optional;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
@@ -26,6 +27,13 @@ public final class UnionStructs {
     /** Returns whether this is a union of JSON Schema. The producer's JSON had only the value of its branch. */
     public static boolean isOneOf(Schema schema) {
         return ONE_OF.equals(schema.name());
+    }
+
+    /** Returns whether the value is a struct that existing tables may hold as JSON, even if it is a union. */
+    public static boolean isJsonStruct(SelectedValue found) {
+        return found.value() instanceof Struct struct
+                && LogicalType.of(struct.schema()) == LogicalType.NONE
+                && !AVRO.equals(struct.schema().name());
     }
 
     private static boolean isUnion(Schema schema) {

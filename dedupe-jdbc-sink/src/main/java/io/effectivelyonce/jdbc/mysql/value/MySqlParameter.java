@@ -129,7 +129,7 @@ public record MySqlParameter(MySqlType type, Use use, String placeholder) {
         if (!selected.hasValue()) {
             return null;
         }
-        SelectedValue value = MySqlValues.unwrapped(selected);
+        SelectedValue value = type.unwrapped(selected);
         if (use == Use.JSON_VALUE && (value.value() instanceof Boolean || isDocument(value))) {
             return new Json(encoder.of(value, JSON, name));
         }

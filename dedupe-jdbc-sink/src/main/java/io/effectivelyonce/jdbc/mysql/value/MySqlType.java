@@ -7,6 +7,7 @@ import io.effectivelyonce.mysql.MySqlTableDescription;
 import io.effectivelyonce.mysql.MySqlTableDescription.Column;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.selector.SelectedValue;
+import io.effectivelyonce.sink.selector.UnionStructs;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -128,13 +129,22 @@ public record MySqlType(
             }
             return null;
         }
-        SelectedValue value = name.equals("json") ? selected : MySqlValues.unwrapped(selected);
+        SelectedValue value = name.equals("json") ? selected : unwrapped(selected);
         return switch (family) {
             case INTEGER, DECIMAL, FLOAT -> MySqlNumberEncoder.of(value, this, warnings);
             case DATE, DATETIME, TIME -> MySqlTimeEncoder.of(value, this, warnings);
             case BYTES, GEOMETRY -> new String(MySqlBytesEncoder.of(value, this), StandardCharsets.ISO_8859_1);
             case TEXT, OTHER -> MySqlTextEncoder.of(value, this, decodesJson, warnings);
         };
+    }
+
+    /**
+     * Unwraps a value, unless JSON is expected, which the bare text of a union's branch is not. MariaDB describes its
+     * type json as longtext with the collation utf8mb4_bin.
+     */
+    SelectedValue unwrapped(SelectedValue value) {
+        boolean json = name.equals("json") || (name.equals("longtext") && collation.equals("utf8mb4_bin"));
+        return json && UnionStructs.isJsonStruct(value) ? value : MySqlValues.unwrapped(value);
     }
 
     /**
