@@ -23,6 +23,7 @@ import java.util.ServiceLoader;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The Connect and Kafka clients of one run of the CLI. Each is created at its first use, and shared by connectors with the same settings. */
 public final class Cluster implements AutoCloseable {
@@ -141,12 +142,15 @@ public final class Cluster implements AutoCloseable {
 
     /** If no login may read the topics, returns the first one, so that its use fails with the reason. */
     public ClientSettings firstThatMayRead(Collection<String> topics, List<Supplier<ClientSettings>> candidates) {
-        return candidates.stream()
-                .filter(login ->
-                        CommandException.valueOr(() -> admin(login.get()).mayRead(topics), false))
+        // The candidates are often the same login, and each question to a broker that hangs takes a whole timeout.
+        List<ClientSettings> usable = candidates.stream()
+                .flatMap(login -> CommandException.valueOr(() -> Stream.of(login.get()), Stream.empty()))
+                .distinct()
+                .toList();
+        return usable.stream()
+                .filter(login -> CommandException.valueOr(() -> admin(login).mayRead(topics), false))
                 .findFirst()
-                .orElse(candidates.get(0))
-                .get();
+                .orElseGet(candidates.get(0));
     }
 
     /** Returns a reader for these topics of a source connector. */

@@ -17,6 +17,7 @@ import io.effectivelyonce.localstack.connect.ConnectRest;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -129,7 +130,7 @@ class KafkaAclsIT {
 
     @Test
     @Order(3)
-    void restoresSinkAfterRefusal() {
+    void restoresSinkAfterRefusal() throws Exception {
         // Without a queue, a sink needs its admin client only when its offsets are moved.
         Map<String, String> config = pipeline.config(SEARCH);
         config.keySet().removeIf(key -> key.startsWith("admin.") || key.startsWith("errors."));
@@ -155,6 +156,14 @@ class KafkaAclsIT {
         pipeline.onWorker("move-index " + SEARCH + " --from acl --to acl-2 --execute --changes " + refusing)
                 .exits(3)
                 .prints("0 of 3 documents", SEARCH + " is paused again");
+
+        // Before it skips the second record, the CLI writes the first, which a task must not write again.
+        ProducerRecord<String, String> unread = new ProducerRecord<>(TOPIC, "k2", "{\"amount\": 2}");
+        stack.producer.send(unread).get();
+        String second = TOPIC + ":0:" + stack.producer.send(unread).get().offset();
+        pipeline.unpackedOnWorker("skip " + SEARCH + " --execute --force --record " + second)
+                .exits(3)
+                .prints("admin.override.*", SEARCH + " stays stopped");
     }
 
     @Test
