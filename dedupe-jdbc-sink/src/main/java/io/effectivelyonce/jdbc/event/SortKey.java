@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.event;
 
+import io.effectivelyonce.core.data.ConnectValues;
 import io.effectivelyonce.jdbc.encoding.JsonEncoder;
 import io.effectivelyonce.jdbc.encoding.KeyType;
 import io.effectivelyonce.sink.selector.SelectedValue;
@@ -52,8 +53,8 @@ public record SortKey(List<Comparable<?>> parts) implements Comparable<SortKey> 
         if (value instanceof Date time) {
             return BigDecimal.valueOf(time.getTime());
         }
-        if (value instanceof byte[] bytes) {
-            return HexFormat.of().formatHex(bytes);
+        if (ConnectValues.isBytes(value)) {
+            return HexFormat.of().formatHex(ConnectValues.bytes(value));
         }
         if (value instanceof Struct struct) {
             return new SortKey(struct.schema().fields().stream()

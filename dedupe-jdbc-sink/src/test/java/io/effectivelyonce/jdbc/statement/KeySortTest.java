@@ -6,6 +6,7 @@ import io.effectivelyonce.jdbc.encoding.KeyType;
 import io.effectivelyonce.jdbc.event.SortKey;
 import io.effectivelyonce.sink.selector.Selector;
 import io.effectivelyonce.sink.testing.SinkRecords;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -48,6 +49,15 @@ class KeySortTest {
 
         assertThat(sortKey(Map.of("id", 9))).isLessThan(sortKey(Map.of("id", 10)));
         assertThat(sortKey(new Struct(schema).put("id", 9))).isLessThan(sortKey(new Struct(schema).put("id", 10)));
+    }
+
+    @Test
+    void comparesBytesInBuffersAndArraysAlike() {
+        byte[] high = {(byte) 0xf0};
+
+        assertThat(sortKey(ByteBuffer.wrap(high)))
+                .isGreaterThan(sortKey(ByteBuffer.wrap(new byte[] {1})))
+                .isEqualByComparingTo(sortKey(high));
     }
 
     private static SortKey sortKey(Object key) {
