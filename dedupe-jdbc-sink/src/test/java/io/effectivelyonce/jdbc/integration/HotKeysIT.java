@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.effectivelyonce.database.Sql;
+import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
+import io.effectivelyonce.jdbc.postgres.claims.PostgresTransactionStarter;
 import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
@@ -26,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Four tasks reduce the stock of 200 hot articles in random order, and a fifth of the events is delivered to another task too.
@@ -92,10 +95,14 @@ class HotKeysIT {
     /** The events lock their two rows in any order, so even single events could deadlock. */
     @Test
     void finishesUnsortedEventsWithSeveralRows() throws InterruptedException {
-        run(stock().without("statements.take.order.by")
+        run(unsortedStock());
+    }
+
+    private static JdbcSinkProperties unsortedStock() {
+        return stock().without("statements.take.order.by")
                 .set(
                         "statements.take.sql",
-                        "UPDATE stock SET quantity = quantity - :item.quantity WHERE sku IN (:item.sku)"));
+                        "UPDATE stock SET quantity = quantity - :item.quantity WHERE sku IN (:item.sku)");
     }
 
     /**
@@ -144,6 +151,36 @@ class HotKeysIT {
         assertThat(postgres.count("stock WHERE quantity = 1")).isEqualTo(5);
         assertThat(postgres.rows("SELECT DISTINCT xmin::text FROM stock WHERE sku BETWEEN 1 AND 4"))
                 .hasSize(transactions);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"auto", "never"})
+    void waitsForTurnBeyondLockTimeout(String transactionPerEvent) throws SQLException {
+        JdbcSinkProperties sink = unsortedStock()
+                .set("transaction.per.event", transactionPerEvent)
+                .set("connection.options", "-c lock_timeout=100");
+        String consumer =
+                JdbcSinkConfig.of(sink.config()).claims().orElseThrow().consumer();
+        Map<String, Object> order =
+                Map.of("lines", List.of(Map.of("sku", 1, "quantity", 1), Map.of("sku", 0, "quantity", 1)));
+        String longWaits = "pg_stat_activity WHERE datname = current_database() AND wait_event = 'advisory'"
+                + " AND query_start < now() - interval '300 ms'";
+
+        try (SinkTaskHarness task = sink.start();
+                Connection otherTask = postgres.connection()) {
+            Sql.run(otherTask, "BEGIN; SET LOCAL lock_timeout = '7s'; SELECT FROM stock WHERE sku = 0 FOR UPDATE");
+            Sql.text(otherTask, "SELECT " + PostgresTransactionStarter.CONSUMER_LOCK, consumer);
+            assertThat(Sql.text(otherTask, "SHOW lock_timeout")).hasValue("7s");
+            task.put(IntStream.range(0, 4)
+                    .mapToObj(n -> SinkRecords.row(n, null, order))
+                    .toList());
+            await().until(() -> postgres.count(longWaits) == 1);
+            assertThat(task.metric("waiting").intValue()).isZero();
+            Sql.run(otherTask, "COMMIT");
+
+            assertThat(task.awaitOutcomes().deadLetters()).isEmpty();
+        }
+        assertThat(postgres.count("stock WHERE quantity = -4")).isEqualTo(2);
     }
 
     /** A task of version 0.5.0 locks row 10 before row 2. Another session holds the batch up until that task waits. */

@@ -44,9 +44,14 @@ public final class PostgresTransactionStarter implements TransactionStarter {
      * Tasks that lock the same rows out of order would give way to each other again and again, and even their single
      * events can deadlock if each changes several rows. After a batch has given way, its connection therefore takes
      * this lock before any other, so that the affected tasks take turns. The placeholder stands for the consumer.
+     *
+     * <p>Only the statement timeout limits the wait for a turn. The batches of the other tasks may take longer than
+     * {@code lock_timeout}, and that is no outage.
      */
-    public static final String CONSUMER_LOCK =
-            "pg_advisory_xact_lock(hashtextextended('effectively once batches ' || ?, 0))";
+    public static final String CONSUMER_LOCK = """
+            set_config('lock_timeout', '0', true),
+            pg_advisory_xact_lock(hashtextextended('effectively once batches ' || ?, 0)),
+            set_config('lock_timeout', usual, true) FROM current_setting('lock_timeout') AS usual""";
 
     private static final int BATCHES_IN_TURNS = 100;
 
