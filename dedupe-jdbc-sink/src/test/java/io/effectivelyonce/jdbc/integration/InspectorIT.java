@@ -84,6 +84,26 @@ class InspectorIT {
     }
 
     @Test
+    void previewsFasterOptionForTrigger() {
+        postgres.run("CREATE TABLE prices (amount int);"
+                + "CREATE FUNCTION wake() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN NOTIFY prices; RETURN NULL; END';"
+                + "CREATE TRIGGER wake AFTER INSERT ON prices FOR EACH ROW EXECUTE FUNCTION wake()");
+        for (JdbcSinkProperties sink : List.of(
+                JdbcSinkProperties.oneStatement(postgres)
+                        .set("statements.one.sql", "INSERT INTO prices VALUES (:amount)"),
+                JdbcSinkProperties.rows(postgres).set("table.name.format", "prices"))) {
+            try (SinkInspector<?> inspector = inspect(sink)) {
+                assertThat(inspector
+                                .preview(SinkRecords.row(0, null, Map.of("amount", 1)))
+                                .orElseThrow()
+                                .get(0)
+                                .note())
+                        .contains("prices has trigger wake. transaction.per.event=never is faster", "can lose rows");
+            }
+        }
+    }
+
+    @Test
     void previewsWhyTableIsWrittenRowByRow() {
         postgres.run("CREATE TABLE tree (id int PRIMARY KEY, parent int REFERENCES tree)");
         try (SinkInspector<?> inspector =
