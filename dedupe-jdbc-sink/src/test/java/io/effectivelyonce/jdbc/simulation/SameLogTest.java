@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.jdbc.simulation.LogHistory.Protection;
 import io.effectivelyonce.sink.simulation.WithoutLog;
+import java.util.Map;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -45,6 +46,30 @@ class SameLogTest {
             int start = FIRST + log.random.nextInt(50);
 
             log.alterOffset(start);
+            log.start();
+            log.disturb();
+            log.reassign();
+            log.stop();
+
+            assertThat(log.failures).isEmpty();
+            assertThat(log.lowestDelivered).isGreaterThanOrEqualTo(start);
+            assertThat(log.unapplied()).allMatch(offset -> offset < start);
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void recoversLostCommitsAmongDroppedRecords(Protection protection) {
+        LogHistory.check(protection, log -> {
+            log.produceMixed(20);
+            int start = FIRST + log.random.nextInt(20);
+            log.alterOffset(start);
+            log.drain();
+            Map<Object, Object> backup = log.backUp();
+            log.produceMixed(30);
+            log.drain();
+
+            log.restore(backup);
             log.start();
             log.disturb();
             log.reassign();
