@@ -83,7 +83,8 @@ public record Rewind(Reason reason, long target, long origin, long stored, Scan 
 
     /**
      * Returns whether the task only looks for evidence. It doesn't commit the target of such a rewind, so that a
-     * successor finds the same offsets and looks again.
+     * successor finds the same offsets and looks again. That isn't certain: after the seek, Connect itself commits the
+     * target whenever it commits another partition of the task.
      */
     boolean isTentative() {
         return reason == Reason.GAP || reason == Reason.NO_RECORDS;
