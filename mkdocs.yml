@@ -43,7 +43,7 @@ markdown_extensions:
       slugify: !!python/object/apply:pymdownx.slugs.slugify {kwds: {case: lower}}
 
 nav:
-  - README.md
+  - Home: README.md
   - Get started:
       - getting-started/quickstart.md
       - getting-started/container.md
@@ -103,8 +103,7 @@ nav:
           - reference/failures.md
           - reference/metrics.md
           - reference/sqlstates.md
-      - Other connectors:
-          - reference/eventrouter-differences.md
+      - reference/eventrouter-differences.md
   - Contribute:
       - contributing/README.md
       - contributing/design.md
