@@ -1,5 +1,6 @@
 package io.effectivelyonce.benchmarks.jdbc;
 
+import java.util.Map;
 import java.util.Optional;
 
 /** A program that writes the events to the tables. */
@@ -36,4 +37,9 @@ interface Candidate {
      * @param round a number that no other run has, for the names of connectors
      */
     double run(BenchmarkEnvironment environment, int round) throws Exception;
+
+    /** Runs the candidate, and returns all its figures. */
+    default Measurement measure(BenchmarkEnvironment environment, int round) throws Exception {
+        return new Measurement(run(environment, round), Map.of());
+    }
 }

@@ -6,12 +6,14 @@ import io.effectivelyonce.benchmarks.jdbc.OrderEvents.Form;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** All candidates. Those of one comparison are next to each other, because the speed of the machine changes over time. */
 final class Candidates {
@@ -50,6 +52,46 @@ final class Candidates {
     }
 
     List<Candidate> all() throws IOException {
+        List<Candidate> all = new ArrayList<>(alone());
+        for (int tasks : List.of(1, 4)) {
+            String ending = tasks == 1 ? "" : "-" + tasks + "-tasks";
+            all.addAll(besideApplication(Application.TABLE, tasks, ending));
+            all.addAll(besideApplication(BesideApplication.OTHER_TABLE, tasks, ending + "-apart"));
+        }
+        return all;
+    }
+
+    private List<BesideApplication> besideApplication(String table, int tasks, String ending) {
+        String update = "update " + table + " set reserved = reserved + :reserved where id = :id";
+        SinkConnector summed = ours("application-summed" + ending, StockEvents.RESERVATIONS, tasks, update);
+        SinkConnector guarded = ours(
+                "application-guarded" + ending,
+                StockEvents.RESERVATIONS,
+                tasks,
+                update + " and reserved + :reserved <= on_hand");
+        // The sink doesn't recognise the key in this form, so it can't sort the batch, and has to give way.
+        SinkConnector unsorted = ours(
+                "application-unsorted" + ending, StockEvents.RESERVATIONS, tasks, update.replace("= :id", "in (:id)"));
+
+        Topic totals = topic(StockEvents.TOTALS, tasks);
+        Map<String, String> upsert = base(OURS, StockEvents.TOTALS, tasks);
+        upsert.putAll(Map.of(
+                "table.name.format", table, "insert.mode", "upsert", "pk.mode", "record_value", "pk.fields", "id"));
+        SinkConnector peer = into(table, peer("application-debezium" + ending, tasks, tuned(UNNEST)));
+        // One statement can't change a row twice, so the peer has to keep only the last event of each key.
+        peer.config().putAll(Map.of("insert.mode", "upsert", "use.reduction.buffer", "true"));
+
+        return Stream.of(
+                        counting(table, summed),
+                        counting(table, guarded),
+                        fewer(3, counting(table, unsorted)),
+                        new SinkConnector("application-upsert" + ending, table, totals, 0, upsert),
+                        new SinkConnector(peer.name(), table, totals, 0, peer.config()))
+                .map(BesideApplication::new)
+                .toList();
+    }
+
+    private List<Candidate> alone() throws IOException {
         SinkConnector insert = ours("ours-insert", Form.SCHEMA, 1, INSERT);
         SinkConnector plain = orderAndStock("ours-order-and-stock", INSERT, UPDATE);
         SinkConnector guard = fewer(4, orderAndStock("ours-stock-with-guard", INSERT, UPDATE + " and reserved >= 0"));
@@ -255,7 +297,7 @@ final class Candidates {
         return plain;
     }
 
-    private SinkConnector ours(String name, Form form, int tasks, String sql) {
+    private SinkConnector ours(String name, EventFormat form, int tasks, String sql) {
         Map<String, String> config = base(OURS, form, tasks);
         config.put("statements", "order");
         config.put("statements.order.sql", sql);
@@ -327,7 +369,7 @@ final class Candidates {
         return tuned;
     }
 
-    private static Map<String, String> base(String type, Form form, int tasks) {
+    private static Map<String, String> base(String type, EventFormat form, int tasks) {
         Map<String, String> config = new HashMap<>();
         config.put("connector.class", type);
         config.put("tasks.max", Integer.toString(tasks));
@@ -337,7 +379,7 @@ final class Candidates {
         return config;
     }
 
-    private Topic topic(Form form, int partitions) {
+    private Topic topic(EventFormat form, int partitions) {
         return new Topic(form, partitions, length.events());
     }
 }

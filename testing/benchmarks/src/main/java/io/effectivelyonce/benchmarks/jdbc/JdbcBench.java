@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -79,8 +80,8 @@ public final class JdbcBench implements Callable<Integer> {
     private Instant warm = Instant.MAX;
     private int runs;
 
-    private final Map<String, List<Double>> serverSeconds = new LinkedHashMap<>();
-    private final Map<String, List<Double>> workerSeconds = new LinkedHashMap<>();
+    /** The figures of each round besides the rates, by the title of their table and then by candidate. */
+    private final Map<String, Map<String, List<Double>>> tables = new TreeMap<>();
 
     private JdbcBench() {}
 
@@ -98,9 +99,6 @@ public final class JdbcBench implements Callable<Integer> {
             return new Length(name, otherEvents, perEvent, warming, rounds, claims);
         }
     }
-
-    /** The speed of a candidate, and its processor time on server and worker. */
-    private record Outcome(double perSecond, double serverSeconds, double workerSeconds) {}
 
     /** Runs the command line. */
     public static void main(String[] arguments) {
@@ -163,10 +161,12 @@ public final class JdbcBench implements Callable<Integer> {
             Collections.rotate(candidates, -1);
             for (Candidate each : candidates) {
                 for (Build build : builds(each, round)) {
-                    Outcome outcome = run(environment, each, build, "round " + round);
-                    add(rates, build.name(each.name()), outcome.perSecond());
-                    add(serverSeconds, build.name(each.name()), outcome.serverSeconds());
-                    add(workerSeconds, build.name(each.name()), outcome.workerSeconds());
+                    Measurement measured = run(environment, each, build, "round " + round);
+                    String name = build.name(each.name());
+                    add(rates, name, measured.eventsPerSecond());
+                    measured.others()
+                            .forEach((title, figure) ->
+                                    add(tables.computeIfAbsent(title, first -> new LinkedHashMap<>()), name, figure));
                 }
             }
         }
@@ -213,25 +213,25 @@ public final class JdbcBench implements Callable<Integer> {
         return candidate.connector().map(SinkConnector::events).orElse(0);
     }
 
-    private Outcome run(BenchmarkEnvironment environment, Candidate who, Build build, String when) throws Exception {
+    private Measurement run(BenchmarkEnvironment environment, Candidate who, Build build, String when)
+            throws Exception {
         environment.use(build);
         who.prepare(environment);
         double server = environment.serversTime();
         double worker = environment.workers().seconds();
-        Outcome outcome = new Outcome(
-                who.run(environment, ++runs),
-                environment.serversTime() - server,
-                environment.workers().seconds() - worker);
-        System.out.printf(
-                "%s %-32s %,10.0f events/s; processor time: server %.2f s, worker %.2f s%n",
-                when, build.name(who.name()), outcome.perSecond(), outcome.serverSeconds(), outcome.workerSeconds());
-        return outcome;
+        Measurement measured = who.measure(environment, ++runs);
+        Map<String, Double> others = new TreeMap<>(measured.others());
+        others.put("serverSeconds", environment.serversTime() - server);
+        others.put("workerSeconds", environment.workers().seconds() - worker);
+        System.out.printf("%s %-36s %,10.0f events/s", when, build.name(who.name()), measured.eventsPerSecond());
+        others.forEach((title, figure) -> System.out.printf(", %s %.2f", title, figure));
+        System.out.println();
+        return new Measurement(measured.eventsPerSecond(), others);
     }
 
     private Report report(Length length, long claims, List<Candidate> candidates, Map<String, List<Double>> rates) {
         Report report = new Report(target().benchmark(), length.name(), rates);
-        report.table("serverSeconds", serverSeconds);
-        report.table("workerSeconds", workerSeconds);
+        tables.forEach(report::table);
         for (Candidate each : candidates) {
             each.connector().ifPresent(sink -> report.describe(each.name(), sink.converter(), sink.events()));
         }

@@ -3,16 +3,10 @@ package io.effectivelyonce.benchmarks.jdbc;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
-import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicReference;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerConfig;
+import java.util.function.IntFunction;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.clients.producer.RecordMetadata;
-import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** Small order events as JSON with and without a schema, each with a unique id in a header. */
 final class OrderEvents {
@@ -46,7 +40,7 @@ final class OrderEvents {
     }
 
     /** The format of events. */
-    enum Form {
+    enum Form implements EventFormat {
         SCHEMA {
             @Override
             String text(Order order) {
@@ -99,13 +93,30 @@ final class OrderEvents {
             return new UUID((random.nextLong() & ~0xF000L) | 4L << 12, Long.MIN_VALUE | random.nextLong() >>> 2);
         }
 
-        boolean withSchema() {
+        @Override
+        public boolean withSchema() {
             return this == SCHEMA || this == TIME_ORDERED;
         }
 
-        /** The name of the format in names of topics. */
-        String title() {
-            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        @Override
+        public String title() {
+            return "orders-" + name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+
+        @Override
+        public IntFunction<ProducerRecord<String, String>> records(String topic, int partitions) {
+            Random random = new Random(SEED);
+            return number -> {
+                Order order = order(this, random, number);
+                ProducerRecord<String, String> record = new ProducerRecord<>(
+                        topic, number % partitions, order.id().toString(), text(order));
+                record.headers().add("id", utf8(order.id().toString()));
+                record.headers().add("version", utf8("1"));
+                if (this == BUSINESS) {
+                    record.headers().add("eventType", utf8(number % 10 == 9 ? "OrderCancelled" : "OrderPaid"));
+                }
+                return record;
+            };
         }
     }
 
@@ -120,41 +131,6 @@ final class OrderEvents {
                 random.nextInt(100_000) / 100.0,
                 "2026-11-30T10:%02d:%02d.%03dZ".formatted(random.nextInt(60), random.nextInt(60), random.nextInt(1000)),
                 lines);
-    }
-
-    /** Fills a topic, with the records distributed evenly over its partitions. */
-    static void send(String bootstrapServers, String topic, int partitions, int count, Form form) {
-        Random random = new Random(SEED);
-        AtomicReference<Exception> failed = new AtomicReference<>();
-        try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(
-                Map.of(
-                        ProducerConfig.BOOTSTRAP_SERVERS_CONFIG,
-                        bootstrapServers,
-                        ProducerConfig.LINGER_MS_CONFIG,
-                        20,
-                        ProducerConfig.BATCH_SIZE_CONFIG,
-                        256 * 1024),
-                new ByteArraySerializer(),
-                new ByteArraySerializer())) {
-            for (int i = 0; i < count; i++) {
-                Order order = order(form, random, i);
-                ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(
-                        topic, i % partitions, utf8(order.id().toString()), utf8(form.text(order)));
-                record.headers().add("id", utf8(order.id().toString()));
-                record.headers().add("version", utf8("1"));
-                if (form == Form.BUSINESS) {
-                    record.headers().add("eventType", utf8(i % 10 == 9 ? "OrderCancelled" : "OrderPaid"));
-                }
-                Future<RecordMetadata> unused = producer.send(record, (metadata, failure) -> {
-                    if (failure != null) {
-                        failed.set(failure);
-                    }
-                });
-            }
-        }
-        if (failed.get() != null) {
-            throw new IllegalStateException("Topic " + topic + " could not be filled", failed.get());
-        }
     }
 
     private static byte[] utf8(String text) {

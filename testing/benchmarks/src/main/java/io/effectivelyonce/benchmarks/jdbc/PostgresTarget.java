@@ -30,6 +30,13 @@ final class PostgresTarget implements TargetDatabase {
             create function audit() returns trigger language plpgsql
                 as 'begin insert into stock_audit values (txid_current(), new.sku, new.reserved); return null; end';
             create trigger audit after update on stock_with_audit for each row execute function audit();
+            create table articles (
+                id       integer primary key,
+                on_hand  bigint not null default 1000000000,
+                reserved bigint not null default 0,
+                sold     bigint not null default 0
+            );
+            create table other_articles (like articles including all);
             create table processed_events (
                 consumer     text        not null,
                 event_id     uuid        not null,

@@ -21,6 +21,7 @@ final class Ratios {
     private void addOrdinaryTables() {
         report.ratio("stamped_insert_vs_insert", "ours-stamped-insert", "ours-insert");
         report.ratio("audited_insert_vs_insert", "ours-audited-insert", "ours-insert");
+        report.ratio("audited_shared_vs_default", "ours-audited-insert-shared", "ours-audited-insert");
         report.ratio("stamped_upsert_vs_plain", "ours-stamped-upsert", "ours-table-upsert-existing");
         report.ratio("keyed_upsert_vs_plain", "ours-keyed-upsert", "ours-table-upsert-existing");
         report.ratio("copy_with_domain_vs_plain", "ours-copy-with-domain", "ours-copy");

@@ -70,8 +70,12 @@ record SinkConnector(String name, String table, Topic topic, int roundTripMillis
         long before = -1;
         while (true) {
             long size = environment.growth(table);
-            if (size == before && environment.number("select count(*) from " + table) >= events()) {
-                return;
+            if (size == before) {
+                if (environment.number("select count(*) from " + table) >= events()) {
+                    return;
+                }
+                // This ends the run at once if a task has failed.
+                environment.workers().of(config).rest().awaitRunning(connector, START);
             }
             before = size;
             if (System.nanoTime() > end) {

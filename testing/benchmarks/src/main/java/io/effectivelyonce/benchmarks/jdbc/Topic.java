@@ -1,14 +1,22 @@
 package io.effectivelyonce.benchmarks.jdbc;
 
-import io.effectivelyonce.benchmarks.jdbc.OrderEvents.Form;
+import java.util.Map;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntFunction;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.serialization.StringSerializer;
 
-/** A topic with order events. */
-record Topic(Form form, int partitions, int events) {
+/** A topic with a backlog of events. */
+record Topic(EventFormat form, int partitions, int events) {
     /** The rate is measured from the first commit on, so it takes a few batches. */
     private static final int FEWEST = 12_000;
 
     String name() {
-        return "orders-" + form.title() + "-" + partitions + "-" + events;
+        return form.title() + "-" + partitions + "-" + events;
     }
 
     /** A topic with the first of these events. */
@@ -18,6 +26,27 @@ record Topic(Form form, int partitions, int events) {
 
     void fill(BenchmarkEnvironment environment) {
         environment.stack().kafka().createTopic(name(), partitions);
-        OrderEvents.send(environment.stack().kafka().bootstrapServers(), name(), partitions, events, form);
+        IntFunction<ProducerRecord<String, String>> records = form.records(name(), partitions);
+        Map<String, Object> config = Map.of(
+                ProducerConfig.BOOTSTRAP_SERVERS_CONFIG,
+                environment.stack().kafka().bootstrapServers(),
+                ProducerConfig.LINGER_MS_CONFIG,
+                20,
+                ProducerConfig.BATCH_SIZE_CONFIG,
+                256 * 1024);
+        AtomicReference<Exception> failed = new AtomicReference<>();
+        try (KafkaProducer<String, String> producer =
+                new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
+            for (int i = 0; i < events; i++) {
+                Future<RecordMetadata> unused = producer.send(records.apply(i), (metadata, failure) -> {
+                    if (failure != null) {
+                        failed.set(failure);
+                    }
+                });
+            }
+        }
+        if (failed.get() != null) {
+            throw new IllegalStateException("Topic " + name() + " could not be filled", failed.get());
+        }
     }
 }
