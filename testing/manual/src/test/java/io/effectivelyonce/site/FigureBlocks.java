@@ -49,7 +49,13 @@ final class FigureBlocks {
 
     private String text(String path) {
         JsonNode value = value(path);
-        return value.isFloatingPointNumber() ? printed(value.asDouble()) : value.asText();
+        if (!value.isFloatingPointNumber()) {
+            return value.asText();
+        }
+        // A report stores counts as decimals too.
+        return value.canConvertToExactIntegral()
+                ? printed(value.asDouble()).replaceFirst("[.]0$", "")
+                : printed(value.asDouble());
     }
 
     /** Divides the rounded values, so that a reader who divides the printed numbers gets the same result. */
