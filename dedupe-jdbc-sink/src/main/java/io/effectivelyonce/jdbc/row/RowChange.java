@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 public final class RowChange {
     private final TableName table;
     private final boolean deletion;
+    private final ColumnMapping mapping;
     private final List<ColumnValue> key;
     private final List<ColumnValue> others;
     private final OptionalLong version;
@@ -22,6 +23,7 @@ public final class RowChange {
     private final boolean keyChanged;
     private final boolean fromSourceTable;
     private final boolean whole;
+    private final boolean hadAllValues;
     private boolean tookValues;
 
     /**
@@ -36,6 +38,7 @@ public final class RowChange {
     RowChange(
             TableName table,
             boolean deletion,
+            ColumnMapping mapping,
             List<ColumnValue> key,
             List<ColumnValue> others,
             OptionalLong version,
@@ -45,6 +48,7 @@ public final class RowChange {
             boolean whole) {
         this.table = table;
         this.deletion = deletion;
+        this.mapping = mapping;
         this.key = key;
         this.others = others;
         this.version = version;
@@ -52,6 +56,29 @@ public final class RowChange {
         this.keyChanged = keyChanged;
         this.fromSourceTable = fromSourceTable;
         this.whole = whole;
+        this.hadAllValues = !lacksValues();
+    }
+
+    /**
+     * Leaves out changes that write the same columns of the same table as the change before them. A check that depends
+     * only on names needs only the remaining changes, and that is usually one for a whole batch.
+     */
+    public static List<RowChange> withNewColumns(List<RowChange> changes) {
+        List<RowChange> remaining = new ArrayList<>();
+        for (RowChange change : changes) {
+            if (remaining.isEmpty() || !change.writesColumnsOf(remaining.get(remaining.size() - 1))) {
+                remaining.add(change);
+            }
+        }
+        return remaining;
+    }
+
+    private boolean writesColumnsOf(RowChange other) {
+        return hadAllValues
+                && other.hadAllValues
+                && deletion == other.deletion
+                && table.equals(other.table)
+                && mapping.equals(other.mapping);
     }
 
     /** Returns the names of the columns for which the record has a field. */
@@ -62,7 +89,7 @@ public final class RowChange {
     }
 
     public List<String> keyNames() {
-        return key.stream().map(ColumnValue::name).toList();
+        return mapping.keyNames();
     }
 
     public boolean sameTable(RowChange other) {
@@ -115,13 +142,27 @@ public final class RowChange {
     }
 
     private boolean lacksValues() {
-        return others.stream().anyMatch(column -> !column.value().present());
+        for (ColumnValue column : others) {
+            if (!column.value().present()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns a change that deletes the same row with the given version. */
     public RowChange asDeletion(long atVersion) {
         return new RowChange(
-                table, true, key, List.of(), OptionalLong.of(atVersion), hasSchema, false, fromSourceTable, whole);
+                table,
+                true,
+                mapping,
+                key,
+                List.of(),
+                OptionalLong.of(atVersion),
+                hasSchema,
+                false,
+                fromSourceTable,
+                whole);
     }
 
     /** Returns an identifier that is equal for all changes with the same table and the same key values. */

@@ -11,11 +11,9 @@ import io.effectivelyonce.sink.json.UnavailableValue;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import io.effectivelyonce.sink.selector.SelectorRoot;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.slf4j.Logger;
@@ -35,6 +33,9 @@ public final class RowChangeConverter {
     private final Optional<TypeMatcher> deletions;
     private final SourceWarnings sourceWarnings = new SourceWarnings();
     private boolean warned;
+
+    /** The mapping of the previous record, which usually fits the next one too. */
+    private ColumnMapping mapping = ColumnMapping.EMPTY;
 
     public RowChangeConverter(TableConfig config) {
         this.config = config;
@@ -64,7 +65,12 @@ public final class RowChangeConverter {
         checkKey(key);
         OptionalLong version =
                 versions.isPresent() ? OptionalLong.of(versions.get().of(record)) : OptionalLong.empty();
-        List<ColumnValue> others = deletion ? List.of() : others(record, key);
+        List<ColumnValue> fields =
+                deletion ? List.of() : RecordFields.of(record.valueSchema(), record.value(), "value");
+        if (!mapping.fits(key, fields)) {
+            mapping = ColumnMapping.of(config, key, fields);
+        }
+        List<ColumnValue> others = others(record, fields);
         if (key.isEmpty() && others.isEmpty()) {
             throw new RecordException(
                     "the record has no field to write; correct it, or " + TableModeOptions.FIELDS_WHITELIST);
@@ -76,6 +82,7 @@ public final class RowChangeConverter {
         return Optional.of(new RowChange(
                 table(record),
                 deletion,
+                mapping,
                 key,
                 others,
                 version,
@@ -145,38 +152,13 @@ public final class RowChangeConverter {
         }
     }
 
-    private List<ColumnValue> others(SinkRecord record, List<ColumnValue> key) {
-        Set<String> used = new HashSet<>();
-        key.forEach(column -> used.add(column.name()));
-        config.guard().ifPresent(guard -> used.add(guard.column()));
-        config.deletes().flatMap(TableConfig.Deletes::flag).ifPresent(used::add);
-        Set<String> reserved = Set.copyOf(used);
-        List<ColumnValue> others = new ArrayList<>();
-        for (ColumnValue column : RecordFields.of(record.valueSchema(), record.value(), "value")) {
-            String name = config.tables().column(column.name());
-            boolean selected = config.fields().isEmpty() || config.fields().contains(column.name());
-            if (selected && isOverwritten(name)) {
-                throw new RecordException(
-                        Reaction.FAIL,
-                        "column " + ColumnValue.quoted(name)
-                                + " would contain offsets instead of the value's field with the same name;"
-                                + " name another column with " + TableModeOptions.VERSION_COLUMN);
-            }
-            if (selected && !reserved.contains(name)) {
-                if (!used.add(name)) {
-                    throw new RecordException("two fields of the value would be written to column " + name + "; set "
-                            + TableModeOptions.QUOTE + "=always, or rename one");
-                }
-                others.add(new ColumnValue(name, available(record, name, column.value())));
-            }
+    private List<ColumnValue> others(SinkRecord record, List<ColumnValue> fields) {
+        List<ColumnValue> others = new ArrayList<>(mapping.targets().size());
+        for (ColumnMapping.Target target : mapping.targets()) {
+            SelectedValue value = fields.get(target.field()).value();
+            others.add(new ColumnValue(target.column(), available(record, target.column(), value)));
         }
         return others;
-    }
-
-    /** Returns whether the sink writes Kafka offsets into this column, so that a field with the same name would be lost. */
-    private boolean isOverwritten(String column) {
-        return config.offsetsAreVersions()
-                && config.guard().orElseThrow().column().equals(column);
     }
 
     private SelectedValue available(SinkRecord record, String name, SelectedValue value) {

@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.table;
 import io.effectivelyonce.jdbc.encoding.NamedValueEncoder;
 import io.effectivelyonce.jdbc.row.ColumnValue;
 import io.effectivelyonce.jdbc.row.RowChange;
+import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
 import io.effectivelyonce.sink.RecordException;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,28 +51,27 @@ public record EncodedChange(
         List<String> textValues = new ArrayList<>(others.size());
         List<String> kept = new ArrayList<>(0);
         for (ColumnValue column : others) {
+            ColumnShape shape = definition.column(column.name());
             if (!column.value().present()) {
                 kept.add(column.name());
-            } else if (definition.writable(column.name())) {
+            } else if (shape != null && !shape.generated()) {
                 names.add(column.name());
-                textValues.add(text(column, definition, encoder));
+                textValues.add(text(column, shape, encoder));
             }
         }
-        List<String> keyNames = new ArrayList<>(change.key().size());
         List<String> key = new ArrayList<>(change.key().size());
         for (ColumnValue column : change.key()) {
             if (column.convertedHeader()) {
                 refuseAsText(column, definition);
             }
-            keyNames.add(column.name());
-            key.add(text(column, definition, encoder));
+            key.add(text(column, definition.column(column.name()), encoder));
         }
         return new EncodedChange(
                 index,
                 definition,
                 change.deletion(),
                 change.version(),
-                keyNames,
+                change.keyNames(),
                 key,
                 names,
                 textValues,
@@ -94,11 +94,8 @@ public record EncodedChange(
         }
     }
 
-    private static String text(ColumnValue column, TableDefinition definition, NamedValueEncoder encoder) {
-        return encoder.of(
-                column.value(),
-                definition.column(column.name()).type(),
-                () -> "column " + ColumnValue.quoted(column.name()));
+    private static String text(ColumnValue column, ColumnShape shape, NamedValueEncoder encoder) {
+        return encoder.of(column.value(), shape.type(), () -> "column " + ColumnValue.quoted(column.name()));
     }
 
     /** Returns whether an insert would fail because of a missing value, although an update of an existing row could succeed. */

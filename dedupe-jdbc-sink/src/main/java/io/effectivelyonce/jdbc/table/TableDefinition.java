@@ -71,10 +71,6 @@ public record TableDefinition(
         return columns.get(name);
     }
 
-    boolean writable(String name) {
-        return has(name) && !column(name).generated();
-    }
-
     /** Returns a copy of this definition with one more unique key. */
     public TableDefinition with(Set<String> key) {
         List<Set<String>> more = new ArrayList<>(keys);

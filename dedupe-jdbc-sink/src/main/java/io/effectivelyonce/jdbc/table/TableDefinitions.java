@@ -53,15 +53,23 @@ public final class TableDefinitions {
 
     /** Returns whether the cached definitions fit these changes, so that no table has to be read, created or altered. */
     boolean isPrepared(List<RowChange> changes) {
-        return changes.stream().allMatch(this::isPrepared);
+        return RowChange.withNewColumns(changes).stream().allMatch(this::hasColumns)
+                && changes.stream().allMatch(this::fitsValues);
     }
 
     public boolean isPrepared(RowChange change) {
+        return hasColumns(change) && fitsValues(change);
+    }
+
+    private boolean hasColumns(RowChange change) {
         TableDefinition definition = known.get(change.table());
         return definition != null
                 && change.others().stream().allMatch(column -> definition.has(column.name()))
-                && checkedKeys.getOrDefault(change.table(), Set.of()).contains(change.keyNames())
-                && widener.fits(definition, change);
+                && checkedKeys.getOrDefault(change.table(), Set.of()).contains(change.keyNames());
+    }
+
+    private boolean fitsValues(RowChange change) {
+        return widener.fits(known.get(change.table()), change);
     }
 
     /**

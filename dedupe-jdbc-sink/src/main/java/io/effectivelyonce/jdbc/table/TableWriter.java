@@ -66,7 +66,8 @@ public final class TableWriter {
 
     /** Returns whether the tables have all the columns that the changes need, according to the cached definitions. */
     public boolean isPrepared(List<RowChange> changes) {
-        return definitions.isPrepared(changes) && versions.areKnown(changes) && restrictions.areKnown(changes);
+        List<RowChange> differing = RowChange.withNewColumns(changes);
+        return definitions.isPrepared(changes) && versions.areKnown(differing) && restrictions.areKnown(differing);
     }
 
     /**

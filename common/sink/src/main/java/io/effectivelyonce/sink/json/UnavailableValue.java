@@ -101,7 +101,7 @@ public final class UnavailableValue {
 
     /** Returns whether this value of a field, or element of an array, is the placeholder. */
     public boolean is(Object value) {
-        if (bytes.length == 0 || value == null) {
+        if (bytes.length == 0 || value == null || value instanceof Number) {
             return false;
         }
         if (value instanceof String text) {

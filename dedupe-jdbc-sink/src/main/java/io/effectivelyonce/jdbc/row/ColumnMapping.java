@@ -1,0 +1,86 @@
+package io.effectivelyonce.jdbc.row;
+
+import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.config.TableModeOptions;
+import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.RecordException.Reaction;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Says which fields of a record's value are written to which columns. That depends only on names, so consecutive
+ * records with the same fields share one mapping.
+ *
+ * @param keyNames the names of the key columns
+ * @param fieldNames the names of all fields of the value
+ * @param targets the fields that are written to columns outside of the key
+ */
+record ColumnMapping(List<String> keyNames, List<String> fieldNames, List<Target> targets) {
+    static final ColumnMapping EMPTY = new ColumnMapping(List.of(), List.of(), List.of());
+
+    /** The position of a field in the value, and the name of its column. */
+    record Target(int field, String column) {}
+
+    /**
+     * Creates the mapping for records with these key columns and fields.
+     *
+     * @throws RecordException if a field would be lost
+     */
+    static ColumnMapping of(TableConfig config, List<ColumnValue> key, List<ColumnValue> fields) {
+        List<String> keyNames = names(key);
+        Set<String> reserved = new HashSet<>(keyNames);
+        config.guard().ifPresent(guard -> reserved.add(guard.column()));
+        config.deletes().flatMap(TableConfig.Deletes::flag).ifPresent(reserved::add);
+
+        Set<String> used = new HashSet<>();
+        List<Target> targets = new ArrayList<>(fields.size());
+        for (int i = 0; i < fields.size(); i++) {
+            String field = fields.get(i).name();
+            String name = config.tables().column(field);
+            boolean selected = config.fields().isEmpty() || config.fields().contains(field);
+            if (selected && isOverwritten(config, name)) {
+                throw new RecordException(
+                        Reaction.FAIL,
+                        "column " + ColumnValue.quoted(name)
+                                + " would contain offsets instead of the value's field with the same name;"
+                                + " name another column with " + TableModeOptions.VERSION_COLUMN);
+            }
+            if (selected && !reserved.contains(name)) {
+                if (!used.add(name)) {
+                    throw new RecordException("two fields of the value would be written to column " + name + "; set "
+                            + TableModeOptions.QUOTE + "=always, or rename one");
+                }
+                targets.add(new Target(i, name));
+            }
+        }
+        return new ColumnMapping(keyNames, names(fields), targets);
+    }
+
+    /** Returns whether the sink writes Kafka offsets into this column. */
+    private static boolean isOverwritten(TableConfig config, String column) {
+        return config.offsetsAreVersions()
+                && config.guard().orElseThrow().column().equals(column);
+    }
+
+    boolean fits(List<ColumnValue> key, List<ColumnValue> fields) {
+        return haveNames(key, keyNames) && haveNames(fields, fieldNames);
+    }
+
+    private static List<String> names(List<ColumnValue> columns) {
+        return columns.stream().map(ColumnValue::name).toList();
+    }
+
+    private static boolean haveNames(List<ColumnValue> columns, List<String> names) {
+        if (columns.size() != names.size()) {
+            return false;
+        }
+        for (int i = 0; i < names.size(); i++) {
+            if (!columns.get(i).name().equals(names.get(i))) {
+                return false;
+            }
+        }
+        return true;
+    }
+}
