@@ -49,7 +49,7 @@ final class ConfigHistory {
         try {
             List<String> topic = sink.worker().configTopic().stream().toList();
             if (topic.isEmpty()) {
-                return new ConfigHistory();
+                return unreadable(sink, "its name is unknown", "the worker's properties in --worker-config");
             }
             Cluster cluster = sink.cluster();
             TopicReader reader = cluster.reader(
@@ -61,13 +61,17 @@ final class ConfigHistory {
             });
             return of(stored, sink);
         } catch (IOException | CommandException | KafkaException e) {
-            ConfigHistory empty = new ConfigHistory();
-            String text = "the workers' config topic can't be read ("
-                    + e.getClass().getSimpleName() + "), so it is unknown whether an earlier configuration of "
-                    + sink.name() + " filtered a record; ask again with the worker's login";
-            empty.warning = () -> sink.cluster().report().warn(text);
-            return empty;
+            return unreadable(sink, e.getClass().getSimpleName(), "the worker's login");
         }
+    }
+
+    private static ConfigHistory unreadable(Sink sink, String cause, String needed) {
+        ConfigHistory empty = new ConfigHistory();
+        String text = "the workers' config topic can't be read (" + cause
+                + "), so it is unknown whether an earlier configuration of " + sink.name()
+                + " filtered a record; ask again with " + needed;
+        empty.warning = () -> sink.cluster().report().warn(text);
+        return empty;
     }
 
     private static ConfigHistory of(List<ConsumerRecord<byte[], byte[]>> stored, Sink sink) throws IOException {

@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.effectivelyonce.localstack.database.Database;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -485,6 +487,11 @@ class VerifyIT extends AbstractVerifyIT {
         deploy();
         verify("NAME", 0, "applied=1 filtered=1");
         assertThat(trace("--key k2")).containsExactly("filtered");
+        String withoutConfigTopic =
+                Files.readString(Path.of(stack.plainWorkerConfig())).replace("config.storage.topic", "unused");
+        stack.run("verify " + name, stack.file(withoutConfigTopic))
+                .exits(1)
+                .prints("1 cannot-know", "an earlier configuration", "--worker-config");
 
         Map<String, String> second = new HashMap<>(config);
         second.put("name", source());
