@@ -113,7 +113,8 @@ public final class SharedVersionWarning<E> implements RecordConverter<E> {
                     "{}: an earlier record had the same key and the same version, but other contents, so this change is"
                             + " dropped, unless it repairs a rejected record. Set version.from, or the version that a"
                             + " statement compares, to a number that rises with each change; the version of the event's"
-                            + " format is not one. The metric {} counts further such records.",
+                            + " format is not one. That doesn't restore the dropped changes; see"
+                            + " docs/operating/monitoring.md#conflictingversions. The metric {} counts further such records.",
                     Coordinates.of(record),
                     CONFLICTS.name());
         }
