@@ -103,13 +103,18 @@ class ValuesIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"date, 20261", "time, 123456", "timestamp, 1700000000", "timestamptz, 20261130", "interval, 3600000000"
+    @CsvSource({
+        "date, 20261, TimestampConverter",
+        "time, 123456, TimestampConverter",
+        "timestamp, 1700000000, TimestampConverter",
+        "timestamptz, 20261130, to_timestamp(",
+        "interval, 3600000000, interval '1 microsecond'"
     })
-    void aBareNumberIsNotATime(String type, long number) {
+    void rejectsNumberWithoutUnit(String type, long number, String remedy) {
         assertThat(stored(type, Map.of("v", number)))
                 .singleElement()
                 .asString()
-                .contains("statement 'one', parameter :v", "expects " + type, "to_timestamp(");
+                .contains("statement 'one', parameter :v", "expects " + type, remedy);
     }
 
     @Test

@@ -63,11 +63,12 @@ class TableValidatorIT {
     }
 
     @Test
-    void aNameThatExistsInLowerCaseIsReportedWithItsOption() {
+    void namesOptionForLowerCaseName() {
         String remedy = "set quote.sql.identifiers=never to write to ";
         assertThat(onlyProblem(guarded().set("topics", "Orders"), "table.name.format"))
                 .contains(remedy + "orders, or create it");
-        assertThat(onlyProblem(guarded().set("pk.fields", "Id"), "pk.fields")).contains(remedy + "id, or add it");
+        assertThat(onlyProblem(guarded().set("pk.fields", "Id"), "pk.fields"))
+                .contains(remedy + "id, or add the column");
         assertThat(onlyProblem(guarded().set("fields.whitelist", "V"), "fields.whitelist"))
                 .contains(remedy + "v, or add it");
         try (SinkTaskHarness task = guarded().start()) {
