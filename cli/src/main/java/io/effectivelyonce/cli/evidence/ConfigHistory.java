@@ -105,7 +105,6 @@ final class ConfigHistory {
     /** Returns what the earlier configurations say about a passed record whose effect the target lacks. */
     Optional<Judgement> judge(InspectedRecord record, SinkOffsets offsets) {
         Finding finding = record.evidence().finding();
-
         if (UNWRITTEN.contains(finding) && filtered(record.raw())) {
             return Judgement.is(RecordState.FILTERED, "the configuration of its time excluded it");
         }

@@ -37,6 +37,9 @@ final class StalePeriodCheck {
     /** For these records only the version of the row can tell whether they were written. */
     private final Map<Long, SinkRecord> unchecked = new HashMap<>();
 
+    /** The first offset of each partition whose record had no effect yet when it was looked up. */
+    private final Map<TopicPartition, Long> firstUnread = new HashMap<>();
+
     private boolean mayHaveEffect;
     private boolean hasUnreadableRows;
 
@@ -47,6 +50,9 @@ final class StalePeriodCheck {
 
     /** Must be called for every record of the period. */
     void add(RecordEvidence record) {
+        if (record.state() == RecordState.NOT_READ_YET) {
+            firstUnread.merge(record.position().partition(), record.position().offset(), Math::min);
+        }
         if (mayHaveEffect || !(record.hasNewerDocument() || record.state() == RecordState.APPLIED)) {
             return;
         }
@@ -87,7 +93,8 @@ final class StalePeriodCheck {
         if (mayHaveEffect || dropped.isEmpty()) {
             return;
         }
-        removeOvertaken(OffsetRange.ends(period));
+        OffsetRange.ends(period).forEach(firstUnread::putIfAbsent);
+        removeOvertaken();
         removeCopies(OffsetRange.starts(period));
         if (!dropped.isEmpty()) {
             tally.fail(
@@ -98,11 +105,11 @@ final class StalePeriodCheck {
         }
     }
 
-    /** A record that has arrived during the check may have replaced one that was applied. */
-    private void removeOvertaken(Map<TopicPartition, Long> ends) {
+    /** A record that the sink has read during the check may have replaced one that was applied. */
+    private void removeOvertaken() {
         Map<Long, Long> highest = new HashMap<>();
         read(
-                all -> all.notBefore(ends.getOrDefault(all.partition(), 0L)),
+                all -> all.notBefore(firstUnread.getOrDefault(all.partition(), 0L)),
                 (raw, write) -> highest.merge(write.target(), write.version(), Math::max));
         dropped.values().removeIf(change -> highest.getOrDefault(change.target(), 0L) > change.version());
     }

@@ -199,6 +199,36 @@ class VerifyIT extends AbstractVerifyIT {
         run("verify NAME").exits(1).prints("Kafka has no earlier copy");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"table", "statement", "index"})
+    void acceptsLateAndRepeatedVersionsAfterReplay(String target) throws Exception {
+        versionedSink(target);
+        send("a", change(2, 20));
+        send("a", change(1, 10));
+        send("a", change(2, 20));
+        deploy();
+        awaitOffset(3);
+        run("replay NAME --from beginning --execute").exits(0);
+        awaitOffset(3);
+
+        run("verify NAME").exits(0).prints("3 correct, 0 wrong");
+    }
+
+    @Test
+    void acceptsRowThatSinkChangesDuringCheck() throws Exception {
+        versionedSink("table");
+        send("a", change(1, 1));
+        deploy();
+        awaitOffset(1);
+        connect().stop(name);
+        send("a", change(2, 2));
+
+        // This is what verify sees if the sink writes the second record between the lookups of claims and of rows.
+        sql("update NAME set version = 2");
+
+        run("verify NAME").prints("1 correct, 0 wrong").hides("Kafka has no earlier copy");
+    }
+
     @Test
     void findsSharedVersionsWithoutClaims() throws Exception {
         versionedSink("table");
