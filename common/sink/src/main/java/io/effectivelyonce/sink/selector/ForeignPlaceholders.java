@@ -41,6 +41,8 @@ public enum ForeignPlaceholders {
                 "(?<=^|[/_-])\\$(key|topic)\\b");
     }
 
+    private static final Pattern SQL_PARAMETER = Pattern.compile("(?<!:):\\p{L}");
+
     private final String syntax;
     private final Pattern forms;
 
@@ -70,9 +72,13 @@ public enum ForeignPlaceholders {
         return occurIn(text) ? Optional.of(message(option, "a placeholder of another tool", "name")) : Optional.empty();
     }
 
-    /** Beside working placeholders, a word such as $pageview is probably the receiver's own. */
+    /** Beside working placeholders, a word such as $pageview or $oid is probably the receiver's or the data's own. */
     private Optional<MatchResult> find(String text) {
-        boolean hasOwn = text.contains(this == MUSTACHE ? "{{" : "${");
+        boolean hasOwn = switch (this) {
+            case SQL -> SQL_PARAMETER.matcher(text).find();
+            case MUSTACHE -> text.contains("{{");
+            case TEXT, GRAPHQL -> text.contains("${");
+        };
         return forms.matcher(text)
                 .results()
                 .filter(found ->

@@ -41,9 +41,19 @@ class ForeignPlaceholdersTest {
             GRAPHQL  | {"query": "mutation($id: ID) {pay(id: $id) {id}}"}
             MUSTACHE | <style>a{color:red}</style>{{name}} {{{value.raw}}}
             SQL      | values (:key, '{admin}', '{{1},{2}}', a #> '{key}', a ->> '$.name', $tag$x$tag$)
+            SQL      | values (:doc::jsonb ->> '$oid', jsonb_path_exists(:doc, '$.a ? (@ > $min)', :limits))
             """)
     void ignoresTheSyntaxOfReceivers(ForeignPlaceholders kind, String text) {
         assertThat(kind.warning("option", text)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            values ('$name'::text) | write :value.name
+            values (:no, '$key')   | write :key
+            """)
+    void findsDollarWordsInSql(String sql, String advice) {
+        assertThat(ForeignPlaceholders.SQL.warning("option", sql).orElseThrow()).contains(advice);
     }
 
     @Test
