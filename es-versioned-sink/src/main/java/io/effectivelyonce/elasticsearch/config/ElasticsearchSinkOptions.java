@@ -46,6 +46,11 @@ public final class ElasticsearchSinkOptions extends SinkOptions {
         for (String option : List.of(DocumentOptions.INDEX, WriteOnceOptions.DATASET, WriteOnceOptions.NAMESPACE)) {
             ForeignPlaceholders.TEXT.warning(option, values.text(option)).ifPresent(warnings::add);
         }
+        String mapped = values.text(DocumentOptions.TOPIC_MAP);
+        if (mapped.contains("${") || ForeignPlaceholders.TEXT.occurIn(mapped)) {
+            warnings.add(DocumentOptions.TOPIC_MAP + " takes no placeholders, so they become part of the index's name;"
+                    + " write them in " + DocumentOptions.INDEX + ", as in orders-${value.region}");
+        }
         return warnings;
     }
 

@@ -354,6 +354,8 @@ class DocumentConverterTest {
     @CsvSource({
         "index.name.format, posts-${topic}, write ${value.topic}",
         "index.name.format, posts-%{region}, write ${value.region}",
+        "topic.index.map, posts:posts-${value.region}, write them in index.name.format",
+        "topic.index.map, posts:posts-{region}, write them in index.name.format",
         "version.from, timestamp, write version.from=value.timestamp"
     })
     void warnsOfMistakenNames(String option, String text, String advice) {
