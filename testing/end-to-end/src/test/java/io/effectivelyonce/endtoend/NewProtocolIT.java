@@ -29,7 +29,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * Shows why docs/reference/deployment.md advises against {@code group.protocol=consumer} for now. If this test fails with a new version of
+ * Shows why the production checklist advises against {@code group.protocol=consumer} for now. If this test fails with a new version of
  * Kafka, the page can change.
  */
 @ExtendWith(SharedPipeline.class)
