@@ -83,11 +83,11 @@ nav:
       - compatibility.md
   - Reference:
       - Options:
-          - reference/outbox-smt.md
-          - reference/outbox-source.md
-          - reference/dedupe-jdbc-sink.md
-          - reference/es-versioned-sink.md
-          - reference/idempotent-http-sink.md
+          - outbox-smt: reference/outbox-smt.md
+          - outbox-source: reference/outbox-source.md
+          - dedupe-jdbc-sink: reference/dedupe-jdbc-sink.md
+          - es-versioned-sink: reference/es-versioned-sink.md
+          - idempotent-http-sink: reference/idempotent-http-sink.md
       - Rules for rare cases:
           - reference/ids-and-versions.md
           - reference/outbox-rules.md
