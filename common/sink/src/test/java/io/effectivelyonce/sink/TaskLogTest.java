@@ -67,6 +67,21 @@ class TaskLogTest {
     }
 
     @Test
+    void blamesServerOnlyForLostCommits() {
+        scenario.cluster.append(P0, OK);
+        scenario.worker.poll();
+        scenario.writer.entry(P0, 0).assignment().requestRewind(Rewind.toCheck(new ReadPosition(0, 0)));
+        scenario.worker.poll();
+        scenario.worker.poll();
+
+        assertThat(log.text())
+                .containsSubsequence(
+                        "Rewinding orders-0 to offset 0: a mark has to be checked",
+                        "Rewinding orders-0 to offset 0: the mark has been checked")
+                .doesNotContain("lost commits");
+    }
+
+    @Test
     void keepsFramesOfUnexpectedException() {
         scenario.cluster.append(P0, BUG);
 
