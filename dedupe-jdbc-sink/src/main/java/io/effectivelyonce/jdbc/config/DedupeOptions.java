@@ -25,7 +25,8 @@ public final class DedupeOptions {
                         + " in the same transaction as the event's changes, so that the event is applied at most once."
                         + " When a redelivered event follows a series of new events, the database may log a duplicate"
                         + " key error for the claims table; that error is expected and harmless. none: events are not"
-                        + " claimed. Use none only for statements that can run twice without harm.");
+                        + " claimed. Use none only for upserts with version.from, or for statements that can run twice"
+                        + " without harm.");
         group.text(
                 CONSUMER,
                 Importance.HIGH,
