@@ -38,6 +38,10 @@ record ManualStack(Pipeline pipeline, SchemaRegistry registry) implements AutoCl
         ManualStack stack = new ManualStack(pipeline, new SchemaRegistry());
         try {
             pipeline.createQueues();
+            // The CLI looks for Kafka's transforms where an installation has them, beside the configuration's folder.
+            Files.createSymbolicLink(
+                    folder.resolve("servers/libs"),
+                    pipeline.stack().connect().lib().toAbsolutePath());
             stack.writeShellFiles(checkout, folder.toAbsolutePath(), withMariaDb);
             return stack;
         } catch (IOException | RuntimeException e) {

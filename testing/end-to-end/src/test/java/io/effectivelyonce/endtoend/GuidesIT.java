@@ -80,6 +80,10 @@ class GuidesIT {
             shell.follow(text);
             if (page.equals(MYSQL)) {
                 assertMySqlSamplesApplyOrder(shell);
+            } else if (page.equals("guides/jdbc-tables.md")) {
+                // The page's connector has Kafka's transforms, which a repair needs in the worker's version.
+                assertThat(shell.paste("effectively-once reapply customers --key c-1 --execute"))
+                        .contains("have their effect");
             }
 
             assertThat(shell.paste("curl -fsS \"$CONNECT/connectors?expand=status\""))

@@ -202,7 +202,12 @@ rootLogger=INFO, out
             options.add("-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS");
         }
         String part = settings.partOr(PART);
-        return java(Jdk.current(), options, layout.target(part), layout.lib(part), MAIN, configuration());
+        return java(Jdk.current(), options, layout.target(part), lib(), MAIN, configuration());
+    }
+
+    /** The folder with the worker's Kafka jars. */
+    public Path lib() {
+        return layout.lib(settings.partOr(PART));
     }
 
     private Path configuration() {
