@@ -69,8 +69,8 @@ public final class JdbcRecordConverter implements RecordConverter<JdbcEvent> {
             throw new RecordException(
                     onMissingId,
                     "the record has no event id in " + ids.places() + ids.hint(record)
-                            + "; let the producer send one, or set event.id.from to where it is. For topics without ids set"
-                            + " event.id.from=topic,partition,offset");
+                            + "; let the producer send one and let no transform remove it, or set event.id.from to where"
+                            + " it is. For topics without ids set event.id.from=topic,partition,offset");
         }
         List<StatementRun> runs = new ArrayList<>();
         for (StatementConfig statement : matching) {

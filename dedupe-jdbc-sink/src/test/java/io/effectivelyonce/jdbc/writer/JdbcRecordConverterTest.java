@@ -149,7 +149,7 @@ class JdbcRecordConverterTest {
     void aMissingIdIsHandledAsConfiguredAndNotNeededWithoutClaims() {
         SinkRecord without = SinkRecords.event(0, null, "Paid", ORDER);
         assertThatThrownBy(() -> read(without))
-                .hasMessageContaining("no event id in header.id;")
+                .hasMessageContainingAll("no event id in header.id;", "no transform remove it")
                 .isInstanceOfSatisfying(
                         RecordException.class,
                         error -> assertThat(error.reaction()).isEqualTo(Reaction.REJECT));

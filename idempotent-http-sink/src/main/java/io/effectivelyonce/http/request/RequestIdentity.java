@@ -40,7 +40,7 @@ final class RequestIdentity {
                 .orElseThrow(() -> new RecordException(
                         config.onMissingId(),
                         "the record has no event id at " + ids.places() + ids.hint(record) + "; set "
-                                + EventIdOptions.FROM + " to the selector of the id"))
+                                + EventIdOptions.FROM + " to the selector of the id, and let no transform remove it"))
                 .text();
     }
 
