@@ -81,9 +81,7 @@ class GuidesIT {
             if (page.equals(MYSQL)) {
                 assertMySqlSamplesApplyOrder(shell);
             } else if (page.equals("guides/jdbc-tables.md")) {
-                // The page's connector has Kafka's transforms, which a repair needs in the worker's version.
-                assertThat(shell.paste("effectively-once reapply customers --key c-1 --execute"))
-                        .contains("have their effect");
+                assertRepairsWithTransforms(shell);
             }
 
             assertThat(shell.paste("curl -fsS \"$CONNECT/connectors?expand=status\""))
@@ -105,6 +103,15 @@ class GuidesIT {
                 .results()
                 .map(MatchResult::group)
                 .toList();
+    }
+
+    /** The page's connector has Kafka's transforms, which a repair needs in the worker's version. */
+    private static void assertRepairsWithTransforms(PageShell shell) throws IOException {
+        String reapply = "effectively-once reapply customers --key c-1 ";
+        String plan = shell.paste(reapply);
+        String confirmation = plan.substring(plan.indexOf("--applied-before"));
+
+        assertThat(shell.paste(reapply + confirmation)).contains("have their effect");
     }
 
     /** The page registers the samples, but sends them no event. */
