@@ -175,4 +175,16 @@ class RareRunsTest {
                 Fault[after=0, kind=SLOW_STANDBY, choice=11]
                 Fault[after=0, kind=REBALANCE, choice=0]""");
     }
+
+    @Test
+    void replaysUnseenNewerRecordsWithoutScan() {
+        holds(20, """
+                Schedule[seed=200000]
+                Setup[mode=STATEMENTS, tasks=1, writers=1, batch=2, linger=0, offsets=true, retention=true, tolerant=true, slow=false, begin=2, first=0, renames=false, standby=false]
+                Event[n=1, partition=0, key=0, kind=VALID, parent=0, age=0]
+                Event[n=2, partition=0, key=0, kind=VALID, parent=0, age=0]
+                Event[n=3, partition=0, key=0, kind=VALID, parent=0, age=6]
+                Event[n=4, partition=0, key=2, kind=VALID, parent=0, age=2]
+                Fault[after=22, kind=REPLAY, choice=5]""");
+    }
 }

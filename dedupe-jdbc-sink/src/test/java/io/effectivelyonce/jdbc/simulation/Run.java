@@ -294,11 +294,19 @@ final class Run {
                         && asOperator(client -> {
                             client.send("sets an offset", offset, () -> {
                                 client.write(partition, new OffsetUpdates.Row(offset, 0));
+                                clearMark(client, partition);
                                 return null;
                             });
                             client.commit();
                         }));
         cluster.commit(partition, set ? offset : committed);
         connect.start();
+    }
+
+    /** As {@code OffsetsTable.alter} does, so that a record which the sink has never seen doesn't look like a move. */
+    private static void clearMark(MemoryDatabase.Client client, TopicPartition partition) throws SQLException {
+        for (String suffix : List.of(" (newest)", " (read until)")) {
+            client.write(new TopicPartition(partition.topic() + suffix, partition.partition()), null);
+        }
     }
 }
