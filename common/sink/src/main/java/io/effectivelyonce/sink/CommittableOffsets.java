@@ -121,14 +121,24 @@ final class CommittableOffsets<E> {
      */
     OptionalLong upperBound(PartitionAssignment assignment) {
         if (assignment.state() == State.SEEKING || assignment.state() == State.CHECKING_MARK) {
-            Rewind rewind = assignment.begunBy().orElseThrow();
-            return rewind.isTentative() ? OptionalLong.empty() : OptionalLong.of(rewind.target());
+            return rewindTarget(assignment);
         }
         long pending = tracker.lowestPending(assignment.partition()).orElse(Long.MAX_VALUE);
         if (offsetStore.isEmpty()) {
             return OptionalLong.of(pending);
         }
         OptionalLong stored = offsetStore.get().storedOffset(assignment);
-        return stored.isPresent() ? OptionalLong.of(Math.min(pending, stored.getAsLong())) : stored;
+        return stored.isPresent() ? OptionalLong.of(Math.min(pending, stored.getAsLong())) : rewindTarget(assignment);
+    }
+
+    /**
+     * Returns the target of the rewind that began the assignment, if it may be committed. It remains the answer after
+     * the seek, because Connect skips the requested commit while an earlier one is slow, and no record may follow.
+     */
+    private static OptionalLong rewindTarget(PartitionAssignment assignment) {
+        return assignment.begunBy().stream()
+                .filter(rewind -> !rewind.isTentative())
+                .mapToLong(Rewind::target)
+                .findFirst();
     }
 }

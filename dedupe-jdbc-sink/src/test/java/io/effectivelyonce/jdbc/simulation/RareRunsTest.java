@@ -187,4 +187,29 @@ class RareRunsTest {
                 Event[n=4, partition=0, key=2, kind=VALID, parent=0, age=2]
                 Fault[after=22, kind=REPLAY, choice=5]""");
     }
+
+    @Test
+    void commitsRewindToEndAfterSlowCommit() {
+        holds(5, """
+                Schedule[seed=-7625596976572684868]
+                Setup[mode=VERSIONS, tasks=1, writers=2, batch=8, linger=0, offsets=true, retention=false, tolerant=true, slow=false, begin=0, first=0, renames=false, standby=false]
+                Event[n=1, partition=0, key=0, kind=UNREADABLE, parent=0, age=0]
+                Event[n=2, partition=0, key=0, kind=VALID, parent=0, age=0]
+                Event[n=3, partition=0, key=4, kind=UNREADABLE, parent=0, age=0]
+                Event[n=4, partition=0, key=2, kind=VALID, parent=0, age=0]
+                Event[n=5, partition=0, key=4, kind=VALID, parent=0, age=0]
+                Event[n=6, partition=1, key=1, kind=BREAKS_CHECK, parent=0, age=0]
+                Event[n=7, partition=0, key=0, kind=VALID, parent=0, age=0]
+                Event[n=8, partition=0, key=0, kind=UNREADABLE, parent=0, age=0]
+                Event[n=3, partition=0, key=4, kind=UNREADABLE, parent=0, age=0]
+                Event[n=10, partition=1, key=3, kind=VALID, parent=0, age=0]
+                Event[n=11, partition=0, key=4, kind=VALID, parent=0, age=0]
+                Event[n=12, partition=1, key=3, kind=VALID, parent=0, age=0]
+                Event[n=13, partition=0, key=2, kind=VALID, parent=0, age=0]
+                Fault[after=9, kind=REPLAY, choice=11]
+                Fault[after=7, kind=SLOW_OFFSET_COMMITS, choice=10]
+                Fault[after=7, kind=SLOW_OFFSET_COMMITS, choice=9]
+                Fault[after=5, kind=FROZEN_WORKER, choice=8]
+                Fault[after=3, kind=CRASH, choice=1]""");
+    }
 }
