@@ -128,13 +128,14 @@ final class CommittableOffsets<E> {
             return OptionalLong.of(pending);
         }
         OptionalLong stored = offsetStore.get().storedOffset(assignment);
-        return stored.isPresent() ? OptionalLong.of(Math.min(pending, stored.getAsLong())) : rewindTarget(assignment);
+        if (stored.isPresent()) {
+            return OptionalLong.of(Math.min(pending, stored.getAsLong()));
+        }
+        // Connect skips the commit before a seek while an earlier commit is slow, and no record may follow the seek.
+        return assignment.state() == State.SCANNING ? rewindTarget(assignment) : OptionalLong.empty();
     }
 
-    /**
-     * Returns the target of the rewind that began the assignment, if it may be committed. It remains the answer after
-     * the seek, because Connect skips the requested commit while an earlier one is slow, and no record may follow.
-     */
+    /** Returns the target of the rewind that began the assignment, if it may be committed. */
     private static OptionalLong rewindTarget(PartitionAssignment assignment) {
         return assignment.begunBy().stream()
                 .filter(rewind -> !rewind.isTentative())
