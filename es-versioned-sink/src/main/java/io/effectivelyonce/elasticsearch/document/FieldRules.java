@@ -70,7 +70,7 @@ final class FieldRules {
             return union;
         }
         Schema schema = branch.get().schema();
-        if (field.field(UnionStructs.ONE_OF).isPresent() || (field.isObject() && isScalar(schema))) {
+        if (hasMemberForObject(field, union.schema()) || (field.isObject() && isScalar(schema))) {
             Object fitted = ofStruct(union.schema(), field, path + ".")
                     .map(rule -> rule.apply(union))
                     .orElse(union);
@@ -80,6 +80,13 @@ final class FieldRules {
                 .map(rule -> rule.apply(branch.get().value()))
                 .filter(SchemaAndValue.class::isInstance)
                 .orElse(union);
+    }
+
+    /** The member of a scalar branch doesn't count, because dynamic mapping adds it to an index that has the plain objects too. */
+    private static boolean hasMemberForObject(MappedField field, Schema union) {
+        return union.fields().stream()
+                .anyMatch(branch ->
+                        !isScalar(branch.schema()) && field.field(branch.name()).isPresent());
     }
 
     private static boolean isScalar(Schema schema) {

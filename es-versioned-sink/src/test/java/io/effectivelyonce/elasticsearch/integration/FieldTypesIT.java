@@ -192,7 +192,11 @@ class FieldTypesIT {
 
     @Test
     void keepsStructOfOneOfInOlderIndex() {
-        create("{\"ref\":{\"properties\":{\"io.confluent.connect.json.OneOf.field.0\":{\"type\":\"text\"}}}}");
+        create("""
+                {"ref": {"properties": {
+                  "io.confluent.connect.json.OneOf.field.0": {"type": "text"},
+                  "io.confluent.connect.json.OneOf.field.1": {"properties": {"no": {"type": "long"}}}}}}
+                """);
         Struct object = row("no", Schema.INT64_SCHEMA, 7L);
 
         write(
@@ -202,6 +206,24 @@ class FieldTypesIT {
 
         assertThat(source(0)).contains("OneOf.field.0\":\"A-7\"");
         assertThat(source(1)).contains("OneOf.field.1\":{\"no\":7}");
+    }
+
+    @Test
+    void keepsPlainObjectAfterScalarOfOneOf() {
+        Schema optional = SchemaBuilder.struct()
+                .optional()
+                .field("no", Schema.INT64_SCHEMA)
+                .build();
+        Struct object = new Struct(optional).put("no", 7L);
+        Struct withObject = ref(Unions.oneOf(1, object, Schema.OPTIONAL_STRING_SCHEMA, optional));
+        Struct withText = ref(Unions.oneOf(0, "A-7", Schema.OPTIONAL_STRING_SCHEMA, optional));
+
+        write(Map.of(), withObject, withText);
+        // The next task reads the mapping again, which now has a member for the text.
+        write(Map.of(), withObject);
+
+        assertThat(source(1)).contains("OneOf.field.0\":\"A-7\"");
+        assertThat(List.of(source(0), source(2))).containsOnly("{\"ref\":{\"no\":7}}");
     }
 
     private static Struct ref(Struct union) {

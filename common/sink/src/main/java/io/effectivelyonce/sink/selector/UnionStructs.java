@@ -11,8 +11,8 @@ import org.apache.kafka.connect.data.Struct;
  */
 public final class UnionStructs {
 
-    /** The name of a JSON Schema's {@code oneOf} or {@code anyOf}. The names of its fields begin with it too. */
-    public static final String ONE_OF = "io.confluent.connect.json.OneOf";
+    /** The name of a JSON Schema's {@code oneOf} or {@code anyOf}. */
+    private static final String ONE_OF = "io.confluent.connect.json.OneOf";
 
     private static final String AVRO = "io.confluent.connect.avro.Union";
 
