@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -82,10 +83,7 @@ class RecreatedTopicIT {
     @Test
     void stopsAtNewEventsBeyondTheFirstRange() {
         config.put("key.ignore", "false");
-        try (SinkTaskHarness task = start()) {
-            task.write(records(0, 1, OLD)).write(records(1, 300, OLD));
-        }
-        Waiting.await().until(() -> storedProgress().path("to").asLong() == 299);
+        storeProgress(299, task -> task.write(records(0, 1, OLD)).write(records(1, 300, OLD)));
         long later = storedProgress().path("at").asLong();
         for (int restart = 0; restart < 2; restart++) {
             try (SinkTaskHarness task = start()) {
@@ -103,10 +101,7 @@ class RecreatedTopicIT {
     void readsAheadPastUnseenRecord() {
         List<SinkRecord> log = new ArrayList<>(records(0, 20, OLD));
         log.remove(3);
-        try (SinkTaskHarness task = start()) {
-            task.write(log);
-        }
-        Waiting.await().until(() -> storedProgress().path("to").asLong() == 19);
+        storeProgress(19, task -> task.write(log));
         log.addAll(3, records(3, 4, storedProgress().path("at").asLong()));
 
         try (SinkTaskHarness task = start()) {
@@ -125,10 +120,7 @@ class RecreatedTopicIT {
         config.put("behavior.on.too.old", "reject");
         List<SinkRecord> old = new ArrayList<>(records(0, 20, OLD));
         old.remove(18);
-        try (SinkTaskHarness task = start()) {
-            task.write(old.get(0)).write(old.subList(1, old.size()));
-        }
-        Waiting.await().until(() -> storedProgress().path("to").asLong() == 19);
+        storeProgress(19, task -> task.write(old.get(0)).write(old.subList(1, old.size())));
         List<SinkRecord> moved = records(17, 20, storedProgress().path("at").asLong());
 
         try (SinkTaskHarness task = start()) {
@@ -138,6 +130,16 @@ class RecreatedTopicIT {
             assertThat(task.deadLetters()).hasSize(2);
             assertThat(task.count(Outcome.APPLIED)).isEqualTo(1);
         }
+    }
+
+    /** A task that stops gives Elasticsearch only two seconds to store its progress, so a slow server needs another run. */
+    private void storeProgress(long offset, Consumer<SinkTaskHarness> run) {
+        Waiting.await().until(() -> {
+            try (SinkTaskHarness task = start()) {
+                run.accept(task);
+            }
+            return storedProgress().path("to").asLong() == offset;
+        });
     }
 
     private JsonNode storedProgress() {

@@ -7,6 +7,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import org.junit.jupiter.api.extension.AfterAllCallback;
@@ -134,10 +135,17 @@ public abstract class DatabaseExtension
 
     /** Waits until one session waits for a lock, and returns its id. */
     public String awaitBlockedBackend() {
-        if (!Wait.until(LOCK_TIMEOUT, () -> blockedBackends().size() == 1)) {
-            throw new AssertionError("waiting for a lock: " + blockedBackends());
+        // The wait may be over by the time of another query, so the last answer is kept.
+        List<String> blocked = new ArrayList<>();
+        boolean found = Wait.until(LOCK_TIMEOUT, () -> {
+            blocked.clear();
+            blocked.addAll(blockedBackends());
+            return blocked.size() == 1;
+        });
+        if (!found) {
+            throw new AssertionError("waiting for a lock: " + blocked);
         }
-        return blockedBackends().get(0);
+        return blocked.get(0);
     }
 
     private void disconnect() {
