@@ -82,14 +82,14 @@ class VerifyTablesIT {
         String login = login(postgres.server().user(), postgres.server().password());
         configure("postgresql.PostgresConnector", postgres.url(), login, "public", postgres.url(), login);
 
-        // at this rate it waits for a quarter of an hour after its first page
+        // At this rate it waits for a quarter of an hour after its first page, with one session for each side.
         Process process = start("--rate", "1");
         try {
             await().atMost(AbstractCommandIT.LIMIT)
                     .until(
                             () -> postgres.rows(
                                     "select state from pg_stat_activity where query like 'SELECT t.%' and state <> 'active' and datname = current_database()"),
-                            List.of("idle")::equals);
+                            List.of("idle", "idle")::equals);
         } finally {
             process.destroyForcibly().waitFor();
         }
