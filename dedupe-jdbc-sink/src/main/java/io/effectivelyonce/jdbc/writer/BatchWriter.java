@@ -132,10 +132,12 @@ final class BatchWriter {
 
     /** Stores offsets that have advanced without a write, or checks that the database still has the stored offsets. */
     private void writeOffsets() throws InterruptedException {
+        attempt(List.of());
         if (!hasOffsetsToWrite()) {
+            // The partitions may have been revoked during a pause, and a task without partitions makes no further
+            // attempt.
             outage.reset();
         }
-        attempt(List.of());
     }
 
     private boolean hasOffsetsToWrite() {

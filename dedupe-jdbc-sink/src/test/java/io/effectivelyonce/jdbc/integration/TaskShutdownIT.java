@@ -194,12 +194,32 @@ class TaskShutdownIT {
             task.put(payment(0, id(0), 1));
             awaitOutages(log, 1);
             task.revokeAll();
+            awaitNoOutage(task);
             task.put(payment(0, id(0), 1));
             awaitOutages(log, 2);
             postgres.server().start();
             task.awaitOutcomes();
         }
         assertThat(postgres.count("payments")).isEqualTo(1);
+    }
+
+    @Test
+    void endsOutageOfRevokedOffsets() {
+        postgres.server().stop();
+        try (LogCapture log = new LogCapture();
+                SinkTaskHarness task = JdbcSinkProperties.payments(postgres).start()) {
+            task.put(SinkRecords.row(0, null, null)).awaitWaiting();
+            awaitOutages(log, 1);
+            assertThat(log.text()).contains("offsets of records that need no other write");
+
+            task.revokeAll();
+
+            awaitNoOutage(task);
+        }
+    }
+
+    private static void awaitNoOutage(SinkTaskHarness task) {
+        await().until(() -> task.poll().metric("waiting").intValue() == 0);
     }
 
     /** Each outage is logged at its first attempt, and then once a minute. */
