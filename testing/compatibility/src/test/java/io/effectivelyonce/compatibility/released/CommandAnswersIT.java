@@ -189,7 +189,10 @@ class CommandAnswersIT {
         search.put("/" + name + "-2", copy);
         search.put("/" + name + "-2/_doc/lamp", folder.resolve("lamp.json").json());
         for (int write = 0; write < writes; write++) {
-            search.put("/" + name + "/_doc/lamp", folder.resolve("lamp.json").json());
+            // The command counts the documents, and a count sees only what a refresh has made visible.
+            search.put(
+                    "/" + name + "/_doc/lamp?refresh=true",
+                    folder.resolve("lamp.json").json());
         }
         OperatedSink sink = productSink(name, servers.elasticsearch());
         sink.config.put("index.name.format", name + "-2");
