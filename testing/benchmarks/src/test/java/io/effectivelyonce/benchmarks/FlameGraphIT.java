@@ -27,6 +27,10 @@ class FlameGraphIT {
 
         FlameGraph.write(file, Instant.EPOCH, Pattern.compile(".*[.]FlameGraphIT[.]other"), page);
         assertThat(Files.readString(page)).doesNotContain("BusyThread");
+
+        Instant later = Instant.now().plusSeconds(3_600);
+        FlameGraph.write(file, later, Pattern.compile(".*[.]FlameGraphIT[.]caller"), page);
+        assertThat(Files.readString(page)).doesNotContain("BusyThread");
     }
 
     private static void caller() {
