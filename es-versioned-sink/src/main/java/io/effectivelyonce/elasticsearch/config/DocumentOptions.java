@@ -130,9 +130,10 @@ public final class DocumentOptions {
                         ElasticsearchSinkConfig.NullValues.FAIL,
                         Importance.MEDIUM,
                         "What happens to a record whose value is null. A deleted document is protected only for a"
-                                + " while: the server remembers its version for index.gc_deletes (60 s by default, and less"
-                                + " after a restart, close or move of the shard), and an older version that arrives after that"
-                                + " time restores the document. ignore: the record is counted as filtered. delete: the document"
+                                + " while: the server remembers its version for index.gc_deletes, and an older version that"
+                                + " arrives after that time restores the document. By default that time is an hour in an index"
+                                + " that the sink has created, and 60 s in any other. A restart, close or move of the shard can"
+                                + " end it earlier. ignore: the record is counted as filtered. delete: the document"
                                 + " is deleted with the version of the record. fail: the task stops at the record.")
                 .add(
                         DELETE_WHEN_FROM,
