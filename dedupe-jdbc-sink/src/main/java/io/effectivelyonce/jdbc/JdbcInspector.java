@@ -4,6 +4,7 @@ import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.database.OnDemandConnection;
 import io.effectivelyonce.jdbc.claims.EventClaimer;
 import io.effectivelyonce.jdbc.claims.StoredClaims;
+import io.effectivelyonce.jdbc.config.BatchOptions;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.JdbcSinkOptions;
 import io.effectivelyonce.jdbc.config.OffsetOptions;
@@ -176,7 +177,10 @@ public final class JdbcInspector extends SinkInspector<JdbcEvent> {
 
     @Override
     protected DetachedTask newTask(Map<String, String> props) {
-        return new DetachedTask(new DedupeJdbcSinkTask(), withoutOffsets(props));
+        Map<String, String> changed = withoutOffsets(props);
+        // This task gets one record at a time, so no later record could bring the row for which a record would wait.
+        changed.put(BatchOptions.REFERENCE_WAIT, "0");
+        return new DetachedTask(new DedupeJdbcSinkTask(), changed);
     }
 
     @Override

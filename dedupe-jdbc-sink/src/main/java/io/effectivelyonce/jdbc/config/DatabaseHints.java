@@ -18,7 +18,7 @@ public final class DatabaseHints {
             DatabaseOptions.NAMES,
             Map.of(
                     "23502",
-                    "give the column a default, or name it in the statement",
+                    "give the column a default, or let the statement or the record give it a value",
                     "40001",
                     "if this continues, find out which other session or which trigger keeps changing these rows or their table",
                     "40P01",

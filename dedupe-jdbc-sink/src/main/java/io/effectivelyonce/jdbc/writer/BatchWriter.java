@@ -64,7 +64,7 @@ final class BatchWriter {
     private boolean hasWritten;
     private int pauses;
 
-    /** This record failed although the records after it could be written. If it fails again, it is rejected. */
+    /** This record has failed, and the records after it don't show that the table is at fault. If it fails again, it is rejected. */
     private PendingRecord<JdbcEvent> suspect;
 
     /** @param index the writer's number in its task; writer 0 stores the offsets */
@@ -206,7 +206,7 @@ final class BatchWriter {
         } else {
             putBack(part.subList(size, part.size()));
             NextRecords known =
-                    size == 1 && records.get(0) == suspect ? NextRecords.WRITTEN_BEFORE : NextRecords.NOT_TRIED;
+                    size == 1 && records.get(0) == suspect ? NextRecords.TRIED_BEFORE : NextRecords.NOT_TRIED;
             // Tables are created and altered on a second connection, and the password may have been rotated by then.
             boolean worked = hasWritten || sessions.usedStaleCredentials();
             recover(records, (Failure) result, new History(size, worked, pauses, List.copyOf(repeats), true, known));
@@ -343,6 +343,10 @@ final class BatchWriter {
                 Stream.concat(parts.stream().flatMap(List::stream), queue.waiting().stream()),
                 FailurePolicy.triesOthers(outage.duration(), tolerated),
                 this::dryRun);
+        if (nextRecords == NextRecords.NONE && task.config().redrives()) {
+            suspect = failed;
+            return NextRecords.NOT_AWAITED;
+        }
         suspect = nextRecords == NextRecords.WRITTEN ? failed : null;
         return nextRecords;
     }

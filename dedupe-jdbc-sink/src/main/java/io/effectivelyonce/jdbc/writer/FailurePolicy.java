@@ -71,8 +71,13 @@ final class FailurePolicy {
         NOT_TRIED,
         /** The next records could be written after this failure. */
         WRITTEN,
-        /** The next records could be written, and the failed record has failed again since. */
-        WRITTEN_BEFORE,
+        /**
+         * No further records have arrived, and the task doesn't wait for any because it re-drives. The CLI sends one record at a time,
+         * and a queue ends with its last dead letter. A rejection only leaves the record a dead letter.
+         */
+        NOT_AWAITED,
+        /** The failed record has failed again since the result was {@link #WRITTEN} or {@link #NOT_AWAITED}. */
+        TRIED_BEFORE,
         REFUSED,
         /** No further records have arrived, or their results prove nothing. */
         NONE
@@ -186,8 +191,8 @@ final class FailurePolicy {
             case NOT_TRIED -> Action.PROBE_NEXT_RECORDS;
             // The record gets one more attempt, because the cause may have been removed just before the next records
             // were tried.
-            case WRITTEN -> Action.REPEAT;
-            case WRITTEN_BEFORE -> Action.REJECT;
+            case WRITTEN, NOT_AWAITED -> Action.REPEAT;
+            case TRIED_BEFORE -> Action.REJECT;
             case REFUSED -> mayBeTemporary(error, history) ? Action.PAUSE : Action.FAIL;
             case NONE -> Action.PAUSE;
         };

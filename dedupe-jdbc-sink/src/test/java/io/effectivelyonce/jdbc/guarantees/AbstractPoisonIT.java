@@ -8,11 +8,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.sink.inspect.InspectorProvider;
+import io.effectivelyonce.sink.inspect.SinkInspector;
+import io.effectivelyonce.sink.task.DetachedTask;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.ServiceLoader;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.header.ConnectHeaders;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -93,6 +98,37 @@ abstract class AbstractPoisonIT extends SuitePart {
             assertThat(again.count(Outcome.APPLIED)).isEqualTo(1);
         }
         assertThat(db.count("orders")).isEqualTo(1_000);
+    }
+
+    /** A running task would wait for the next record, to tell a bad record from a bad table. */
+    @Test
+    void redriveRejectsMissingColumn() {
+        JdbcSinkProperties setup =
+                orders().set("statements.order.sql", "INSERT INTO orders (event_id, customer) VALUES (:event.id, 1)");
+
+        DetachedTask.Result result = writeDetached(setup, order(0, 1, "short"));
+
+        assertThat(result.outcome()).isEqualTo(Outcome.REJECTED);
+        assertThat(result.reason()).contains(server.pick("23502", "1364"));
+        assertThat(db.count("processed_events")).isZero();
+    }
+
+    @Test
+    void redriveRejectsMissingParent() {
+        DetachedTask.Result result = writeDetached(orders().set("foreign.key.wait.ms", "600000"), order(0, 9, "short"));
+
+        assertThat(result.outcome()).isEqualTo(Outcome.REJECTED);
+        assertThat(result.reason()).contains("orders_customer_fkey");
+    }
+
+    /** Writes the record as the CLI does. */
+    private static DetachedTask.Result writeDetached(JdbcSinkProperties setup, SinkRecord record) {
+        InspectorProvider provider =
+                ServiceLoader.load(InspectorProvider.class).findFirst().orElseThrow();
+        try (SinkInspector<?> inspector = provider.inspect(setup.config());
+                DetachedTask task = inspector.startTask(false)) {
+            return task.write(record, Duration.ofMinutes(1));
+        }
     }
 
     @Test
