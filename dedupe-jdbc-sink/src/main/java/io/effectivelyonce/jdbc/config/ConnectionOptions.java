@@ -20,9 +20,7 @@ public final class ConnectionOptions {
     /** Adds the options whose names do not depend on the configuration. */
     static void define(OptionGroup group) {
         DatabaseOptions.define(
-                group,
-                "INSERT and SELECT on the claims table, and the privileges for the statements",
-                "each statement");
+                group, "the privileges for the sink's own tables and for what the sink writes", "each statement");
         group.add(
                 TIME_ZONE,
                 ConfigDef.Type.STRING,

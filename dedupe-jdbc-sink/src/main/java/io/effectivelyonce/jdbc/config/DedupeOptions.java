@@ -45,7 +45,8 @@ public final class DedupeOptions {
         group.enabledFlag(
                 CREATE,
                 Importance.LOW,
-                "Whether the sink creates the claims table if it is missing and nothing was ever written"
+                "Whether the sink creates the claims table if it is missing. The sink refuses to"
+                        + " replace a lost table with an empty one if its offsets table shows earlier writes"
                         + " under this consumer name.");
     }
 }

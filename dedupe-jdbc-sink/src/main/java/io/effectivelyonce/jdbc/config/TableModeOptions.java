@@ -141,8 +141,9 @@ public final class TableModeOptions {
         group.flag(
                 DELETE_ENABLED,
                 Importance.MEDIUM,
-                "Whether a tombstone deletes its row. The tombstone must contain the"
-                        + " key of the row, so pk.mode must be record_key or record_header.");
+                "Whether tombstones and the events in delete.when.in delete their rows. A tombstone"
+                        + " must contain the key of the row, so pk.mode must be record_key or record_header."
+                        + " With delete.when.in, record_value works too.");
         group.add(
                 DELETE_WHEN_FROM,
                 ConfigDef.Type.STRING,
@@ -195,7 +196,8 @@ public final class TableModeOptions {
                 GUARD_CREATE,
                 Importance.LOW,
                 "Whether the sink creates the table that guard.table.name names, if that table is"
-                        + " needed and missing, and nothing was ever written under this consumer name.");
+                        + " needed and missing. The sink refuses to replace a lost table with an empty one if"
+                        + " its offsets table shows earlier writes under this consumer name.");
     }
 
     /** Parses the options of table mode. */

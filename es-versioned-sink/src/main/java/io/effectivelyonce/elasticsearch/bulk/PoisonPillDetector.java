@@ -57,7 +57,7 @@ final class PoisonPillDetector {
             suspects.forEach((queued, error) -> reject(
                     queued,
                     "server-failure",
-                    "makes the server fail repeatedly while it accepts other documents (" + error + ")"));
+                    "makes the server fail repeatedly while it accepts other requests (" + error + ")"));
         } else {
             toRetry.addAll(suspects.keySet());
         }
@@ -79,7 +79,7 @@ final class PoisonPillDetector {
         reject(
                 queued,
                 "request-refused",
-                "fails repeatedly as the only document of its request, while the server accepts other documents ("
+                "fails repeatedly as the only document of its request, while the server accepts other requests ("
                         + failed.reason()
                         + (failed.cause() == Cause.CONNECTION_LOST ? "), so it may be too large" : ")"));
         return true;

@@ -76,9 +76,11 @@ public final class BatchOptions {
                 -1L,
                 Range.atLeast(-1),
                 Importance.LOW,
-                "How long records wait for an index that accepts no writes while other indices do, in"
-                        + " milliseconds; -1 waits forever. Such an index is blocked or closed, lacks a shard, or can't"
-                        + " be created. After this time the records are rejected, and errors.tolerance applies. When"
-                        + " the waiting records fill half of max.buffered.records, their partitions are paused.");
+                "How long records wait for an index that accepts no writes, in milliseconds; -1"
+                        + " waits forever. Such an index is blocked or closed, lacks a shard, or can't be"
+                        + " created. After this time the records are rejected, and errors.tolerance applies."
+                        + " The limit also holds if all indices are blocked, as when the cluster's disks are"
+                        + " full. When the waiting records fill half of max.buffered.records, their partitions"
+                        + " are paused.");
     }
 }

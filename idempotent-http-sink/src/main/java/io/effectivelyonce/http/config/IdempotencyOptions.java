@@ -60,8 +60,11 @@ public final class IdempotencyOptions {
                         DAY,
                         Range.between(1_000, 36_500 * DAY),
                         Importance.HIGH,
-                        "How long the receiver remembers a key, in milliseconds. A request that may have arrived is sent again only"
-                                + " within this time; after that, behavior.on.unknown decides. Many receivers promise a day, some only minutes.")
+                        "How long the receiver remembers a key, in milliseconds. A request that may have"
+                                + " arrived is sent again only within this time; after that, behavior.on.unknown"
+                                + " decides. Many receivers promise a day, some only minutes. Without a delivery"
+                                + " table, this time begins again when the task restarts, and it doesn't limit PUT and"
+                                + " DELETE requests.")
                 .add(
                         MAX_AGE,
                         ConfigDef.Type.LONG,
@@ -80,7 +83,8 @@ public final class IdempotencyOptions {
                         SelectorRoot.TOPIC,
                         SelectorRoot.PARTITION,
                         SelectorRoot.OFFSET),
-                "The id is read only if an idempotency key, a signature or the delivery table needs it.");
+                "The id is read only if an idempotency key, a signature, the delivery table or a"
+                        + " template needs it.");
         TooOldBehavior.defineWithoutDefault(
                 group,
                 "What to do with a record that has no row in the delivery table and is too old by its"

@@ -35,11 +35,14 @@ public final class RetryOptions {
                         "408,409,421,423,425,429,500,502-504,506-",
                         StatusCodes.VALIDATOR,
                         Importance.LOW,
-                        "The statuses after which the same request is sent again, as codes and ranges such as"
-                                + " 404,408,500-. While no other request succeeds, a request is also sent again after a status"
-                                + " that indicates an outage (401, 403, 407, 408, 429, and a gateway's 502 to 504 and 520 to 530)"
-                                + " or a wrong address, even if that status is not listed. With any other status the record is"
-                                + " rejected after its third failure, unless the last five different records have all failed.")
+                        "The statuses after which the same request is sent again, as codes and ranges such"
+                                + " as 404,408,500-. While no other request succeeds, a request is also sent again"
+                                + " after a status that indicates an outage (401, 403, 407, 408, 429, and a gateway's"
+                                + " 502 to 504 and 520 to 530) or a wrong configuration (3xx, 402, 404, 405, 410, 426,"
+                                + " 501 and 505), even if that status is not listed. With any other status the record"
+                                + " is rejected after its third failure, unless the last five different records have"
+                                + " all failed. If the address contains a part of the record, 404, 405 and 410 reject"
+                                + " the record after its eighth failure.")
                 .add(
                         RULES,
                         ConfigDef.Type.STRING,
@@ -76,9 +79,12 @@ public final class RetryOptions {
                         Range.atLeast(-1),
                         Importance.MEDIUM,
                         "How long the receiver may respond to one record with errors before the record is"
-                                + " rejected, in milliseconds; -1 retries forever. Time during an outage doesn't count,"
+                                + " rejected, in milliseconds; -1 sets no limit. Time during an outage doesn't count,"
                                 + " unless other requests succeed meanwhile. An outage means that the receiver is"
-                                + " unreachable, asks for a pause or refuses the credentials, or that a gateway responds in"
-                                + " its place. Time also doesn't count while the last five different records have all failed.");
+                                + " unreachable, asks for a pause or refuses the credentials, or that a gateway"
+                                + " responds in its place. Time also doesn't count while the last five different"
+                                + " records have all failed. Even without a limit, a record is rejected if it gets"
+                                + " status 409 for longer than key.window.ms, or if the receiver marks its failure as"
+                                + " permanent, as Stripe does.");
     }
 }

@@ -99,7 +99,8 @@ public final class OutboxOptions {
                         EVENT_TYPE,
                         "type",
                         Importance.LOW,
-                        "Column with the event type; read only if " + TYPE_HEADER + " is set.")
+                        "Column with the event type. It is read only for CloudEvents, or if " + TYPE_HEADER
+                                + " is set.")
                 .name(EVENT_PAYLOAD, "payload", Importance.LOW, "Column that becomes the value.")
                 .name(
                         EVENT_TIMESTAMP,

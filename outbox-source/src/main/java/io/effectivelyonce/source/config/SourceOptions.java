@@ -44,7 +44,8 @@ public final class SourceOptions extends ConnectorOptions {
     private SourceOptions() {
         DatabaseOptions.define(
                 new OptionGroup(definitions, "Database"),
-                "SELECT on the outbox, UPDATE to mark rows and DELETE to remove them",
+                "SELECT on the outbox, UPDATE to mark rows, DELETE to remove them, and the"
+                        + " privileges for the source's own tables",
                 "the table");
         defineTable(new OptionGroup(definitions, "Outbox table"));
         definePolling(new OptionGroup(definitions, "Polling"));
