@@ -22,7 +22,7 @@
     </dependency>
     <dependency>
       <groupId>io.effectivelyonce</groupId>
-      <artifactId>postgres-common</artifactId>
+      <artifactId>database-common</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

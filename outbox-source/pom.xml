@@ -17,7 +17,7 @@
   <dependencies>
     <dependency>
       <groupId>io.effectivelyonce</groupId>
-      <artifactId>postgres-common</artifactId>
+      <artifactId>database-common</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

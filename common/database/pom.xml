@@ -10,8 +10,8 @@
     <relativePath>../..</relativePath>
   </parent>
 
-  <artifactId>postgres-common</artifactId>
-  <name>Effectively Once :: postgres-common</name>
+  <artifactId>database-common</artifactId>
+  <name>Effectively Once :: database-common</name>
   <description>Shared by the plugins with tables in PostgreSQL, MySQL or MariaDB: connections, locks, catalog queries, classification of errors.</description>
 
   <dependencies>
