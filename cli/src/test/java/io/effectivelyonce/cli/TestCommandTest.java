@@ -62,7 +62,7 @@ class TestCommandTest {
     }
 
     @Test
-    void aRecordReachesOnlyTheTargetWithoutTheConnectorsCredentialsAndItsRetryHasTheSameKey() throws IOException {
+    void sendsOnlyToTargetWithoutCredentials() throws IOException {
         test(PAID).exits(0).prints("passed", "same idempotency key");
 
         String request = "/orders/order-1 a1 null {\"amount\":42.50}";
@@ -93,7 +93,7 @@ class TestCommandTest {
     }
 
     @Test
-    void anotherOutcomeThanTheStatedOneFailsAndSoDoesARejectionThatIsNotStated() throws IOException {
+    void failsOnUnexpectedOutcome() throws IOException {
         test(PAID.replace("applied", "duplicate")).exits(1).prints("Unexpected outcomes: 1");
         test("{\"key\": \"k\", \"value\": {}}").exits(1).prints("rejected", "header.id");
     }

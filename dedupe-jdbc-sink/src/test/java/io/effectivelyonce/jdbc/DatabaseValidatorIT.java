@@ -173,7 +173,7 @@ class DatabaseValidatorIT {
     }
 
     @Test
-    void aMissingOffsetsTableThatMayNotBeCreatedIsReportedWithItsDefinition() {
+    void printsDefinitionOfMissingOffsetsTable() {
         assertThat(onlyProblem(
                         JdbcSinkProperties.payments(postgres).set("offsets.table.create", "false"),
                         "offsets.table.name"))
@@ -262,7 +262,7 @@ class DatabaseValidatorIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"a clerk", "leased"})
-    void theSuggestedGrantCanBeRunUnchangedAlsoIfTheLoginActsAsAnotherRole(String login) {
+    void suggestsGrantThatRunsUnchanged(String login) {
         postgres.run("CREATE ROLE \"a clerk\" LOGIN PASSWORD 'c'; GRANT ALL ON payments, accounts TO \"a clerk\";"
                 + "CREATE ROLE leased LOGIN PASSWORD 'c' IN ROLE \"a clerk\"; ALTER ROLE leased SET role = 'a clerk';"
                 + "CREATE TABLE processed_events (consumer text, event_id uuid, PRIMARY KEY (event_id, consumer))");

@@ -19,7 +19,7 @@ class ClusterValidatorTest {
             200 | {"version":{"number":"6.8.23"}}
             200 | <html>It works</html>
             """)
-    void anOutdatedServerOrOneOtherThanElasticsearchIsAProblemOfTheUrl(int status, String body) throws IOException {
+    void refusesOutdatedOrForeignServer(int status, String body) throws IOException {
         try (FakeElasticsearch server = greeting(status, body)) {
             assertThat(problems(server)).containsOnlyKeys("connection.url");
         }

@@ -83,7 +83,7 @@ class EventTimestampTest {
     }
 
     @Test
-    void aTimestampBeforeTheEpochMakesTheRowInvalidEvenIfTheConnectorSetIt() {
+    void rejectsTimestampBeforeEpoch() {
         assertFault(DebeziumRecords.row().processedAt(-1L)).withMessageContaining("'ts_ms'");
     }
 

@@ -72,7 +72,7 @@ class ProducerLimitsTest {
     }
 
     @Test
-    void aRowThatIsTooLargeForTheQuarantineStopsTheConnectorInsteadOfLosingItsPayload() {
+    void stopsAtRowTooLargeForQuarantine() {
         assertFault(
                         DebeziumRecords.row().with("payload", DebeziumRecords.JSON, "x".repeat(2_000)),
                         MAX_BYTES,
@@ -85,7 +85,7 @@ class ProducerLimitsTest {
     }
 
     @Test
-    void theFirstRowOfAHigherPartitionIsLoggedBeforeTheProducerMayWait() {
+    void logsFirstRowOfHigherPartition() {
         ProducerLimits limits =
                 new ProducerLimits(OutboxOptions.UNLIMITED, LoggerFactory.getLogger(ProducerLimitsTest.class));
 

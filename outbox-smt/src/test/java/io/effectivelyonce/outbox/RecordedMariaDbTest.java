@@ -90,7 +90,7 @@ class RecordedMariaDbTest {
     }
 
     @Test
-    void onlyInsertsBecomeEventsEvenIfTheRowIsDeletedInTheSameTransaction() {
+    void publishesOnlyInserts() {
         assertThat(events("behavior.on.truncate", "drop"))
                 .extracting(SourceRecord::topic, SourceRecord::key)
                 .containsExactly(
@@ -135,7 +135,7 @@ class RecordedMariaDbTest {
     }
 
     @Test
-    void theTableIsQualifiedWithItsDatabaseAndSourceFieldsCanBecomeHeaders() {
+    void qualifiesTableAndCopiesSourceFields() {
         SourceRecord event = firstEvent("table.include.list", "shop.outbox", "event.headers.source", "file,pos,db");
 
         assertThat(RoutedEvents.header(event, "db")).isEqualTo("shop");

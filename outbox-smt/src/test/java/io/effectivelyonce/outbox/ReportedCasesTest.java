@@ -64,7 +64,7 @@ class ReportedCasesTest {
     }
 
     @Test
-    void dbz7142SpacesInAPlacementAreIgnoredAndAnUnknownPlacementIsRefused() {
+    void dbz7142TrimsAndChecksPlacements() {
         String key = "table.fields.additional.placement";
         SourceRecord event =
                 route(DebeziumRecords.row(), key, " type : header : eventType , aggregatetype : envelope ");
@@ -81,7 +81,7 @@ class ReportedCasesTest {
         "table.field.additional.missing, ignore, error",
         "table.fields.additional.error.on.missing, false, true",
     })
-    void dbz1342AMissingColumnIsIgnoredOrReportedWithTheOldAndTheNewOption(String key, String ignore, String error) {
+    void dbz1342HandlesMissingColumn(String key, String ignore, String error) {
         String placement = "table.fields.additional.placement";
         DebeziumRecords row = DebeziumRecords.row().with("tenant", Schema.STRING_SCHEMA, "t-1");
 
@@ -112,7 +112,7 @@ class ReportedCasesTest {
     }
 
     @Test
-    void materialize5262VersionsFollowTheirColumnEvenIfTheLsnDecreases() {
+    void materialize5262TakesVersionFromColumn() {
         Transformation<SourceRecord> router = Routers.configured("table.field.event.version", "v");
 
         SourceRecord first = router.apply(DebeziumRecords.row()

@@ -122,7 +122,7 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
     /** Eventuate ships the definitions of its tables only in its images. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void theGuidesRecipePublishesWhatEventuateCommitsDespiteRetriesAndACrash(boolean databaseIds) throws Exception {
+    void publishesEventuateOutbox(boolean databaseIds) throws Exception {
         run("create table message ("
                 + (databaseIds ? "dbid {serial} primary key, id text" : "id varchar(255) primary key") + ", "
                 + "destination text not null, headers text not null, payload text not null, published smallint default 0,"
@@ -181,7 +181,7 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
     }
 
     @Test
-    void theRegistryOfSpringModulithIsRefusedForANewConnectorButNotForOneThatRuns() throws Exception {
+    void refusesModulithRegistryForNewConnector() throws Exception {
         SpringApplications.start(database, MODULITH, ModulithShop.class).close();
         String table = database.url().contains("postgres") ? "event_publication" : "EVENT_PUBLICATION";
         UnaryOperator<String> spelled = table.startsWith("E") ? name -> name.toUpperCase(Locale.ROOT) : name -> name;
@@ -248,7 +248,7 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
     }
 
     @Test
-    void aRowThatIsNotDueHoldsUpNoOtherAndAgesOnlyFromItsTimeAsInRails() throws Exception {
+    void skipsRowsThatAreNotDue() throws Exception {
         run(RAILS + """
                 ; insert into outbox_event (type, status, attempts, available_at) values ('sent', 1, 0, null), ('given up', 0, 5, null),
                   ('cancelled', 3, 0, null), ('later', 0, 0, now() + interval '7' day), ('now', 0, 0, null)""");
@@ -290,7 +290,7 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
     }
 
     @Test
-    void onlyTheRowsOfOneListenerAreDeletedAndTheTimeMayBeInTheCondition() throws Exception {
+    void deletesOnlyRowsOfOneListener() throws Exception {
         run("""
                 create table outbox_event (id {serial} primary key, type text, listener_id text, publication_date {time}, completion_date {time});
                 insert into outbox_event (type, listener_id, publication_date, completion_date) values ('done', 'kafka', now(), now()),
@@ -307,7 +307,7 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
     }
 
     @Test
-    void validationAndLogSayWhatWillBecomeOfTheRowsAndWhichColumnsAreIgnored() throws Exception {
+    void reportsFateOfRowsAndIgnoredColumns() throws Exception {
         run(RAILS);
         String[] deleting = {"order.column", "id", "published.column", "", "published.retention.ms", "0"};
         assertThat(notes(deleting)).noneMatch(note -> note.contains("will be published"));
@@ -429,7 +429,7 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
     }
 
     @Test
-    void serialEventIdsGetAWarningWhoseRemedyGivesEachUnpublishedRowAUuid() throws Exception {
+    void warnsOfSerialIdsWithWorkingRemedy() throws Exception {
         run("""
                 create table outbox_event (id {serial} primary key, aggregateid text, aggregatetype text, payload text,
                   created_at {time}, published_at {time});
@@ -467,7 +467,7 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
             attempts = 1                        | attempts = 7                             | sent late
             status = 'sent' and attempts < 5    | ""                                       | ""
             """)
-    void ofAnotherRelaysRowsTheRetentionDeletesOnlyThoseWithTheConstantStatus(
+    void deletesOnlyForeignRowsWithConstantStatus(
             String condition, String marking, String deleted) throws Exception {
         run("""
                 create table outbox_event (id {serial} primary key, type text, status varchar(20), attempts int, processed_at {time});
@@ -538,7 +538,7 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
 
     @ParameterizedTest
     @ValueSource(strings = {"-2", "0", "2"})
-    void withoutAStatusTheRetentionDeletesOnlyWhatWasMarkedAfterTheTakeover(String hoursAhead) throws Exception {
+    void deletesOnlyRowsMarkedAfterTakeover(String hoursAhead) throws Exception {
         run("""
                 create table outbox_event (id {serial} primary key, type text, error text, published_at {time});
                 insert into outbox_event (type, error, published_at) values ('failed', 'broker down', now() + interval '%s' hour - interval '1' second),
@@ -592,7 +592,7 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
     }
 
     @Test
-    void rowsThatNeitherWaitNorArePublishedAreCountedUntilTheyAreSetToWait() throws Exception {
+    void countsRowsWithOtherStatus() throws Exception {
         run(RAILS + """
                 ; insert into outbox_event (type, status, sent_at) values ('sent', 1, now()), ('sent before', 1, null), ('waiting', 0, null),
                   ('set back', 0, now()), ('processing', 2, null), ('failed', 3, now())""");
@@ -722,7 +722,7 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
     }
 
     @Test
-    void aConstraintThatRefusesTheMarkIsNamedAndTheTaskContinuesWithoutIt() throws Exception {
+    void namesConstraintThatRefusesMark() throws Exception {
         run(
                 RAILS
                         + "; alter table outbox_event add constraint unsent check (status = 0); insert into outbox_event (type) values ('a')");

@@ -46,7 +46,7 @@ abstract class AbstractSourceDiagnosticsIT extends SourceFixture {
     }
 
     @Test
-    void theAgeRisesWhileTheTaskIsPausedAndALockedRowIsNotedUntilItIsFree() throws Exception {
+    void reportsAgeAndLockedRow() throws Exception {
         try (SourceHarness source = start();
                 OutboxInspector inspector = OutboxInspector.open(SourceHarness.config(database));
                 Connection other = database.connection()) {
@@ -112,7 +112,7 @@ abstract class AbstractSourceDiagnosticsIT extends SourceFixture {
     }
 
     @Test
-    void theWarningNamesTheTopicsThatTheTransformsHaveGivenTheUnconfirmedRecords() throws Exception {
+    void namesTopicsOfUnconfirmedRecords() throws Exception {
         insert("a", "b", "c", "d");
         try (LogCapture log = new LogCapture()) {
             try (SourceHarness source = start()) {

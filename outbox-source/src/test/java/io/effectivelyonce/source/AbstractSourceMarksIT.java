@@ -73,7 +73,7 @@ abstract class AbstractSourceMarksIT extends SourceFixture {
     }
 
     @Test
-    void theOffsetOfALaterRecordMarksNoDroppedRowAlsoBeforeTheOldTaskHasEnded() throws Exception {
+    void leavesDroppedRowUnmarked() throws Exception {
         insert("dropped first", "a", "dropped", "dropped too", "b", "dropped last");
         try (SourceHarness cancelled = start()) {
             List<SourceRecord> records = cancelled.poll();
@@ -88,7 +88,7 @@ abstract class AbstractSourceMarksIT extends SourceFixture {
     }
 
     @Test
-    void aRecordThatIsReportedAsDroppedStaysOutOfTheOffsetAlthoughATransformHasReadItsOwn() throws Exception {
+    void keepsDroppedRecordOutOfOffset() throws Exception {
         insert("dropped", "sent");
         try (SourceHarness cancelled = start()) {
             List<SourceRecord> records = cancelled.poll();
@@ -103,7 +103,7 @@ abstract class AbstractSourceMarksIT extends SourceFixture {
     }
 
     @Test
-    void recordsWithoutOffsetsMarkNoRowNotEvenByTheirCommittedSourceOffset() throws Exception {
+    void marksNoRowForRecordWithoutOffset() throws Exception {
         insert("a");
         Map<String, Object> offset;
         try (SourceHarness source = start()) {
@@ -144,7 +144,7 @@ abstract class AbstractSourceMarksIT extends SourceFixture {
     }
 
     @Test
-    void aMarkThatDoesNotWorkStopsTheTaskAndItsSuccessorRepeatsNothing() throws Exception {
+    void stopsAtIneffectiveMark() throws Exception {
         insert("a", "b");
         database.run(server.triggerThatUndoesTheMark());
         Map<String, Object> offset;

@@ -112,7 +112,7 @@ class OutboxFailoverIT {
 
     @ParameterizedTest
     @EnumSource
-    void anIdleSourceLeavesAPrimaryThatBecomesReadOnlyAndKeepsItsSessions(Server server) throws Exception {
+    void leavesReadOnlyPrimaryWhileIdle(Server server) throws Exception {
         try (DatabaseExtension database = server.start();
                 Standby standby = database.server().startStandby("standby")) {
             database.run(server.table("outbox_event", server.serial));

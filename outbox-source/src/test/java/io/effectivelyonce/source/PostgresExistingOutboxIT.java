@@ -121,7 +121,7 @@ class PostgresExistingOutboxIT extends AbstractExistingOutboxIT {
     }
 
     @Test
-    void allAdviceCanBeFollowedOnAPartitionedTableWhoseApplicationMayOnlyInsert() throws Exception {
+    void givesWorkingAdviceForPartitionedTable() throws Exception {
         run("""
                 create table outbox_event (id {uuid} primary key, type text, created_at timestamptz default clock_timestamp(),
                   published_at timestamptz) partition by hash (id);
@@ -185,7 +185,7 @@ class PostgresExistingOutboxIT extends AbstractExistingOutboxIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"update", "delete"})
-    void theGuidesListenerPublishesEachEventOfSpringModulithOnceDespiteFailuresAndRetries(String completion)
+    void publishesModulithEventsOnce(String completion)
             throws Exception {
         postgres.run(PollingGuide.table());
         Map<String, Object> properties = new HashMap<>(MODULITH);

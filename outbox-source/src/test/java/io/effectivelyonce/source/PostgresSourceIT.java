@@ -75,7 +75,7 @@ class PostgresSourceIT extends AbstractSourceIT {
 
     /** The JDBC sink's loop commits in this way. A crash can't remove what is in the flushed part of the log. */
     @Test
-    void aRowThatWasCommittedWithoutAFlushIsDurableBeforeItIsPublished() throws Exception {
+    void flushesRowBeforePublishing() throws Exception {
         postgres.run("alter database " + postgres.name() + " set synchronous_commit = off");
         try (SourceHarness source = start()) {
             assertThat(source.poll()).isEmpty();
@@ -207,7 +207,7 @@ class PostgresSourceIT extends AbstractSourceIT {
     }
 
     @Test
-    void aTransactionalTaskAsksForARestartAfterADayOfSilenceAndItsSuccessorDoesNot() throws Exception {
+    void requestsRestartAfterDayOfSilence() throws Exception {
         AtomicReference<Instant> now = new AtomicReference<>(Instant.now());
         try (SourceHarness source = new SourceHarness(SourceHarness.config(postgres), Map.of(), now::get)) {
             for (int hours : new int[] {0, 23, 2}) {

@@ -21,7 +21,7 @@ class HistoriesTest {
 
     @ParameterizedTest
     @EnumSource
-    void noAnswerIsFalseAndNoCommandWithoutForceDoublesOrUndoesAnEffect(SimulatedSink.Kind kind) {
+    void answersTrulyAndNeverDoublesAnEffect(SimulatedSink.Kind kind) {
         List<History> histories = run(kind, false);
 
         assertThat(answers(histories))
@@ -59,7 +59,7 @@ class HistoriesTest {
     }
 
     @Test
-    void anUnreadRecordThatHadItsEffectUnderAnotherIdIsNotWrittenWithoutForce() {
+    void needsForceForRecordAppliedUnderAnotherId() {
         SimulatedSink sink = new SimulatedSink(SimulatedSink.Kind.CLAIMED_INSERTS);
         sink.produce(0, new SimulatedSink.Value(0, SimulatedSink.Content.VALID));
         sink.work(1);

@@ -39,7 +39,7 @@ class DriverSettingsValidatorTest {
 
     @ParameterizedTest
     @CsvSource({"autosave, always", "defaultRowFetchSize, 10", "preferQueryMode, simple", "noSuchProperty, 1"})
-    void settingsThatWouldBreakATransactionAreRefusedInTheUrlAndAsAProperty(String property, String value) {
+    void refusesSettingsThatBreakTransactions(String property, String value) {
         assertThat(validator.propertyProblem("jdbc:postgresql://server/shop", property, value))
                 .hasValueSatisfying(problem -> assertThat(problem).startsWith("db." + property + " is refused: "));
         assertThat(validator.urlProblem("jdbc:postgresql://server/shop?" + property + "=" + value))
@@ -102,7 +102,7 @@ class DriverSettingsValidatorTest {
         "aws-wrapper:postgresql, secretsManagerSecretUsernameProperty, Private",
         "aws-wrapper:postgresql, database, shop?Private"
     })
-    void optionsThatWouldShowWhatTheWorkerKnowsAreRefusedInValidationAndWhenConnecting(
+    void refusesOptionsThatLeakWorkerData(
             String scheme, String option, String value) throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             assertRefused("jdbc:" + scheme + "://127.0.0.1:" + silent.getLocalPort() + "/shop", option, value);

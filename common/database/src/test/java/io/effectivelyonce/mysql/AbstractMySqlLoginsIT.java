@@ -100,7 +100,7 @@ abstract class AbstractMySqlLoginsIT extends MySqlFixture {
     }
 
     @Test
-    void theFirstWritableHostIsUsedAlthoughTheUserCouldWriteToTheReplica() throws SQLException {
+    void usesFirstWritableHost() throws SQLException {
         try (TcpProxy down = new TcpProxy(database.server().port())) {
             down.disconnect();
             String hosts = host(replicaWithoutTls) + ",127.0.0.1:" + down.port();

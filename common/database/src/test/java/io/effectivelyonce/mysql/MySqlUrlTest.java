@@ -82,7 +82,7 @@ class MySqlUrlTest {
     }
 
     @Test
-    void aNameThatTlsCannotHaveIsRefusedOnlyIfTheCertificateMustHaveIt() throws SQLException {
+    void refusesInvalidTlsNameOnlyIfVerified() throws SQLException {
         assertThat(InvalidSniHostWorkaround.usable("mysql_db:3306", TlsMode.DISABLED))
                 .isEqualTo("mysql_db:3306");
         assertThatThrownBy(() -> InvalidSniHostWorkaround.usable("mysql_db:3306", TlsMode.VERIFY_IDENTITY))

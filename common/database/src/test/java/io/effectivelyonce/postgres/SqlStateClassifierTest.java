@@ -148,7 +148,7 @@ class SqlStateClassifierTest {
                 "Mpermission denied for table Mrs. Private|WPL/pgSQL function f() line 3 at EXECUTE|''",
                 "Mkeine Berechtigung für Tabelle orders|Raclcheck_error|''",
             })
-    void theObjectOfAMissingPrivilegeIsNamedUnlessItsNameMayComeFromAValue(String message, String field, String place) {
+    void namesObjectOfMissingPrivilege(String message, String field, String place) {
         assertThat(SqlStateClassifier.ofStatement(
                         DatabaseKind.POSTGRES, "statement 'one'", failure("42501", message + "\0" + field)))
                 .hasMessage("statement 'one' failed with SQLSTATE 42501 (insufficient privilege)" + place);
@@ -168,7 +168,7 @@ class SqlStateClassifierTest {
     }
 
     @Test
-    void beforeAnyRecordIsSentTheCauseIsNeverARecordAndTheServerIsQuoted() {
+    void blamesNoRecordBeforeOneIsSent() {
         PSQLException server =
                 new PSQLException(new ServerErrorMessage("SERROR\0C22P02\0Minvalid input syntax\0P8\0\0"));
         DatabaseException error = SqlStateClassifier.beforeAnyRecord(DatabaseKind.POSTGRES, "statement 'one'", server);

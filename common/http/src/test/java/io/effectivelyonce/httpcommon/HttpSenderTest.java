@@ -261,7 +261,7 @@ class HttpSenderTest {
 
     /** If a firewall drops packets or the host is down, the client gets no connection until its timeout. */
     @Test
-    void aRequestWithoutAConnectionCountsAsNotSentAfterATimeoutAndAfterClosing() throws Exception {
+    void countsUnconnectedRequestAsNotSent() throws Exception {
         List<Socket> others = new ArrayList<>();
         try (ServerSocket full = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 HttpSender withShortTimeout = sender(Duration.ofMillis(300));
@@ -304,7 +304,7 @@ class HttpSenderTest {
     }
 
     @Test
-    void aRequestThatIsReportedAsNotSentNeverArrivesAndNoneArrivesTwice() throws Exception {
+    void neverDeliversRequestReportedAsNotSent() throws Exception {
         List<String> arrived = new CopyOnWriteArrayList<>();
         HttpRequest.Builder request = request("/", exchange -> {
             arrived.add(exchange.getRequestHeaders().getFirst("Number"));

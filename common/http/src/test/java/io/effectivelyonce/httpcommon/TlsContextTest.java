@@ -129,7 +129,7 @@ class TlsContextTest {
     }
 
     @Test
-    void withoutATrustedCertificateNothingIsSentAndTheMessageNamesTheOption() throws Exception {
+    void refusesUntrustedCertificate() throws Exception {
         assertThat(result(Map.of())).isInstanceOfSatisfying(HttpResult.NoResponse.class, none -> {
             assertThat(none.failure()).isEqualTo(Failure.UNTRUSTED);
             assertThat(none.message()).endsWith("check trust.store");
@@ -137,7 +137,7 @@ class TlsContextTest {
     }
 
     @Test
-    void aTrustedCertificateOfAnotherHostIsAcceptedOnlyIfTheHostIsNotChecked() throws Exception {
+    void acceptsOtherHostOnlyIfUnchecked() throws Exception {
         byte[] sha256 = MessageDigest.getInstance("SHA-256").digest(certificate.getEncoded());
         for (Map<String, String> trust : List.of(
                 Map.of("trusted.pem", pem()),

@@ -93,7 +93,7 @@ class DeadLetterReporterTest {
 
     @ParameterizedTest
     @ValueSource(strings = {TaskScenario.TOO_DEEP, TaskScenario.TOO_LARGE})
-    void aRecordThatNeedsTooMuchStackOrMemoryIsReportedAndTheOthersAreApplied(String excessive) {
+    void reportsRecordThatExhaustsStackOrMemory(String excessive) {
         scenario.cluster.append(P0, OK, excessive, OK);
         scenario.worker.assign(P0);
         scenario.worker.poll();
@@ -260,7 +260,7 @@ class DeadLetterReporterTest {
     }
 
     @Test
-    void ifErrorsAreNotToleratedTheTaskStopsAndLaterRecordsAreNotWritten() {
+    void stopsAtErrorWithoutTolerance() {
         TaskScenario strict = TaskScenario.strict();
         strict.cluster.append(P0, OK, UNREADABLE, OK);
         strict.worker.assign(P0);

@@ -90,7 +90,7 @@ class PutTest {
 
     @Test
     @Timeout(60)
-    void byDefaultPutWaitsHalfASecondAtMostAndARevocationLessThanAWorkersShutdown() {
+    void limitsWaitsOfPutAndRevocation() {
         TaskScenario scenario = TaskScenario.tolerant(Limits.of(1, 1_000_000));
         scenario.cluster.append(P0, OK);
         scenario.worker.assign(P0);
@@ -193,7 +193,7 @@ class PutTest {
     }
 
     @Test
-    void heldUpRecordsThatFillTheTaskDoNotPauseAPartitionWithFewOfThem() {
+    void keepsPartitionWithFewHeldRecordsRunning() {
         TaskScenario scenario = TaskScenario.tolerant(limitedTo(6));
         scenario.cluster.append(P0, OK, OK, OK, OK, OK, OK);
         scenario.cluster.append(P1, OK);
@@ -234,7 +234,7 @@ class PutTest {
 
     /** Connect forgets that a partition was paused if a rebalance ends without it. */
     @Test
-    void aFullTaskPausesAPartitionAgainThatItGetsBackInALaterRebalance() {
+    void pausesReassignedPartitionWhileFull() {
         TaskScenario scenario = TaskScenario.tolerant(limitedTo(2));
         scenario.cluster.append(P0, OK, OK);
         scenario.worker.assign(P0, P1);
@@ -315,7 +315,7 @@ class PutTest {
     }
 
     @Test
-    void aBugInTheConverterStopsTheTaskAtTheRecordAndEarlierOnesAreWritten() {
+    void stopsAtRecordThatBreaksConverter() {
         TaskScenario scenario = TaskScenario.tolerant();
         scenario.cluster.append(P0, OK, BUG, OK);
         scenario.worker.assign(P0);

@@ -95,7 +95,7 @@ class TableNameFormatTest {
     }
 
     @Test
-    void twoTopicsWhoseNamesTheServerWouldTruncateToOneDontShareATable() {
+    void separatesTopicsWithTruncatedNames() {
         String longest = "ö".repeat(31) + "a";
         for (String first : List.of(longest, longest + "-one")) {
             TableNameFormat format =

@@ -441,7 +441,7 @@ abstract class AbstractCrashPointsIT extends SuitePart {
     @Tag("slow")
     @ParameterizedTest
     @MethodSource("furtherKinds")
-    void aCrashChangesNothingWithSeveralWritersStatementOrderOrDeletes(Kind kind) throws Exception {
+    void survivesCrashWithWritersOrderOrDeletes(Kind kind) throws Exception {
         crashAtEachPoint(kind);
     }
 

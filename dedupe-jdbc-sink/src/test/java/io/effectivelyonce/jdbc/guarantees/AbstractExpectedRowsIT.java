@@ -54,7 +54,7 @@ abstract class AbstractExpectedRowsIT extends SuitePart {
     }
 
     @Test
-    void aDecrementThatMatchesNoRowIsRejectedUnclaimedAndTheOthersAreApplied() {
+    void rejectsDecrementThatMatchesNoRow() {
         List<SinkRecord> records = new ArrayList<>();
         for (int n = 0; n < 200; n++) {
             records.add(take(n, n == 77 ? "screw" : "bolt", n == 150 ? 5_000 : 0));
@@ -91,7 +91,7 @@ abstract class AbstractExpectedRowsIT extends SuitePart {
     }
 
     @Test
-    void whereErrorsAreNotToleratedTheTaskStopsAtTheDecrementThatMatchesNoRow() {
+    void stopsAtDecrementThatMatchesNoRow() {
         try (SinkTaskHarness task = stock("one")
                 .set("errors.tolerance", "none")
                 .without("errors.deadletterqueue.topic.name")

@@ -15,7 +15,7 @@ abstract class AbstractLoginPluginsIT extends SuitePart {
     }
 
     @Test
-    void aTaskWaitsForItsFirstPasswordAndGetsANewOneWhenThatHasExpired() {
+    void waitsForPasswordAndRenewsIt() {
         JdbcSinkProperties setup = server.asUser(server.counting(), "ALL", server.pick("accounts", "*"))
                 .without("connection.password")
                 .set("connection.url", db.url())

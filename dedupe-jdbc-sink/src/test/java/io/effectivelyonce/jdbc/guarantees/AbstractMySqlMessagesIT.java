@@ -95,7 +95,7 @@ abstract class AbstractMySqlMessagesIT extends SuitePart {
     }
 
     @Test
-    void aWrongCountAWarningAndAnErrorInAMessageEachRejectTheirOwnRecord() {
+    void rejectsOnlyFailedRecordsOfMessage() {
         db.run("CREATE PROCEDURE show_twice() BEGIN SELECT 1; SELECT 2, 3, 4; END");
         Map<Integer, Map<String, Object>> odd = Map.of(
                 7, Map.of("account", "9", "amount", 1),

@@ -60,7 +60,7 @@ abstract class AbstractMySqlServerIT extends SuitePart {
     }
 
     @Test
-    void aCommitThatIsRefusedBecauseTheServerHasBecomeReadOnlyIsRepeated() {
+    void repeatsCommitRefusedAsReadOnly() {
         AtomicBoolean armed = new AtomicBoolean();
         try (LostCommitProxy wire = new LostCommitProxy(db.server().port(), () -> {
                     if (armed.getAndSet(false)) {

@@ -216,7 +216,7 @@ abstract class AbstractMySqlStatementsIT extends SuitePart {
     }
 
     @Test
-    void aUserWhoMayOnlyInsertRejectsADuplicateAndWaitsWhenTheNumbersAreUsedUp() {
+    void classifiesErrorsOfInsertOnlyUser() {
         db.run("CREATE TABLE t (id tinyint AUTO_INCREMENT PRIMARY KEY, v int UNIQUE)");
         List<SinkRecord> records = values(1, 1, 2);
         try (SinkTaskHarness task = server.asUser(server.statement("INSERT INTO t (v) VALUES (:v)"), "INSERT")
@@ -236,7 +236,7 @@ abstract class AbstractMySqlStatementsIT extends SuitePart {
     }
 
     @Test
-    void aBatchIsSplitToFitThePacketsAndOnlyARecordThatNeverFitsIsRejected() {
+    void splitsBatchToFitPackets() {
         db.run("SET GLOBAL max_allowed_packet = 1048576; CREATE TABLE t (v longblob)");
         byte[] large = new byte[300_000];
         try (SinkTaskHarness task =

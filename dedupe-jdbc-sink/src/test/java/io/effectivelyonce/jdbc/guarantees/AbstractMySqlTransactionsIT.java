@@ -121,7 +121,7 @@ abstract class AbstractMySqlTransactionsIT extends SuitePart {
     }
 
     @Test
-    void aProcedureIsCalledOnceForEachEventAndMayRejectItAfterReturningRows() {
+    void callsProcedureOncePerEvent() {
         db.run("CREATE PROCEDURE pay(amount int) BEGIN UPDATE accounts SET balance = balance + amount; SELECT 1;"
                 + " IF amount > 9 THEN SIGNAL SQLSTATE '45000'; END IF; END");
         try (SinkTaskHarness task = server.statement("CALL pay(:amount)").start()) {
@@ -148,7 +148,7 @@ abstract class AbstractMySqlTransactionsIT extends SuitePart {
 
     @ParameterizedTest
     @ValueSource(strings = {"INSERT INTO shown VALUES (1)", "INSERT INTO payments VALUES (uuid(), 1)", "CALL audit()"})
-    void aHiddenTableWithoutTransactionsStopsTheTaskAfterItsFirstBatchWhichIsNotRepeated(String sql) {
+    void stopsAtHiddenNonTransactionalTable(String sql) {
         db.run("CREATE TABLE audit (n int) ENGINE=MyISAM; CREATE VIEW shown AS SELECT n FROM audit");
         db.run("CREATE TRIGGER audits AFTER INSERT ON payments FOR EACH ROW INSERT INTO audit VALUES (1)");
         db.run("CREATE PROCEDURE audit() INSERT INTO audit VALUES (1)");
@@ -168,7 +168,7 @@ abstract class AbstractMySqlTransactionsIT extends SuitePart {
      * and a task that has written before waits for the repair, as after any such error.
      */
     @Test
-    void aTriggerThatIsAddedLaterAndWritesWithoutTransactionsStopsTheTask() {
+    void stopsAtLaterNonTransactionalTrigger() {
         db.run("CREATE TABLE audit (n int) ENGINE=MyISAM");
         try (SinkTaskHarness task = server.asUser(server.counting(), "SELECT, INSERT, UPDATE, CREATE")
                 .set("retry.timeout.ms", "1000")
@@ -260,7 +260,7 @@ abstract class AbstractMySqlTransactionsIT extends SuitePart {
     /** Without CALL there is no XA transaction, so this relies on the server, which lets neither of them handle a deadlock. */
     @ParameterizedTest
     @ValueSource(strings = {"SELECT pay(:account)", "INSERT INTO t VALUES (:account)"})
-    void aFunctionOrTriggerThatIgnoresADeadlockCommitsNothingWithoutClaims(String sql) throws SQLException {
+    void commitsNothingAfterIgnoredDeadlock(String sql) throws SQLException {
         db.run(
                 "CREATE FUNCTION pay(account int) RETURNS int DETERMINISTIC BEGIN DECLARE CONTINUE HANDLER FOR SQLEXCEPTION BEGIN END;"
                         + " UPDATE accounts SET balance = balance + 1 WHERE id = account; RETURN 1; END");

@@ -89,7 +89,7 @@ abstract class AbstractOffsetsIT extends SuitePart {
 
     @ParameterizedTest
     @ValueSource(strings = {"1", "2", "3"})
-    void commitsThatAreLostWhileATaskRunsAreWrittenAgainWithOneWarning(String writers) {
+    void rewritesCommitsLostWhileRunning(String writers) {
         FakeCluster cluster = new FakeCluster().append(payments(0, 10));
         try (SinkTaskHarness worker = server.payments().set("writers", writers).start(cluster, 0)) {
             worker.awaitOutcomes();
@@ -238,7 +238,7 @@ abstract class AbstractOffsetsIT extends SuitePart {
     }
 
     @Test
-    void aTaskThatStartsAfterTheLossOfAllCommitsSaysWhereItBeginsAndAReplayWritesThemAgain() {
+    void reportsStartAfterLossOfAllCommits() {
         FakeCluster cluster = new FakeCluster().append(payments(0, 6));
         assertThat(runFrom(0, cluster)).doesNotContain("had no row");
         lose(0, 6);

@@ -25,7 +25,7 @@ abstract class AbstractOutageIT extends SuitePart {
     }
 
     @Test
-    void aBackendThatIsTerminatedInTheMiddleOfABatchLosesAndDuplicatesNothing() throws SQLException {
+    void survivesBackendTerminatedInBatch() throws SQLException {
         try (SinkTaskHarness task = server.payments().start();
                 Connection holder = holdAccount()) {
             task.put(payments(0, 200));

@@ -59,7 +59,7 @@ abstract class AbstractPoisonIT extends SuitePart {
     }
 
     @Test
-    void twoBadRecordsOfAThousandAreRejectedUnclaimedAndAppliedOnceRepaired() {
+    void rejectsBadRecordsAndAppliesRepairs() {
         List<SinkRecord> records = new ArrayList<>();
         for (int n = 0; n < 1_000; n++) {
             records.add(order(n, n == 417 ? 99 : 1, n == 600 ? SECRET_VALUE + " and family" : "short"));
@@ -132,7 +132,7 @@ abstract class AbstractPoisonIT extends SuitePart {
     }
 
     @Test
-    void whereErrorsAreNotToleratedTheTaskStopsAtTheRecordAndNothingAfterItIsWritten() {
+    void stopsAtBadRecordWithoutTolerance() {
         List<SinkRecord> records = new ArrayList<>();
         for (int n = 0; n < 100; n++) {
             records.add(order(n, n == 37 ? 99 : 1, "short"));
@@ -171,7 +171,7 @@ abstract class AbstractPoisonIT extends SuitePart {
     }
 
     @Test
-    void recordsThatCannotBeReadAreRejectedAndTheRestOfTheBatchIsApplied() {
+    void rejectsUnreadableRecordsAlone() {
         ConnectHeaders retyped = new ConnectHeaders();
         retyped.addLong("id", 7);
         retyped.addString("eventType", "Paid");

@@ -184,7 +184,7 @@ abstract class AbstractRecreatedTopicIT extends SuitePart {
     }
 
     @Test
-    void recordsThatLoseAgainstTheOffsetsOfAnotherTopicAreCountedAndLogged() {
+    void countsRecordsLosingToAnotherTopic() {
         JdbcSinkProperties setup = offsetsAs("versions").set("table.name.format", "orders");
         write(setup, madeAt(EARLIER, 0, 5), 5, 0);
         db.run("UPDATE orders SET kafka_offset = kafka_offset + 100");
@@ -198,7 +198,7 @@ abstract class AbstractRecreatedTopicIT extends SuitePart {
     }
 
     @Test
-    void aTopicWithAnotherPrefixGetsAWarningEvenIfNoneOfItsRecordsLoses() {
+    void warnsOfTopicWithAnotherPrefix() {
         JdbcSinkProperties setup = offsetsAs("versions").set("table.name.format", "${topic.table}");
         assertThat(LogCapture.during(() -> write(setup, madeAt(EARLIER, 0, 2), 2, 0)))
                 .doesNotContain("records of the topics");

@@ -114,7 +114,7 @@ abstract class AbstractRetentionIT extends SuitePart {
     }
 
     @Test
-    void anEventFromBeforeTheCutoffStopsTheTaskByDefaultAfterEarlierOnesAreWritten() {
+    void stopsAtEventBeforeCutoff() {
         try (SinkTaskHarness task = keeping().start()) {
             assertThatThrownBy(() -> task.write(
                             paidDaysAgo(0, 1, 1), paidDaysAgo(1, 2, 2), paidDaysAgo(2, 3, 40), paidDaysAgo(3, 4, 1)))
@@ -129,7 +129,7 @@ abstract class AbstractRetentionIT extends SuitePart {
     }
 
     @Test
-    void anEventFromBeforeTheCutoffCanBeRejectedUnclaimedWhileTheOthersAreApplied() {
+    void rejectsEventBeforeCutoff() {
         try (SinkTaskHarness task =
                 keeping().set("behavior.on.too.old", "reject").start()) {
             task.write(paidDaysAgo(0, 1, 1), paidDaysAgo(1, 2, 40), paidDaysAgo(2, 2, 40), paidDaysAgo(3, 4, 1));
@@ -145,7 +145,7 @@ abstract class AbstractRetentionIT extends SuitePart {
 
     @ParameterizedTest
     @CsvSource({"40,1", "1,40"})
-    void anIdWithTwoTimesIsAppliedOnceAlthoughOneIsFromBeforeTheCutoff(int first, int second) {
+    void appliesIdWithTwoTimesOnce(int first, int second) {
         try (SinkTaskHarness task = keeping().start()) {
             task.write(paidDaysAgo(0, 1, first), paidDaysAgo(1, 1, second));
             assertThat(task.count(Outcome.DUPLICATE)).isEqualTo(1);
@@ -154,7 +154,7 @@ abstract class AbstractRetentionIT extends SuitePart {
     }
 
     @Test
-    void anAppliedEventFromBeforeTheCutoffIsADuplicateIfItIsRedeliveredSoon() {
+    void recognisesRecentDuplicateBeforeCutoff() {
         JdbcSinkProperties applying = keeping().set("behavior.on.too.old", "apply");
         for (int round = 0; round < 3; round++) {
             try (SinkTaskHarness task = applying.start()) {
@@ -178,7 +178,7 @@ abstract class AbstractRetentionIT extends SuitePart {
     /** Another task, or a configuration with a shorter retention, may delete claims while this task runs. */
     @ParameterizedTest
     @CsvSource({"careful", "trusting"})
-    void aClaimThatSucceedsOnlyBecauseAnOlderOneWasDeletedIsRolledBack(String form) {
+    void rollsBackClaimThatReplacesDeletedOne(String form) {
         db.run("ALTER TABLE payments DROP "
                 + server.pick(
                         "CONSTRAINT payments_pkey", "PRIMARY KEY")); // so that only the claim recognises the event

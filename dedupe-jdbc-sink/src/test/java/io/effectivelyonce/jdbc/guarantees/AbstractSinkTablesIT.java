@@ -48,7 +48,7 @@ abstract class AbstractSinkTablesIT extends SuitePart {
 
     @ParameterizedTest
     @ValueSource(strings = {"table", "none"})
-    void aClaimsTableThatIsDroppedWhileTheTaskRunsIsNotReplacedByAnEmptyOne(String offsets) {
+    void doesNotRecreateDroppedClaimsTable(String offsets) {
         try (SinkTaskHarness task =
                 server.payments().set("offsets.mode", offsets).start()) {
             task.write(payments(0, 11));
@@ -64,7 +64,7 @@ abstract class AbstractSinkTablesIT extends SuitePart {
     }
 
     @Test
-    void anOffsetsTableThatIsDroppedWhileTheTaskRunsIsNotReplacedByAnEmptyOne() {
+    void doesNotRecreateDroppedOffsetsTable() {
         try (SinkTaskHarness task = server.payments().start()) {
             task.write(payments(0, 2));
             waitsFor("processed_offsets", task, payment(2, id(2), 1));
@@ -73,7 +73,7 @@ abstract class AbstractSinkTablesIT extends SuitePart {
     }
 
     @Test
-    void aGuardTableThatIsDroppedWhileTheTaskRunsIsNotReplacedByAnEmptyOne() {
+    void doesNotRecreateDroppedGuardTable() {
         try (SinkTaskHarness task = rowsWithDeletes().start()) {
             task.write(row(0, 0, Map.of()));
             waitsFor("deleted_rows", task, row(1, 1, Map.of()));

@@ -401,7 +401,7 @@ abstract class AbstractTableModeIT extends TableModePart {
     }
 
     @Test
-    void aTableWithoutAMatchingUniqueIndexFailsTheTaskAndRejectsNothing() {
+    void failsWithoutMatchingUniqueIndex() {
         db.run("CREATE TABLE orders (id int, v text)");
         try (SinkTaskHarness task = upserts().start()) {
             assertThatThrownBy(() -> task.write(row(0, 1, fields("v", "a"))))

@@ -83,7 +83,7 @@ abstract class AbstractUnlistedErrorsIT extends SuitePart {
 
     @ParameterizedTest
     @CsvSource({"0, false, it refers to", "12, false, The response: over the lim", "12, true, it refers to"})
-    void theTextThatARoutineRaisesReachesOnlyADeadLetterAndOnlyOnRequest(String length, String logs, String end) {
+    void showsRaisedTextOnlyOnRequest(String length, String logs, String end) {
         db.run(
                 server.pick(
                         "CREATE FUNCTION refuse() RETURNS int LANGUAGE plpgsql AS $$ BEGIN RAISE 'over the limit'; END $$",

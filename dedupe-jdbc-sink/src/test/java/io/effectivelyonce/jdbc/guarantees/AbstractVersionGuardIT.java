@@ -286,7 +286,7 @@ abstract class AbstractVersionGuardIT extends TableModePart {
 
     @ParameterizedTest
     @ValueSource(strings = {"hard", "soft"})
-    void tasksAtTheSameTimeInAnyOrderEndWithTheHighestVersionOfEachRow(String deleteMode) {
+    void keepsHighestVersionAcrossTasks(String deleteMode) {
         db.run(ORDERS);
         long seed = Long.getLong("seed", 22);
         Random random = new Random(seed);

@@ -56,7 +56,7 @@ class PostgresGuaranteesIT extends AbstractGuaranteesIT {
 
         @Test
         @Tag("slow")
-        void aCrashChangesNothingDuringAFailedCopyOrABacklogOfNewerVersions() throws Exception {
+        void survivesCrashInFailedCopyOrBacklog() throws Exception {
             crashAtEachPoint(new BacklogOfRows(OptimisticWrites.BACKLOG));
         }
     }

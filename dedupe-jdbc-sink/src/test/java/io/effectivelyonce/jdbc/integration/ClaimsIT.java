@@ -45,7 +45,7 @@ class ClaimsIT {
     }
 
     @Test
-    void twoTasksWithTheSameIdsInDifferentOrderApplyEachOnceWithoutDeadlock() throws InterruptedException {
+    void claimsOverlappingIdsWithoutDeadlock() throws InterruptedException {
         int events = 2_000;
         List<Thread> tasks = new ArrayList<>();
         List<Throwable> problems = Collections.synchronizedList(new ArrayList<>());
@@ -82,7 +82,7 @@ class ClaimsIT {
     }
 
     @Test
-    void aDatabaseThatDefaultsToSerializableIsWrittenInReadCommittedAndKeepsItsDefault() {
+    void overridesSerializableDefault() {
         postgres.run("ALTER DATABASE " + postgres.name() + " SET default_transaction_isolation = 'serializable'");
         postgres.run("CREATE TABLE seen (isolation text)");
         try (SinkTaskHarness task = JdbcSinkProperties.payments(postgres)

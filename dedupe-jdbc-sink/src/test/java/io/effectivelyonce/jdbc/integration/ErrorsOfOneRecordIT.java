@@ -81,7 +81,7 @@ class ErrorsOfOneRecordIT {
     }
 
     @Test
-    void aClaimsTableTooNarrowForTheConsumerFailsTheTaskAndRejectsNothing() {
+    void failsOnNarrowConsumerColumn() {
         postgres.run("CREATE TABLE notes (body text)");
         postgres.run("CREATE TABLE processed_events (consumer varchar(3), event_id uuid,"
                 + " processed_at timestamptz DEFAULT now(), PRIMARY KEY (event_id, consumer))");

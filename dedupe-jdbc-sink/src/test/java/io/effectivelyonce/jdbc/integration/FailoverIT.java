@@ -106,7 +106,7 @@ class FailoverIT {
     /** @param trigger whether the server commits each event, and the offsets after them */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void commitsThatTheNewPrimaryNeverReceivedAreWrittenAgainByARunningTask(boolean trigger) throws SQLException {
+    void rewritesCommitsMissingOnNewPrimary(boolean trigger) throws SQLException {
         if (trigger) {
             postgres.run(JdbcSinkProperties.triggerOn("payments"));
         }
@@ -136,7 +136,7 @@ class FailoverIT {
     }
 
     @Test
-    void eventsThatCommitSeparatelyAreConfirmedOnlyWhenTheSynchronousStandbyHasThem() throws SQLException, IOException {
+    void confirmsSeparateCommitsAfterStandby() throws SQLException, IOException {
         postgres.run(JdbcSinkProperties.triggerOn("payments"));
         FakeCluster cluster = new FakeCluster().append(payments(0, 10));
         try (Standby follower = postgres.server().startStandby("follower");

@@ -73,7 +73,7 @@ class HotKeysIT {
     }
 
     @Test
-    void statementByStatementSeveralStatementsGiveExactSumsAndNoDeadlock() throws InterruptedException {
+    void sumsSingleStatementsWithoutDeadlock() throws InterruptedException {
         run(stock().set("statements", "booking,take")
                 .set("statements.booking.sql", "INSERT INTO bookings VALUES (:event.id)")
                 .set("batch.order", "statement"));

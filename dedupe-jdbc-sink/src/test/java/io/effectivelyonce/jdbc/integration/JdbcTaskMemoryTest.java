@@ -63,7 +63,7 @@ class JdbcTaskMemoryTest {
         "mysql, 10",
         "mysql, 20000"
     })
-    void aTaskUsesLittleMemoryDuringAnOutageWhateverTheSizeOfTheRecords(String database, int characters) {
+    void boundsMemoryDuringOutage(String database, int characters) {
         long before = LiveHeap.bytes();
         try (SinkTaskHarness task = SinkTaskHarness.start(
                 DedupeJdbcSinkTask::new,

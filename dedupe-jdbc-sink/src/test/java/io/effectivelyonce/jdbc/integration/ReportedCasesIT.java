@@ -34,7 +34,7 @@ class ReportedCasesIT {
     }
 
     @Test
-    void aCrashBetweenTheCommitAndTheOffsetsDuplicatesNothingInATableWithItsOwnKey() {
+    void survivesCrashBeforeOffsetCommit() {
         try (SinkTaskHarness task = JdbcSinkProperties.payments(postgres).start()) {
             task.write(payments(0, 5));
         }
@@ -101,7 +101,7 @@ class ReportedCasesIT {
     }
 
     @Test
-    void eventsOfTopicsThatATransformMergesAreNotDuplicatesOfEachOther() {
+    void distinguishesEventsOfMergedTopics() {
         JdbcSinkProperties setup = JdbcSinkProperties.payments(postgres).set("event.id.from", "topic,partition,offset");
         SinkRecord other = SinkRecords.at(new TopicPartition("others", 0), payment(0, id(1), 5));
         try (SinkTaskHarness task = setup.start()) {

@@ -44,7 +44,7 @@ class RulesAcrossRowsIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void moreChildrenThanATaskHoldsPauseOnlyTheirPartitionAndAreReported(boolean versions) {
+    void pausesOnlyPartitionOfWaitingChildren(boolean versions) {
         JdbcSinkProperties sink =
                 versions ? sink() : sink().without("version.from").without("version.column");
         try (LogCapture log = new LogCapture();
@@ -171,7 +171,7 @@ class RulesAcrossRowsIT {
     }
 
     @Test
-    void keysThatCanBlockEachOtherAreNamedBeforeAndDroppingOneEndsTheWait() {
+    void namesKeysThatBlockEachOther() {
         String remedy = "ALTER TABLE lines DROP CONSTRAINT of_order";
         postgres.run("CREATE UNIQUE INDEX ON orders (code)");
         try (LogCapture log = new LogCapture();

@@ -230,7 +230,7 @@ class SchemaEvolutionIT {
     }
 
     @Test
-    void aRedeliveredEventIsADuplicateEvenIfItsTableNoLongerHasItsFields() {
+    void recognisesDuplicateAfterDroppedColumn() {
         postgres.run("CREATE TABLE orders (id int PRIMARY KEY, v text, w int)");
         try (SinkTaskHarness task = upserts().start()) {
             task.write(row(0, 1, wide("a", 1)), row(1, 2, fields("v", "b", "w", 2)));

@@ -119,7 +119,7 @@ class ServerLimitsIT {
     }
 
     @Test
-    void aStatementThatOutlastsTheSocketTimeoutIsNotCalledALostConnectionAndIsCancelled() {
+    void cancelsStatementAfterSocketTimeout() {
         postgres.run("CREATE TABLE notes (event_id uuid, body text); CREATE TABLE pace (seconds float);"
                 + " INSERT INTO pace VALUES (600)");
         postgres.run("ALTER DATABASE " + postgres.name() + " SET statement_timeout = '10min'");
@@ -214,7 +214,7 @@ class ServerLimitsIT {
     }
 
     @Test
-    void aCommitIsDurableWhateverTheDatabasesDefaultAndOnlyItsStricterTimeoutsAreKept() {
+    void commitsDurablyAndKeepsStricterTimeouts() {
         postgres.run("CREATE TABLE notes (commits text, statements text, locks text, idle text)");
         postgres.run("ALTER DATABASE " + postgres.name() + " SET synchronous_commit = off");
         postgres.run("ALTER DATABASE " + postgres.name() + " SET statement_timeout = '7s'");

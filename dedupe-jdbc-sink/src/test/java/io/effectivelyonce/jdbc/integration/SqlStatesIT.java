@@ -84,7 +84,7 @@ class SqlStatesIT {
     }
 
     @Test
-    void recordErrorsAreRejectedAloneAndUnclaimedAndTheOthersAreApplied() {
+    void rejectsRecordErrorsAlone() {
         List<SinkRecord> log = new ArrayList<>();
         for (String state : OF_RECORDS) {
             int amount = MARKED + log.size();
@@ -159,7 +159,7 @@ class SqlStatesIT {
     }
 
     @Test
-    void configurationErrorsAreWaitedOutOnceSomethingWasWrittenAndEarlierRecordsAreApplied() {
+    void waitsOutLaterConfigurationErrors() {
         try (SinkTaskHarness task = setup().start()) {
             task.write(payment(0, id(0), 1));
             int from = 1;

@@ -116,7 +116,7 @@ class TableFaultsIT {
     }
 
     @Test
-    void aRowWithoutAValueThatTheNextOnesHaveIsRejectedEvenIfItIsTheFirst() {
+    void rejectsFirstRowThatLacksValue() {
         postgres.run("CREATE TABLE orders (event_id serial PRIMARY KEY, body text, tenant int NOT NULL)");
         try (SinkTaskHarness task = insertedRows().start()) {
             List<SinkRecord> records = new ArrayList<>(notes(0, 1));

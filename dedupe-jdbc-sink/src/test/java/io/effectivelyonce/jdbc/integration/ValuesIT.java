@@ -292,7 +292,7 @@ class ValuesIT {
     }
 
     @Test
-    void theColumnOfAnAmbiguousDateIsNamedInTheDeadLetterOrInOneWarning() {
+    void namesColumnOfAmbiguousDate() {
         postgres.run("CREATE TABLE dated (id text PRIMARY KEY, due date)");
         try (LogCapture log = new LogCapture();
                 SinkTaskHarness task = rows("dated").start()) {
@@ -308,7 +308,7 @@ class ValuesIT {
     }
 
     @Test
-    void thePlaceholderForAnUnchangedValueIsRejectedUnlessTheStatementNamesIt() {
+    void rejectsUnchangedValuePlaceholder() {
         Map<String, String> unchanged = Map.of("v", "__debezium_unavailable_value");
 
         assertThat(stored("text", unchanged, Map.of("v", unchanged)))

@@ -24,7 +24,7 @@ class RareRunsTest {
     }
 
     @Test
-    void aWriterGoesOnIfTheRecordAtWhichItHasStoppedIsRevokedBeforeTheTaskLearnsOfIt() {
+    void resumesWriterAfterRevokedFailure() {
         holds(100, """
                 Schedule[seed=-5134122069963288397]
                 Setup[mode=ROWS, tasks=1, writers=1, batch=2, linger=0, offsets=true, retention=false, tolerant=false, slow=false, begin=0, first=0, renames=false, standby=false]
@@ -93,7 +93,7 @@ class RareRunsTest {
     }
 
     @Test
-    void offsetsAreStoredAlthoughTheRecordsThatWouldHaveCarriedThemAreRevoked() {
+    void storesOffsetsOfRevokedRecords() {
         holds(10, """
                 Schedule[seed=436634]
                 Setup[mode=OVERWRITES, tasks=2, writers=2, batch=16, linger=0, offsets=true, retention=false, tolerant=true, slow=false, begin=0, first=0, renames=false, standby=false]
@@ -116,7 +116,7 @@ class RareRunsTest {
     }
 
     @Test
-    void aRowThatAnotherTaskHasJustDeletedIsNotInsertedAgainByABatchThatAlsoDeletesIt() {
+    void keepsRowDeletedByAnotherTask() {
         holds(300, """
                 Schedule[seed=141543]
                 Setup[mode=VERSIONS, tasks=1, writers=1, batch=8, linger=0, offsets=false, retention=false, tolerant=true, slow=false, begin=0, first=0, renames=false, standby=false]
@@ -126,7 +126,7 @@ class RareRunsTest {
     }
 
     @Test
-    void aTaskWithoutClaimsOrVersionsNoticesTheLossOfWhatItHasWrittenAgain() {
+    void noticesLossOfRewrittenRecords() {
         holds(60, """
                 Schedule[seed=934172]
                 Setup[mode=OVERWRITES, tasks=1, writers=1, batch=4, linger=0, offsets=true, retention=false, tolerant=false, slow=false, begin=0, first=0, renames=false, standby=false]

@@ -187,7 +187,7 @@ public abstract class SessionContract {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aClaimWaitsForTheSameOneOfAnotherSessionAndIsNewOnlyIfThatIsRolledBack(boolean commits)
+    void waitsForConcurrentClaim(boolean commits)
             throws DatabaseException {
         WriteSession first = session();
         WriteSession second = session();
@@ -244,7 +244,7 @@ public abstract class SessionContract {
     }
 
     @Test
-    void anOffsetIsStoredWithItsTransactionAndNeverLoweredAndTheNextOneSeesIt() throws DatabaseException, SQLException {
+    void storesRisingOffsetWithTransaction() throws DatabaseException, SQLException {
         WriteSession session = session();
         assertThat(storeOffset(session, 0, 5)).isEmpty();
         session.commit();

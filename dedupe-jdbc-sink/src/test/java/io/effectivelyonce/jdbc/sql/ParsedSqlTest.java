@@ -68,7 +68,7 @@ class ParsedSqlTest {
     }
 
     @Test
-    void theDriverGetsPlaceholdersForParametersAndDoubledQuestionMarksForOperators() {
+    void escapesQuestionMarkOperators() {
         ParsedSql sql = parse("SELECT d ?| ARRAY[:a], '?', d ? 'x' FROM t WHERE id = :b::int;");
         assertThat(sql.driverText()).isEqualTo("SELECT d ??| ARRAY[?], '?', d ?? 'x' FROM t WHERE id = ?::int;");
     }

@@ -47,7 +47,7 @@ class RunOrderTest {
     }
 
     @Test
-    void adjacentRunsOfOneStatementAreSortedAndEqualOnesKeepTheirOrder() {
+    void sortsAdjacentRunsStably() {
         assertThat(arranged(BatchOrder.EVENT, "Stock b", "Stock a", "Stock c", "Stock a"))
                 .isEqualTo("stock a1, stock a3, stock b0, stock c2");
     }

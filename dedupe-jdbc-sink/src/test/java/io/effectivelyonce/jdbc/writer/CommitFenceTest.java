@@ -103,7 +103,7 @@ class CommitFenceTest {
     }
 
     @Test
-    void theResultOfACancelledCommitIsNotReliableAndThatOfTheNextOneIs() {
+    void distrustsOnlyCancelledCommit() {
         fence.tryEnter(List.of(record));
         fence.finishCommits(Set.of(record.assignment()), Duration.ZERO, true);
         assertThat(fence.exit()).isFalse();

@@ -56,7 +56,7 @@ class NextRecordsProbeTest {
         "APPLIED APPLIED UNAVAILABLE,     NONE",
         "CONFLICT APPLIED DUPLICATE DUPLICATE, WRITTEN"
     })
-    void theTableIsRightOnlyIfItTakesMoreOfTheNextRecordsThanItRefuses(String results, NextRecords expected) {
+    void judgesTableByNextRecords(String results, NextRecords expected) {
         Iterator<String> next = List.of(results.split(" ", -1)).iterator();
 
         NextRecords nextRecords = NextRecordsProbe.of(

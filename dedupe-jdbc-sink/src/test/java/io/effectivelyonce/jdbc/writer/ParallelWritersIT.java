@@ -86,7 +86,7 @@ class ParallelWritersIT {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
-    void aLostCommitAheadOfTheStoredOffsetIsWrittenAgainFromThatOffset(int waiting) {
+    void rewritesLostCommitFromStoredOffset(int waiting) {
         postgres.run("CREATE TABLE known (id int PRIMARY KEY); INSERT INTO known VALUES (1), (2), (4);"
                 + "ALTER TABLE payments ADD FOREIGN KEY (amount) REFERENCES known");
         FakeCluster cluster = new FakeCluster().append(payment(0, 2, 0), payment(1, 2, 1));

@@ -61,7 +61,7 @@ class VerdictsTest {
 
     @ParameterizedTest
     @CsvSource({"all, dead, '..., rejects a'", "none, '', ..."})
-    void aRecordThatOnlyOtherStatementsFollowIsRejectedInTheEndIfErrorsAreTolerated(
+    void rejectsRecordFollowedByOtherStatements(
             String tolerance, String queue, String end) {
         options.putAll(Map.of(
                 "errors.tolerance", tolerance,

@@ -45,7 +45,7 @@ class WriterMetricsIT {
     }
 
     @Test
-    void whileTheDatabaseCannotAcceptABatchTheMetricsShowItAndTheCause() {
+    void showsWaitAndItsCause() {
         postgres.run("CREATE FUNCTION full_disk() RETURNS trigger LANGUAGE plpgsql AS"
                 + " $$ BEGIN RAISE EXCEPTION 'full' USING ERRCODE = '53100'; END $$");
         try (SinkTaskHarness task = JdbcSinkProperties.payments(postgres).start()) {

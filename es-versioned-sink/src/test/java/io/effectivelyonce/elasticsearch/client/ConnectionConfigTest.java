@@ -15,7 +15,7 @@ class ConnectionConfigTest {
     }
 
     @Test
-    void bearerTokensCustomHeadersAndProxyPasswordsAreSentInTheirHeaders() {
+    void sendsCredentialsInTheirHeaders() {
         Map<String, String> config = with("connection.bearer.token", "t0ken");
         config.putAll(Map.of(
                 "connection.header.X-Tenant",

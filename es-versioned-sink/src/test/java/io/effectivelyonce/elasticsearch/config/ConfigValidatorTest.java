@@ -159,7 +159,7 @@ class ConfigValidatorTest {
     }
 
     @Test
-    void aBufferTooSmallForAllRequestsIsRefusedAndTheDefaultIsRaisedInstead() {
+    void refusesSmallBufferAndRaisesDefault() {
         Map<String, String> config = with("batch.size", "5000");
         assertThat(problems(config)).isEmpty();
         assertThat(new ElasticsearchSinkConfig(config).limits().records()).isEqualTo(25_000);
@@ -235,7 +235,7 @@ class ConfigValidatorTest {
     }
 
     @Test
-    void optionsThatSkipInvalidRecordsAreAcceptedBesideADeadLetterQueue() {
+    void acceptsSkippingBesideDeadLetterQueue() {
         Map<String, String> config =
                 changed(with("behavior.on.malformed.documents", "WARN"), "drop.invalid.message", "true");
         assertThat(problems(config)).containsOnlyKeys("behavior.on.malformed.documents", "drop.invalid.message");
@@ -260,7 +260,7 @@ class ConfigValidatorTest {
     }
 
     @Test
-    void aDataStreamNeedsTheChoiceToWriteOnceWhichExcludesVersionsAndDeletes() {
+    void requiresWriteOnceForDataStream() {
         Map<String, String> config = changed(with("data.stream.type", "logs"), "data.stream.dataset", "shop");
         assertThat(problems(config).get("data.stream.type").toString())
                 .contains("write.method=create", "written twice");

@@ -40,7 +40,7 @@ class IndexNameFormatTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"Berlin", "ber lin", "a/b", "a*", "a:b", "a,b", "a\ud800"})
-    void aFieldThatGivesAnIllegalNameMakesTheRecordInvalidAndIsNotShown(String region) {
+    void rejectsIllegalNameWithoutShowingIt(String region) {
         assertThatThrownBy(() -> IndexNameFormat.parse("shop-${value.region}").of(record("t", region)))
                 .isInstanceOf(RecordException.class)
                 .hasMessageContaining("index.name.format")

@@ -184,7 +184,7 @@ class DocumentConverterTest {
     }
 
     @Test
-    void aPrimaryKeyOfAnyUsualTypeIsAnIdThatADifferentScaleDoesNotChange() {
+    void derivesStableIdFromPrimaryKey() {
         assertThat(idOf(Decimal.schema(0), new BigDecimal("12345678901234567890")))
                 .isEqualTo("12345678901234567890");
         assertThat(idOf(Decimal.schema(2), new BigDecimal("100.00"))).isEqualTo("100");

@@ -153,7 +153,7 @@ class IndexRegistryTest {
     }
 
     @Test
-    void anIndexThatCanNotBeCreatedIsAConfigurationErrorWithTheServersReason() throws InterruptedException {
+    void reportsWhyIndexCannotBeCreated() throws InterruptedException {
         server.then(404, MISSING)
                 .then(
                         400,
@@ -193,7 +193,7 @@ class IndexRegistryTest {
     }
 
     @Test
-    void anIndexThatHasRefusedAWriteIsLookedAtAgainAndAReplacedOneIsWarnedOf() throws InterruptedException {
+    void rechecksIndexAfterRefusedWrite() throws InterruptedException {
         String marked = index("\"_meta\":" + mark("header.version"));
         server.then(200, marked);
         assertThat(admit()).isEmpty();
@@ -284,7 +284,7 @@ class IndexRegistryTest {
     }
 
     @Test
-    void anOffsetMarkThatAnotherTaskOverwritesLateIsWrittenAgainAtTheNextCheck() throws InterruptedException {
+    void restoresOverwrittenOffsetMark() throws InterruptedException {
         String ofOtherTask = """
                 "_meta":{"effectively-once":{"version.from":"header.version","offsets":{"a-1":{}}}}""";
         AtomicReference<String> meta = new AtomicReference<>(ofOtherTask);

@@ -115,7 +115,7 @@ abstract class AbstractServerVersionIT {
     }
 
     @Test
-    void aMissingIndexIsCreatedWithMarkerLongGcDeletesAndTheFieldsOfTheSchema() {
+    void createsMissingIndex() {
         Struct order = new Struct(ORDER)
                 .put("name", "Pan")
                 .put("price", new BigDecimal("12345678901234567.89"))
@@ -215,7 +215,7 @@ abstract class AbstractServerVersionIT {
     }
 
     @Test
-    void anAliasThatWasRolledOverIsRefusedAndWritesNothingIntoTheNewIndex() {
+    void refusesRolledOverAlias() {
         String alias = topic.name();
         server.ask("PUT", "/" + alias + "-000001", "{\"aliases\":{\"" + alias + "\":{\"is_write_index\":true}}}");
         try (SinkTaskHarness task = start(Map.of())) {
@@ -301,7 +301,7 @@ abstract class AbstractServerVersionIT {
     }
 
     @Test
-    void aMissingPipelineIsAProblemOfItsOptionAndPipelineAndRoutingAreApplied() {
+    void checksAndAppliesPipelineAndRouting() {
         assertThat(problems(Map.of("pipeline", topic.name()))).containsOnlyKeys("pipeline");
         server.ask("PUT", "/_ingest/pipeline/" + topic.name(), "{\"processors\":[]}");
         Map<String, String> both = Map.of("pipeline", topic.name(), "routing.from", "header.index");

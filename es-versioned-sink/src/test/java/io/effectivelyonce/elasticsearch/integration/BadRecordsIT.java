@@ -23,7 +23,7 @@ class BadRecordsIT {
     private final SinkRecords topic = SinkRecords.newTopic();
 
     @Test
-    void badVersionsAreRejectedOneByOneWhileOtherRecordsOfTheRequestAreApplied() {
+    void rejectsBadVersionsAlone() {
         List<SinkRecord> records = List.of(
                 topic.product("good-1", 1),
                 topic.product("missing", null, Map.of("name", "x")),
@@ -65,7 +65,7 @@ class BadRecordsIT {
     }
 
     @Test
-    void aDocumentThatTheMappingRefusesIsRejectedWithItsCoordinatesAndWithoutItsValues() {
+    void rejectsUnmappableDocumentWithoutValues() {
         server.ask("PUT", "/" + topic.name(), "{\"mappings\":{\"properties\":{\"stock\":{\"type\":\"long\"}}}}");
         List<SinkRecord> records = List.of(
                 topic.product("good-1", 1L, Map.of("stock", 7)),
@@ -82,7 +82,7 @@ class BadRecordsIT {
     }
 
     @Test
-    void withoutToleranceTheTaskStopsAtTheBadRecordAndLaterOnesAreNotSent() {
+    void stopsAtBadRecordWithoutTolerance() {
         server.ask("PUT", "/" + topic.name(), "{\"mappings\":{\"properties\":{\"stock\":{\"type\":\"long\"}}}}");
         List<SinkRecord> records = List.of(
                 topic.product("good-1", 1L, Map.of("stock", 7)),
@@ -100,7 +100,7 @@ class BadRecordsIT {
     }
 
     @Test
-    void aDocumentTooLargeForTheServerIsRejectedAloneAndTheOthersOfItsRequestAreWritten() {
+    void rejectsOversizedDocumentAlone() {
         String filler = "x".repeat(60_000);
         List<SinkRecord> records = new ArrayList<>();
         for (int i = 0; i < 40; i++) {

@@ -177,7 +177,7 @@ class DocumentsIT {
     }
 
     @Test
-    void anIndexInTimeSeriesModeStopsTheTaskInsteadOfRejectingEachRecord() {
+    void stopsAtTimeSeriesIndex() {
         server.ask(
                 "PUT",
                 "/" + topic.name(),

@@ -116,7 +116,7 @@ class FieldTypesIT {
     }
 
     @Test
-    void aValueThatTheOldTypeOfItsFieldChangesIsKeptInTheDocumentAndWarnedOf() {
+    void warnsOfValueChangedByOldType() {
         create("{\"weight\":{\"type\":\"float\"}}");
         String fitting = write(
                 Map.of(),

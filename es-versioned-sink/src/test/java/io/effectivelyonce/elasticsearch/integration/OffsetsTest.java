@@ -27,7 +27,7 @@ class OffsetsTest {
     private final TopicPartition partition = new TopicPartition(topic.name(), 0);
 
     @Test
-    void withATransformThatChangesTheTopicOffsetsStayThoseOfTheOriginalTopic() throws IOException {
+    void keepsOffsetsOfOriginalTopic() throws IOException {
         try (FakeElasticsearch server = new FakeElasticsearch(FakeElasticsearch::allApplied);
                 SinkTaskHarness task = start(server, Map.of())) {
             List<SinkRecord> records = new ArrayList<>();
@@ -77,7 +77,7 @@ class OffsetsTest {
     }
 
     @Test
-    void aMissingVersionStopsTheTaskIfConfiguredEvenIfErrorsAreTolerated() throws IOException {
+    void stopsAtMissingVersionIfConfigured() throws IOException {
         try (FakeElasticsearch server = new FakeElasticsearch(FakeElasticsearch::allApplied);
                 SinkTaskHarness task = start(server, Map.of("behavior.on.missing.version", "fail"))) {
             task.write(topic.product("p1", 1));

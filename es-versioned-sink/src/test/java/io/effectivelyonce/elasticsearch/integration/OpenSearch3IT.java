@@ -22,7 +22,7 @@ class OpenSearch3IT extends AbstractOpenSearchIT {
     }
 
     @Test
-    void anAliasThatAStartingServerDoesNotKnowYetNeitherLosesARecordNorStopsTheTask() {
+    void waitsForAliasOfStartingServer() {
 
         server.ask("PUT", "/" + topic.name() + "-1", "{\"aliases\":{\"" + topic.name() + "\":{}}}");
         try (SinkTaskHarness writing = TestConfigs.start(server.url(), Map.of());

@@ -91,7 +91,7 @@ class OutagesIT {
     }
 
     @Test
-    void aServerThatIsKilledInMidStreamLosesNothingAndATaskMayStartWithoutIt() {
+    void survivesKilledServer() {
         int products = 300;
         SinkRecords late = SinkRecords.newTopic();
         try (SinkTaskHarness task = TestConfigs.start(server.url(), Map.of("batch.size", "40"))) {

@@ -82,7 +82,7 @@ class ParallelBulksTest {
 
     /** The second half of the batch isn't sent because its partition was revoked; then the same task gets the partition again. */
     @Test
-    void theUnsentRestOfABatchHoldsUpNothingWhenItsPartitionIsAssignedAgain() throws IOException {
+    void dropsUnsentBatchOnReassignment() throws IOException {
         CountDownLatch reached = new CountDownLatch(1);
         CountDownLatch released = new CountDownLatch(1);
         try (FakeElasticsearch server = new FakeElasticsearch(bulk -> {

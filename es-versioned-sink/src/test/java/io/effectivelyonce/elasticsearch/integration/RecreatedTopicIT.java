@@ -58,7 +58,7 @@ class RecreatedTopicIT {
 
     @ParameterizedTest
     @CsvSource({"reject, 3, 0", "skip, 0, 3"})
-    void recordsThatCollideMayBeRejectedOrSkippedWhileOthersAreWritten(String behavior, int rejected, int counted) {
+    void rejectsOrSkipsCollidingRecords(String behavior, int rejected, int counted) {
         config.put("behavior.on.too.old", behavior);
         try (SinkTaskHarness task = start()) {
             task.write(records(0, 3, OLD)).write(records(0, 5, NEW));
@@ -174,7 +174,7 @@ class RecreatedTopicIT {
     }
 
     @Test
-    void recordsThatLoseAgainstTheOffsetsOfAnotherTopicAreCountedWithAWarningButAReplayIsNot() {
+    void countsLossesToAnotherTopicButNoReplay() {
         config.putAll(Map.of("key.ignore", "false", "index.name.format", topic));
         try (SinkTaskHarness task = start()) {
             task.write(records(0, 70, OLD));

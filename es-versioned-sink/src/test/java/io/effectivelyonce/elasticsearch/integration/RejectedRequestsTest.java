@@ -28,7 +28,7 @@ class RejectedRequestsTest {
     private final AtomicInteger requests = new AtomicInteger();
 
     @Test
-    void aRecordThatMakesTheServerRefuseAWholeRequestIsFoundAndRejectedAlone() throws IOException {
+    void isolatesRecordThatFailsRequest() throws IOException {
         try (FakeElasticsearch server = new FakeElasticsearch(unless("bad", 400));
                 SinkTaskHarness task = start(server)) {
             task.write(products("p1", "p2", "bad", "p3", "p4", "p5"));
@@ -70,7 +70,7 @@ class RejectedRequestsTest {
     }
 
     @Test
-    void aBodyThatIsTooLargeIsHalvedAndOnlyTheDocumentThatIsTooLargeAloneIsRejected() throws IOException {
+    void halvesOversizedBody() throws IOException {
         try (FakeElasticsearch server = new FakeElasticsearch(
                         bulk -> bulk.has("giant") || bulk.operations().size() > 2 ? error(413) : applied(bulk));
                 SinkTaskHarness task = start(server)) {
@@ -81,7 +81,7 @@ class RejectedRequestsTest {
     }
 
     @Test
-    void beforeTheFirstSuccessAServerThatRefusesEverythingIsAConfigurationError() throws IOException {
+    void blamesConfigurationBeforeFirstSuccess() throws IOException {
         try (FakeElasticsearch server = new FakeElasticsearch(bulk -> error(400));
                 SinkTaskHarness task = start(server)) {
             assertThat(task.awaitFailureAt(products("p1", "p2", "p3", "p4"))).hasMessageContaining("connection.url");
@@ -123,7 +123,7 @@ class RejectedRequestsTest {
     }
 
     @Test
-    void itemsRefusedByAnOverloadedServerAreRetriedAfterAPauseAndNotOneByOne() throws IOException {
+    void retriesOverloadedItemsTogether() throws IOException {
         AtomicBoolean busy = new AtomicBoolean(true);
         Map<String, String> config =
                 Map.of("retry.backoff.ms", "100", "retry.backoff.max.ms", "100", "max.in.flight.requests", "1");
@@ -166,7 +166,7 @@ class RejectedRequestsTest {
     }
 
     @Test
-    void aMissingIndexThatIsNotCreatedStopsTheTaskBeforeTheFirstSuccess() throws IOException {
+    void stopsAtMissingIndexBeforeFirstSuccess() throws IOException {
         try (FakeElasticsearch server = new FakeElasticsearch(bulk -> FakeElasticsearch.items(bulk, sent -> 404));
                 SinkTaskHarness task = start(server)) {
             assertThat(task.awaitFailureAt(products("p1"))).hasMessageContaining("auto_create_index");
@@ -246,7 +246,7 @@ class RejectedRequestsTest {
     }
 
     @Test
-    void aRecordThatCausesServerErrorsInAcceptedRequestsIsRejectedAfterAWhile() throws IOException {
+    void rejectsRecordThatKeepsCausingErrors() throws IOException {
         try (FakeElasticsearch server = new FakeElasticsearch(
                         bulk -> FakeElasticsearch.items(bulk, sent -> sent.id().equals("bad") ? 500 : 200));
                 SinkTaskHarness task = start(server)) {
@@ -330,7 +330,7 @@ class RejectedRequestsTest {
     }
 
     @Test
-    void noRecordIsRejectedIfEverySecondRequestFailsBehindALoadBalancer() throws IOException {
+    void rejectsNothingBehindFailingLoadBalancer() throws IOException {
         try (FakeElasticsearch server = new FakeElasticsearch(
                         bulk -> requests.incrementAndGet() % 2 == 0 ? error(400) : applied(bulk));
                 SinkTaskHarness task = start(server)) {

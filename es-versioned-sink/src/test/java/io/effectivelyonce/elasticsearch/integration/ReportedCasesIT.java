@@ -29,7 +29,7 @@ class ReportedCasesIT {
     private final SinkRecords topic = SinkRecords.newTopic();
 
     @Test
-    void aTombstoneWithoutAKeyDeletesNothingAndTheHundredRecordsAfterItAreCommitted() {
+    void deletesNothingForKeylessTombstone() {
         List<SinkRecord> records = new ArrayList<>(List.of(topic.tombstone(null, 1L)));
         for (int i = 0; i < 100; i++) {
             records.add(topic.product("p" + i, 1));
@@ -45,7 +45,7 @@ class ReportedCasesIT {
     }
 
     @Test
-    void withATransformThatRenamesTheTopicTheOffsetsAreThoseOfTheTopicInKafka() {
+    void commitsOffsetsOfRenamedTopic() {
         String renamed = "foo-" + topic.name();
         List<SinkRecord> records = new ArrayList<>();
         for (int i = 0; i < 10; i++) {
@@ -68,7 +68,7 @@ class ReportedCasesIT {
     }
 
     @Test
-    void lowerVersionsFromAnotherSourceAreRefusedOrIfAcceptedCountedAsStaleWithAWarning() {
+    void reportsLowerVersionsOfAnotherSource() {
         List<SinkRecord> byOffset = new ArrayList<>();
         List<SinkRecord> smaller = new ArrayList<>();
         long tooNewForAReplay = System.currentTimeMillis() + 3_600_000;

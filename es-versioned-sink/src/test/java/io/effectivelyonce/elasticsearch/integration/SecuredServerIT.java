@@ -94,7 +94,7 @@ class SecuredServerIT {
     }
 
     @Test
-    void aServersOwnCertificateIsRefusedByDefaultAndTrustedThroughItsAuthorityOrFingerprint() throws Exception {
+    void trustsCertificateByAuthorityOrFingerprint() throws Exception {
         user("writer", ENOUGH);
         Map<String, String> withoutTrust = credentials("writer");
         assertThat(problems(withoutTrust)).containsOnlyKeys("elastic.https.ssl.truststore.location");
@@ -105,7 +105,7 @@ class SecuredServerIT {
     }
 
     @Test
-    void theDocumentedPrivilegesAreEnoughAndManageAlsoRecordsTheVersionSource() throws Exception {
+    void worksWithDocumentedPrivileges() throws Exception {
         user("writer", ENOUGH);
         assertThat(problems(trusting(credentials("writer")))).isEmpty();
         writes(trusting(credentials("writer")));
@@ -144,7 +144,7 @@ class SecuredServerIT {
     }
 
     @Test
-    void aWrongPasswordIsAProblemOfItsKeyAndStopsTheTaskBeforeTheFirstSuccess() throws Exception {
+    void reportsWrongPassword() throws Exception {
         Map<String, String> wrong = trusting(Map.of(
                 "connection.username", "admin", "connection.password", "wrong-password", "retry.timeout.ms", "300"));
         assertThat(problems(wrong)).containsOnlyKeys("connection.username");
@@ -157,7 +157,7 @@ class SecuredServerIT {
     }
 
     @Test
-    void aMissingPrivilegeIsNamedByValidateAndStopsTheTaskBeforeTheFirstSuccess() throws Exception {
+    void namesMissingPrivilege() throws Exception {
         user("reader", "\"read\",\"view_index_metadata\"");
         server.ask("PUT", "/" + topic.name(), "");
         Map<String, String> reader = trusting(credentials("reader"));

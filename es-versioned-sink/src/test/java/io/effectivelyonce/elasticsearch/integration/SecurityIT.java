@@ -89,7 +89,7 @@ class SecurityIT {
     }
 
     @Test
-    void theCertificateOfAnotherHostIsRefusedUnlessThatCheckIsDisabled() throws Exception {
+    void refusesCertificateOfAnotherHost() throws Exception {
         Path elsewhere = certificates.signed("elsewhere", "dns:search.example");
         try (TlsProxy other = new TlsProxy(server.url(), elsewhere, null)) {
             for (Map<String, String> trust : List.of(
@@ -141,7 +141,7 @@ class SecurityIT {
     }
 
     @Test
-    void credentialsAreSentAndARefusalIsAProblemOfTheirOptionThatDoesNotShowThem() throws Exception {
+    void reportsRefusedCredentialsWithoutValues() throws Exception {
         String trust = Files.readString(certificates.authorityPem());
         try (TlsProxy guarded =
                 new TlsProxy(server.url(), folder.resolve("server.p12"), null).demand("ApiKey cmlnaHQ=")) {

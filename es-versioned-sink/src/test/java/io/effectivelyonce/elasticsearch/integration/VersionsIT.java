@@ -22,7 +22,7 @@ class VersionsIT {
     private final SinkRecords topic = SinkRecords.newTopic();
 
     @Test
-    void aReplayOfFourVersionsIsOneDuplicateAndThreeStaleAndNoDeadLetter() {
+    void countsReplayAsDuplicateAndStale() {
         List<SinkRecord> records =
                 List.of(topic.product("p1", 1), topic.product("p1", 2), topic.product("p1", 3), topic.product("p1", 4));
         try (SinkTaskHarness task = TestConfigs.start(server.url(), Map.of())) {

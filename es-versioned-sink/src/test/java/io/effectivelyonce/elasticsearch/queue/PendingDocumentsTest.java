@@ -117,7 +117,7 @@ class PendingDocumentsTest {
     }
 
     @Test
-    void aDeleteAlsoWaitsForAWriteWithoutAResponseThatWasReplacedByANewerOne() {
+    void holdsDeleteBehindUnansweredWrite() {
         QueuedOperation write = partitions.send(TestOperations.write("a", 1)).get(0);
         write.markUnacknowledged();
         partitions.send(TestOperations.write("a", 2));
@@ -169,7 +169,7 @@ class PendingDocumentsTest {
     }
 
     @Test
-    void recordsAfterTheOneThatStopsTheTaskAreNotSentAndEarlierOnesAre() {
+    void sendsOnlyRecordsBeforeFailure() {
         List<QueuedOperation> sent = partitions.send(TestOperations.write("a", 1), TestOperations.write("bad", 1));
         partitions.send(TestOperations.write("a", 2), TestOperations.write("c", 1));
         documents.rejectAndStop(sent.get(1));

@@ -69,7 +69,7 @@ class OtherSinkKeysTest {
     }
 
     @Test
-    void aConfigurationForConfluentsSinkWorksWithoutTheOptionsThatValidationRefuses() {
+    void acceptsCleanedConfluentConfiguration() {
         Map<String, String> config = new HashMap<>(CONFLUENT);
         assertThat(problems(config)).containsOnlyKeys("reporter.result.topic.name", "reporter.error.topic.name");
         config.keySet().removeAll(problems(config).keySet());

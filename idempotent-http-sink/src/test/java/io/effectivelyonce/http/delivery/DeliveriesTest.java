@@ -315,7 +315,7 @@ class DeliveriesTest {
     }
 
     @Test
-    void aRecordWhosePartitionWasRevokedWhileATokenWasFetchedIsNotRecorded() {
+    void skipsRecordRevokedDuringTokenFetch() {
         fetchesToken = true;
         start(1, Map.of());
         records.revoke(PARTITION);
@@ -325,7 +325,7 @@ class DeliveriesTest {
     }
 
     @Test
-    void aRecordThatFailedWhileOthersSucceededIsRejectedAlthoughFiveOthersFailInARow() {
+    void rejectsLoneFailureDespiteLaterOutage() {
         start(1, Map.of());
         answerAll(AttemptOutcome.REFUSED, 422, 1);
         add(10);
@@ -340,7 +340,7 @@ class DeliveriesTest {
     }
 
     @Test
-    void aRecordThatWouldStopTheTaskHoldsUpNothingOnceItsPartitionIsRevoked() {
+    void forgetsFatalRecordOnRevocation() {
         start(1, Map.of("errors.tolerance", "none"));
         answerAll(AttemptOutcome.INVALID, 422);
         add(1);

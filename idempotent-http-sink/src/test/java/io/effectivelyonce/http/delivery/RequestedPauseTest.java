@@ -30,7 +30,7 @@ class RequestedPauseTest {
                 "Wed Oct 21 07:28:00 2026",
                 "Mon, 21 Oct 2026 07:28:00 GMT" // the wrong weekday
             })
-    void allFormatsOfRetryAfterAreParsedAndDatesAreRelativeToTheReceiversClock(String value) {
+    void parsesEveryRetryAfterFormat(String value) {
         assertThat(pause(Map.of("retry-after", value, "date", DATE))).contains(Duration.ofSeconds(30));
     }
 

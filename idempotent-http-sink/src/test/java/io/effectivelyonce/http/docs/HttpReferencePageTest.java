@@ -39,7 +39,7 @@ class HttpReferencePageTest {
     }
 
     @Test
-    void everyOptionHasAGroupAndDocumentationAndOffersItsValuesIfTheyAreKnown() {
+    void documentsEveryOption() {
         assertThat(options.configKeys().values()).allSatisfy(key -> {
             assertThat(key.group).as(key.name).isNotEmpty();
             assertThat(key.documentation).as(key.name).hasSizeGreaterThan(20).endsWith(".");

@@ -268,7 +268,7 @@ abstract class AbstractCrashPointsIT {
 
     /** The connection is lost at each message to or from the database. */
     @Test
-    void aLostDatabaseConnectionNeverRepeatsOrLosesARequestThatTheReceiverKnows() {
+    void survivesLostDatabaseConnection() {
         int points = run(NEVER);
         assertThat(points).isGreaterThan(8);
         for (int point = 0; point < points; point++) {

@@ -156,7 +156,7 @@ abstract class AbstractMySqlDeliveryTableIT extends AbstractDeliveryTableIT {
 
     @Test
     @Tag("slow")
-    void aUserWithFewPrivilegesWhoseIdleConnectionWasClosedSeesNoOutage() {
+    void reconnectsIdleSessionWithoutOutage() {
         Map<String, String> options = table.options("fail");
         database.run(
                 "CREATE USER mailer IDENTIFIED BY 'secret'; GRANT CREATE, SELECT, INSERT, UPDATE ON deliveries TO mailer");

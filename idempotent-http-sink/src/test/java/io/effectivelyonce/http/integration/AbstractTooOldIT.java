@@ -94,7 +94,7 @@ abstract class AbstractTooOldIT {
     }
 
     @Test
-    void aReplayAfterTheRetentionStopsAtEachRestartEvenIfTheRetentionIsRemoved() {
+    void stopsAtExpiredReplayAfterEachRestart() {
         SinkRecord old = mail(3);
         Map<String, String> retention = Map.of("delivery.retention.ms", "86400000");
         send(Map.of(), old, mail(3));
@@ -119,7 +119,7 @@ abstract class AbstractTooOldIT {
     }
 
     @Test
-    void aRedrivenRecordIsADuplicateInAReplayOfTheConnectorThatRejectedIt() {
+    void treatsRedrivenRecordAsDuplicate() {
         UUID id = UUID.randomUUID();
         SinkRecord original = mails.id(id).value("mail");
         receiver.treating(mail -> Reply.refused(422));

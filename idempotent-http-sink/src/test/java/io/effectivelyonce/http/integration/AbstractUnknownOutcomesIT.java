@@ -177,7 +177,7 @@ abstract class AbstractUnknownOutcomesIT {
     }
 
     @Test
-    void anAddressThatFindsNothingIsNotBelievedAndTheOperatorCanDecide() throws IOException {
+    void distrustsLookupThatFindsNothing() throws IOException {
         receiver.answeringQuestions(usual -> Reply.refused(404));
         try (SinkTaskHarness task = reconciling(0)) {
             task.write(mails.mails(1));

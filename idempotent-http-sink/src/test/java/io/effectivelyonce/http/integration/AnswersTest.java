@@ -33,7 +33,7 @@ class AnswersTest {
     }
 
     @Test
-    void aRequestThatTakesTooLongIsSentAgainAndItsConflictWithItselfPasses() {
+    void resendsSlowRequestThroughConflict() {
         CountDownLatch held = new CountDownLatch(1);
         try (Receiver receiver = Receiver.start().treating(mail -> Reply.ok().heldBy(held));
                 SinkTaskHarness task = TestConfigs.start(receiver.url(), Map.of("http.request.timeout.ms", "300"))) {

@@ -40,7 +40,7 @@ class PostgresDeliveryTableIT extends AbstractDeliveryTableIT {
     }
 
     @Test
-    void chosenFieldsOfAResponseAreKeptAlsoInATableThatHadNoColumnForThem() {
+    void storesChosenResponseFields() {
         Map<String, String> options = table.options("fail");
         String body = "{\"to\": {\"id\": 1}, \"id\": \"pi'\\u00001\", \"parts\": [{\"n\": 1.50}]}";
         try (Receiver receiver = Receiver.start()

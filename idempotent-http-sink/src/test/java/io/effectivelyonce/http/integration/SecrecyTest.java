@@ -46,7 +46,7 @@ class SecrecyTest {
     /** Connect logs the reason of a dead letter if errors.log.enable is true. */
     @ParameterizedTest
     @CsvSource({"false, 'The response: you sent s3cret'", "true, API expects"})
-    void theBeginningOfAResponseIsInTheDeadLetterOnRequestAndNeverInTheLog(String logged, String end) {
+    void keepsResponseOutOfLog(String logged, String end) {
         try (LogCapture log = new LogCapture();
                 Receiver receiver = Receiver.start()
                         .treating(mail -> Reply.refused(422).saying("you\nsent " + SECRET + " and more"));

@@ -62,7 +62,7 @@ class JsonTemplateTest {
     }
 
     @Test
-    void optionalValuesAreLeftOutAndOtherMissingOnesMakeTheRecordInvalid() {
+    void omitsOptionalAndRejectsMissingValues() {
         String template = "{\"to\": \"${to}\", \"cc\": \"${cc?}\", \"tags\": [\"${tag?}\"], \"s\": \"x${tag?}\"}";
         assertThat(render(template, Map.of("to", "a"))).isEqualTo("{\"to\":\"a\",\"tags\":[],\"s\":\"x\"}");
         assertThat(render(template, Map.of("to", "a", "cc", "b", "tag", "c")))

@@ -118,7 +118,7 @@ class OutboxThroughDebeziumIT {
     }
 
     @Test
-    void rowsOfPartitionsBecomeEventsUnderTheNameOfThePartitionOrTheRoot() throws SQLException {
+    void publishesRowsOfPartitionedTable() throws SQLException {
         pipeline.sql(insert("parted", 3, "Parted", "order-3", 1).replace("2024-01-02", "2026-01-02"));
 
         ConsumerRecord<String, String> ofPartition = onlyRecord("outbox.event.Parted");
@@ -187,7 +187,7 @@ class OutboxThroughDebeziumIT {
     /** The row is inserted at the start and this test runs last, so that the producer's timeout passes during the other tests. */
     @Test
     @Order(Integer.MAX_VALUE)
-    void aRowForAMissingPartitionIsLoggedAndFailsTheTaskAfterTheProducersTimeout() throws Exception {
+    void failsOnRowForMissingPartition() throws Exception {
         // Kafka names the partition only if the producer got the topic's metadata within its timeout.
         assertThat(pipeline.failure("placed"))
                 .containsPattern(

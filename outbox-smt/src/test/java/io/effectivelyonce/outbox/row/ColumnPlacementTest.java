@@ -103,7 +103,7 @@ class ColumnPlacementTest {
     }
 
     @Test
-    void theSchemaVersionFollowsItsColumnAndEqualVersionsShareTheSchema() {
+    void takesSchemaVersionFromColumn() {
         Transformation<SourceRecord> router =
                 Routers.configured(PLACEMENT, "type:envelope", "table.field.event.schema.version", "v");
 
@@ -131,7 +131,7 @@ class ColumnPlacementTest {
     }
 
     @Test
-    void theLastPartitionColumnIsUsedAndNullLeavesTheChoiceToTheProducer() {
+    void usesLastPartitionColumn() {
         DebeziumRecords row =
                 DebeziumRecords.row().with("a", Schema.INT32_SCHEMA, 1).with("b", Schema.INT32_SCHEMA, 2);
 

@@ -27,7 +27,7 @@ class ConnectorTesterIT extends AbstractCommandIT {
     }
 
     @Test
-    void theJdbcSinkWritesEachEventOnceAndNamesTheConstraintThatRejectsARecord() throws Exception {
+    void testsJdbcSinkAndNamesConstraint() throws Exception {
         jdbcSink();
         set("connection.url=" + UNSET, "event.id.from=header.id", "event.id.type=text");
         set("dedupe.table.name=NAME_claims");
@@ -186,7 +186,7 @@ class ConnectorTesterIT extends AbstractCommandIT {
     }
 
     @Test
-    void theSearchSinkIgnoresLateAndRepeatedRecordsUnlessOffsetsAreItsVersions() throws Exception {
+    void testsSearchSinkWithLateRecords() throws Exception {
         searchSink();
         set("connection.url=" + UNSET, "version.from=header.version");
         String target = "--target " + stack.servers.elasticsearch().url();

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class DatabaseCommandsIT extends AbstractOffsetsIT {
     @Test
     @Tag("slow")
-    void deadLettersAreRedrivenCorrectedOrDismissedAndAReplayRepeatsNone() throws Exception {
+    void settlesDeadLettersOnce() throws Exception {
         jdbcSink();
         useQueue();
         pay(1, 7001, 7002);
@@ -111,7 +111,7 @@ class DatabaseCommandsIT extends AbstractOffsetsIT {
     }
 
     @Test
-    void aReplayToBeforeTheSinkBeganIsRefusedUnlessTheSinkIgnoresThoseRecords() throws Exception {
+    void refusesReplayBeforeSinkBegan() throws Exception {
         jdbcSink();
         pay(1, 2);
         commit(1);
@@ -189,7 +189,7 @@ class DatabaseCommandsIT extends AbstractOffsetsIT {
 
     @Test
     @Tag("slow")
-    void previewShowsHowAStatementIsSentBehindATransformFromThePluginPath() throws Exception {
+    void previewsStatementBehindTransform() throws Exception {
         jdbcSink();
         set(
                 "transforms=route",

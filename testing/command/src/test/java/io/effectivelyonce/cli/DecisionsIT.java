@@ -31,7 +31,7 @@ class DecisionsIT extends AbstractCommandIT {
     private static final String CORRECTED = "0197a3f0-7c1e-7d2a-9b44-3f5a6b7c8d03";
 
     @Test
-    void aDismissalAndACorrectionOutlastARepetitionARebuildAndTheirRecords() throws Exception {
+    void keepsDecisionsThroughRebuild() throws Exception {
         jdbcSink();
         useQueue();
         set("event.id.from=header.id");
@@ -107,7 +107,7 @@ class DecisionsIT extends AbstractCommandIT {
     }
 
     @Test
-    void theWordsOfAnEarlierVersionAreUnderstoodAndDecisionsThatCannotBeReadAreNotTakenForNone() throws Exception {
+    void readsOldDecisionsAndReportsUnreadableOnes() throws Exception {
         logInToKafka();
         jdbcSink();
         useQueue();
@@ -177,7 +177,7 @@ class DecisionsIT extends AbstractCommandIT {
     }
 
     @Test
-    void theScriptPassesKafkaOptsOnTakesAnyKeyWithoutALocaleAndWrapsSentences() throws Exception {
+    void scriptPassesOptionsAndWrapsText() throws Exception {
         jdbcSink();
         useQueue();
         send("köln", "{\"amount\":700}");

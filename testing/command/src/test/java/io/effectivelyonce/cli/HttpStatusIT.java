@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class HttpStatusIT extends AbstractCommandIT {
 
     @Test
-    void aRequestInDoubtIsCountedAndAFurtherTaskThatMeetsItIsNoAttempt() throws Exception {
+    void countsUnknownRequestOnce() throws Exception {
         try (Service service = new Service(Service.NO_ANSWER)) {
             httpSink(service);
             set("idempotency.key.header=", "behavior.on.unknown=skip");

@@ -37,7 +37,7 @@ class MariaDbCommandsIT extends AbstractCommandIT {
                 "statements=pay;statements.pay.sql=insert into payments values (:amount)",
                 "table.name.format=payments;insert.mode=insert"
             })
-    void recordsArePreviewedTracedRedrivenOrDismissedAndAReplayRepeatsNone(String mode) throws Exception {
+    void previewsTracesAndSettlesRecords(String mode) throws Exception {
         mariadb.run("create table payments (amount int, constraint small check (amount < 100))");
         useDatabase("connection.");
         useQueue();

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** What {@code status} says of the things that Kafka forgets or holds back. */
 class RetentionStatusIT extends AbstractOffsetsIT {
     @Test
-    void unreadRecordsAreReportedBeforeKafkaRemovesThemAndAfterTheSinkHasMovedOn() throws Exception {
+    void reportsUnreadRecordsAroundRemoval() throws Exception {
         logInToKafka();
         jdbcSink();
         pay(1, 2);
@@ -76,7 +76,7 @@ class RetentionStatusIT extends AbstractOffsetsIT {
     }
 
     @Test
-    void aReplayToOffsetZeroOfRecordsThatWereAppliedAndRemovedIsNoLoss() throws Exception {
+    void reportsNoLossForAppliedRecords() throws Exception {
         jdbcSink();
         pay(1, 2, 3, 4);
         deploy();

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class SearchCommandsIT extends AbstractVerifyIT {
     @Test
     @Tag("slow")
-    void anIndexMovesWithItsVersionsAndTheOldOneStaysUntilItsRemovalIsAskedFor() throws Exception {
+    void movesIndexWithVersions() throws Exception {
         searchSink();
         send("a", "{\"v\":5,\"title\":\"old\"}");
         send("a", "{\"v\":7,\"title\":\"new\"}");
@@ -104,7 +104,7 @@ class SearchCommandsIT extends AbstractVerifyIT {
 
     @Test
     @Tag("slow")
-    void aServerWithoutTheModuleForReindexingGetsTheCopyFromTheCommand() throws Exception {
+    void copiesIndexWithoutReindexModule() throws Exception {
         try (LocalStack newest = LocalStack.in(
                         Files.createTempDirectory(SecuredStack.ROOT.resolve("testing/command/target"), "stack"))
                 .elasticsearch()

@@ -196,7 +196,7 @@ class StatusIT extends AbstractCommandIT {
     }
 
     @Test
-    void rowsThatNeitherWaitNorArePublishedAreShownAndAMarkOnAPendingOneNeedsAttention() throws Exception {
+    void showsRowsWithOtherStatusOrMark() throws Exception {
         polledOutbox();
         sql(
                 "alter table NAME add status text; insert into NAME (id, created_at, status) values (gen_random_uuid(), now(), 'processing')");
@@ -211,7 +211,7 @@ class StatusIT extends AbstractCommandIT {
     }
 
     @Test
-    void aSourceIsStuckIfItsLoginIsRefusedButNotForWhatThisMachineCannotReach() throws Exception {
+    void reportsRefusedLoginAsStuck() throws Exception {
         try (TcpProxy proxy = new TcpProxy(stack.servers.postgres().port())) {
             polledOutbox();
             set("connection.url=jdbc:postgresql://127.0.0.1:" + proxy.port() + "/command");

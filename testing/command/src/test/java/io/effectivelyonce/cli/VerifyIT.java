@@ -25,7 +25,7 @@ class VerifyIT extends AbstractVerifyIT {
     private static final long END_OF_TOPIC = -1;
 
     @Test
-    void everyRecordHasOneOutcomeAndADeletedClaimAndALostDeadLetterAreMissing() throws Exception {
+    void findsDeletedClaimAndLostDeadLetter() throws Exception {
         jdbcSink();
         useQueue();
         set("event.id.from=header.id", "event.id.type=text", "dedupe.table.name=NAME_claims", "dedupe.consumer=NAME");
@@ -268,7 +268,7 @@ class VerifyIT extends AbstractVerifyIT {
     }
 
     @Test
-    void lostDeliveryRowsAreWrongIfTheSinkHadItsTableAndAreNamedOtherwise() throws Exception {
+    void reportsLostDeliveryRows() throws Exception {
         try (Service service = new Service(200)) {
             httpSink(service);
             pay(1);
@@ -291,7 +291,7 @@ class VerifyIT extends AbstractVerifyIT {
     }
 
     @Test
-    void aSinkThatBeganAtTheEndOfItsTopicIsGreenAndNamesTheEarlierRecords() throws Exception {
+    void acceptsSinkThatBeganAtTopicEnd() throws Exception {
         try (Service service = new Service(200)) {
             httpSink(service);
             set("consumer.override.auto.offset.reset=latest");
@@ -306,7 +306,7 @@ class VerifyIT extends AbstractVerifyIT {
     }
 
     @Test
-    void rowsThatKafkaHasRemovedAreNotCalledMissingAndATopicWithoutASinkIsNamed() throws Exception {
+    void namesRemovedRowsAndTopicWithoutSink() throws Exception {
         outbox();
         String other = name + "b";
         stack.servers.kafka().createTopic(other, 1);
@@ -356,7 +356,7 @@ class VerifyIT extends AbstractVerifyIT {
     }
 
     @Test
-    void aMarkedRowThatNeverReachedKafkaIsMissingUnlessAnEarlierRelayMayHaveMarkedIt() throws Exception {
+    void findsMarkedRowMissingFromKafka() throws Exception {
         outbox();
         sql("insert into NAME (aggregateid) select 'a' from generate_series(1, 1500)");
         sql(
@@ -455,7 +455,7 @@ class VerifyIT extends AbstractVerifyIT {
     }
 
     @Test
-    void whatHasFailedWasSkippedOrWasRejectedBeforeThePeriodStaysVisibleUntilItIsSettled() throws Exception {
+    void showsUnsettledRecordsBeforePeriod() throws Exception {
         jdbcSink();
         payOnFriday(100, 101, 102, 1);
         deploy();
@@ -485,7 +485,7 @@ class VerifyIT extends AbstractVerifyIT {
     }
 
     @Test
-    void aDuplicateWithAnotherValueIsWrongUnlessItRepairsARejectedRecord() throws Exception {
+    void reportsConflictingDuplicate() throws Exception {
         jdbcSink();
         useQueue();
         set("event.id.from=key", "event.id.type=text", "dedupe.table.name=NAME_claims");
@@ -560,7 +560,7 @@ class VerifyIT extends AbstractVerifyIT {
     /** Payments that only add commute. One that also overwrites a column may undo a later one, and needs a decision. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void theAdviceOnARejectedPaymentBeforeAnotherOfItsCustomerLosesNeither(boolean overwrites) throws Exception {
+    void advisesSafelyOnRejectedPayment(boolean overwrites) throws Exception {
         jdbcSink();
         useQueue();
         sql("alter table NAME add customer text primary key, add latest int; insert into NAME values (0, 'ann')");

@@ -107,7 +107,7 @@ class VerifyRowsIT extends AbstractVerifyIT {
     }
 
     @Test
-    void aTableIsEqualWhileItIsWrittenAndAChangedValueAndATruncateAreFoundAndRepaired() throws Exception {
+    void findsAndRepairsChangedTable() throws Exception {
         captureATable(1200);
         useDatabase("connection.");
         followIntoATable();
@@ -119,7 +119,7 @@ class VerifyRowsIT extends AbstractVerifyIT {
     }
 
     @Test
-    void theNightlyScriptIsSilentAboutAHealthyCopyAndAFrozenOneIsFoundThoughItsRowsKeepChanging() throws Exception {
+    void nightlyScriptReportsOnlyFrozenCopy() throws Exception {
         captureATable(20);
         useDatabase("connection.");
         followIntoATable();
@@ -162,7 +162,7 @@ class VerifyRowsIT extends AbstractVerifyIT {
 
     /** Debezium and the sink make the copy, so this also shows that the values of each type arrive as they are compared. */
     @Test
-    void seededValuesOfEveryTypeAreEqualAndTheirNearestNeighboursAreNot() throws Exception {
+    void comparesValuesOfEveryType() throws Exception {
         Random random = new Random(Long.getLong("seed", 22));
         List<String[]> types =
                 TYPES.lines().map(line -> line.split(" +\\| ", -1)).toList();
@@ -262,7 +262,7 @@ class VerifyRowsIT extends AbstractVerifyIT {
     }
 
     @Test
-    void anIndexIsEqualWhileItIsWrittenAndADeletedDocumentAndALostSlotAreFoundAndRepaired() throws Exception {
+    void findsAndRepairsChangedIndex() throws Exception {
         differencesAreFoundAndRepairedInAnIndex(stack.servers.elasticsearch().url());
     }
 

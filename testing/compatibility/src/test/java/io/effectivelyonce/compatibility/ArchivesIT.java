@@ -135,7 +135,7 @@ class ArchivesIT {
 
     @ParameterizedTest
     @MethodSource("plugins")
-    void aPluginForDatabasesHasTheUnchangedDriverOfMariaDbWithItsLicence(Archive archive) throws Exception {
+    void shipsUnchangedMariaDbDriverWithLicence(Archive archive) throws Exception {
         Map<String, byte[]> files = archive.files();
         String folder = archive.name().replace(".zip", "/");
         Path driver = Path.of(Class.forName("org.mariadb.jdbc.Driver")

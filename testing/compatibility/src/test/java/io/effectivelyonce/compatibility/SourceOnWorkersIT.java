@@ -100,7 +100,7 @@ class SourceOnWorkersIT {
     }
 
     @Test
-    void withExactlyOnceOffsetsAreReadOnlyOfSentRecordsAndThePollingThreadCommitsEachBatchAndStops() throws Exception {
+    void commitsEachBatchWithExactlyOnce() throws Exception {
         List<String> calls = callsForTwoBatches(true, all -> Collections.frequency(all, "poll") >= 3);
 
         assertThat(calls).noneMatch(call -> call.endsWith("on another thread")).endsWith("commit", "stop");
@@ -111,7 +111,7 @@ class SourceOnWorkersIT {
     }
 
     @Test
-    void withoutExactlyOnceOffsetsAreReadOnlyOfSentRecordsAndThePollingThreadCommitsOnlyWhenItStops() throws Exception {
+    void commitsOnStopWithoutExactlyOnce() throws Exception {
         List<String> calls = callsForTwoBatches(
                 false,
                 all -> all.containsAll(
@@ -146,7 +146,7 @@ class SourceOnWorkersIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aWorkerWithPluginMetricsFailsInsteadOfDroppingARecordWhoseRetriesHaveRunOut(boolean exactlyOnce)
+    void failsWhenRetriesRunOut(boolean exactlyOnce)
             throws Exception {
         String name = "retries-" + exactlyOnce;
         Map<String, String> config = probe(name, "unconverted");
@@ -165,7 +165,7 @@ class SourceOnWorkersIT {
 
     @Test
     @Order(Integer.MAX_VALUE)
-    void anEventAfterASilenceThatOutlastsTheTransactionalIdIsPublishedOnce() throws Exception {
+    void publishesOnceAfterTransactionalIdExpires() throws Exception {
         try (Admin admin = stack.kafka().admin()) {
             await().atMost(LIMIT)
                     .until(() -> admin.listTransactions().all().get().stream()
@@ -179,7 +179,7 @@ class SourceOnWorkersIT {
     }
 
     @Test
-    void onAWorkerThatAwaitsNoAcknowledgementsOnlyTheSamplesOverrideLetsRowsBeMarked() throws Exception {
+    void needsOverrideWithoutAcknowledgements() throws Exception {
         Database shop = shop("unacknowledged");
         Map<String, String> config = sample(shop);
         config.remove("exactly.once.support");

@@ -131,7 +131,7 @@ class BadInputIT {
     }
 
     @Test
-    void withoutErrorToleranceTheTaskStopsAtTheRecordAndNamesTheReason() throws Exception {
+    void stopsAtBadRecordAndNamesReason() throws Exception {
         config.put("errors.tolerance", "none");
         config.put("errors.deadletterqueue.topic.name", "");
         register(Connector.SINK_BUSINESS);
@@ -152,7 +152,7 @@ class BadInputIT {
     @EnumSource(
             value = Connector.class,
             names = {"SINK_BUSINESS", "SINK_PRODUCTS"})
-    void aRejectedRecordThatIsTooLargeForTheDeadLetterQueueStopsTheTaskAtIt(Connector sink) throws Exception {
+    void stopsAtRecordTooLargeForQueue(Connector sink) throws Exception {
         config.put("index.name.format", "products");
         pipeline.stack().kafka().createTopic(deadLetters(), 1, Map.of("max.message.bytes", LARGE));
         register(sink);

@@ -209,7 +209,7 @@ class ComposeTest {
     }
 
     @Test
-    void theCommandIsOnThePathOfTheWorkersContainerAndKnowsItsProperties() {
+    void putsConfiguredCommandOnPath() {
         assertThat(mounts()).contains("./cli/target/unpacked/unpacked:/usr/local");
         assertThat(service("connect").get("command"))
                 .asString()

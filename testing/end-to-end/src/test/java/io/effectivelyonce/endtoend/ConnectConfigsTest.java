@@ -111,7 +111,7 @@ class ConnectConfigsTest {
 
     @ParameterizedTest
     @MethodSource("samples")
-    void theSecuredWorkerAllowsEverySettingOfClientsThatASampleOverrides(Path sample) throws IOException {
+    void allowsOverridesOfSamples(Path sample) throws IOException {
         String allowed =
                 properties("worker-secured.properties").getProperty("connector.client.config.override.allowlist");
         JsonNode config = new ObjectMapper().readTree(sample.toFile()).path("config");

@@ -119,7 +119,7 @@ class ControlsIT {
     }
 
     @Test
-    void anEventThatIsRejectedBecauseTheServerWasGoneIsWronglyRejected() throws Exception {
+    void detectsRejectionCausedByOutage() throws Exception {
         assertThat(kinds(audit(Defect.OUTAGE_IS_POISON))).contains(ViolationKind.WRONGLY_REJECTED);
     }
 

@@ -70,7 +70,7 @@ class FencedLeaderIT {
     }
 
     @Test
-    void aFencedLeaderRecoversIfConnectorAndTasksAreRestartedSeparately() throws Exception {
+    void recoversAfterSeparateRestarts() throws Exception {
         fence();
 
         worker.rest().restart(name);
@@ -80,7 +80,7 @@ class FencedLeaderIT {
     }
 
     @Test
-    void afterARestartIncludingTasksAFencedLeaderRefusesEveryChangeUntilItIsRestarted() throws Exception {
+    void refusesChangesAfterCombinedRestart() throws Exception {
         fence();
 
         assertThat(send("POST", "/restart?includeTasks=true").statusCode()).isEqualTo(500);

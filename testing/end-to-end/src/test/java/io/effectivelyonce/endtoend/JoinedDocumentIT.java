@@ -59,7 +59,7 @@ class JoinedDocumentIT {
 
     /** Each event goes to a random partition, so both tasks change the same rows. */
     @Test
-    void eachPartIsTheNewestOfItsTopicInAnyOrderOfArrivalAndAfterAReplay() throws Exception {
+    void keepsNewestPartOfEachTopic() throws Exception {
         Random random = new Random(Long.getLong("seed", 22));
         List<ProducerRecord<String, String>> events = new ArrayList<>();
         for (int product = 0; product < PRODUCTS; product++) {

@@ -53,7 +53,7 @@ class MoveIndexRunbookIT extends Runbook {
     }
 
     @Test
-    void allDocumentsMoveWithTheirVersionsAndAFailedCopyDeletesNothing() throws Exception {
+    void movesAllDocumentsWithVersions() throws Exception {
         changePrice(3);
         awaitVersion("products", 3);
         awaitEnd(SINK, Topic.PRODUCTS);

@@ -71,7 +71,7 @@ class NewProtocolIT {
     }
 
     @Test
-    void aTaskThatLosesAPartitionFailsInConnectAndAfterARestartEveryEventIsAppliedOnce() throws Exception {
+    void recoversFromLostPartitionAfterRestart() throws Exception {
         ConnectRest rest = worker.rest();
         rest.put(name, sink());
         rest.awaitRunning(name, LIMIT);

@@ -57,7 +57,7 @@ class PageConfigsIT {
     }
 
     @Test
-    void aMisspeltTypeIsWarnedOfAndItsStatementThenRunsOnceForEachPastEvent() throws Exception {
+    void warnsOfMisspeltType() throws Exception {
         String page = "runbook/replay.md";
         Database business = database("page_backfill", Checkout.find().sql("business"));
         String topic = "backfill-orders";
@@ -168,7 +168,7 @@ class PageConfigsIT {
     }
 
     @Test
-    void confluentsElasticsearchSinkBecomesOneThatKeepsTheNewestDocument() throws Exception {
+    void migratesConfluentElasticsearchSink() throws Exception {
         pipeline.stack().kafka().createTopic("catalogue", 1);
         send("catalogue", "lamp", "{\"name\": \"Lamp\", \"cents\": 1990}");
         send("catalogue", "lamp", "{\"name\": \"Lamp\", \"cents\": 1490}");

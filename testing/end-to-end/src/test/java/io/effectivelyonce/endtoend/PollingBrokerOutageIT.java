@@ -26,7 +26,7 @@ class PollingBrokerOutageIT {
     private int written;
 
     @Test
-    void theTaskContinuesAfterTheBrokerWasKilledOrFrozenAndEachEventComesOnce() throws Exception {
+    void survivesKilledOrFrozenBroker() throws Exception {
         Map<String, String> config = checkout.config("polling/source-outbox");
         config.put("transforms.outbox.route.topic.replacement", NAME);
         Duration outage = Duration.ofMillis(Long.parseLong(config.get("producer.override.max.block.ms")))
@@ -59,7 +59,7 @@ class PollingBrokerOutageIT {
     }
 
     @Test
-    void aTaskThatIsBlockedByAMissingTopicNamesItAndContinuesWhenItExists() throws Exception {
+    void namesMissingTopicAndWaits() throws Exception {
         Map<String, String> config = checkout.config("polling/source-outbox");
         config.put("transforms.outbox.route.topic.replacement", "missing");
         config.keySet().removeIf(key -> key.startsWith("topic.creation.") || key.endsWith("max.block.ms"));

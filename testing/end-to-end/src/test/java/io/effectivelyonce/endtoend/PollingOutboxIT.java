@@ -122,7 +122,7 @@ class PollingOutboxIT {
     }
 
     @Test
-    void aTableWithAStatusAndWithoutAKeyColumnWorksWithTheGuidesOptions() throws Exception {
+    void pollsStatusTableWithoutKeyColumn() throws Exception {
         createOutbox("polled_status");
         shop.run("""
                 drop table outbox_event;
@@ -277,7 +277,7 @@ class PollingOutboxIT {
 
     /** The source can't tell a filter from a converter whose retries a stop has ended, so the filter stands for both. */
     @Test
-    void aTaskThatRecoversFromAnOffsetPublishesTheDroppedRowAndNoOther() throws Exception {
+    void publishesOnlyDroppedRowOnRecovery() throws Exception {
         createOutbox("polled_gap");
         insert("before", "gap");
         insert("dropped", "dropped");
@@ -315,7 +315,7 @@ class PollingOutboxIT {
 
     @Test
     @Tag("slow")
-    void theSampleForDebeziumFailsAfter25SecondsAndNamesAMissingPartition() throws Exception {
+    void failsOnMissingPartitionInTime() throws Exception {
         createOutbox("missing_partition");
         shop.run("alter table outbox_event add part int default 11", block(TO_DEBEZIUM, "sql"));
         insert("o", "Paid");

@@ -42,7 +42,7 @@ class RedriveIT {
     }
 
     @Test
-    void aRedrivenRecordIsWrittenToItsOwnTableAndAReplayOfItsTopicHasNoSecondEffect() throws Exception {
+    void redrivesRecordIntoItsOwnTable() throws Exception {
         String kafka = pipeline.stack().kafka().bootstrapServers();
         pipeline.stack().kafka().createTopic(TOPIC, 1);
         pipeline.business()

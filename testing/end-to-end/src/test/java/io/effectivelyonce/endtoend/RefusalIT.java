@@ -38,7 +38,7 @@ class RefusalIT {
     }
 
     @Test
-    void theRepeatedOptionsOfAStatementAreShownWithTheirDefinitionAndCheckedLikeOthers(Pipeline pipeline)
+    void validatesOptionsOfEachStatement(Pipeline pipeline)
             throws IOException {
         Map<String, String> config = config(Connector.SINK_BUSINESS);
         Map<String, JsonNode> definitions =
@@ -77,7 +77,7 @@ class RefusalIT {
     }
 
     @Test
-    void theElasticsearchSinkRefusesToGuessTheVersionAndNamesTheChoices(Pipeline pipeline) throws IOException {
+    void refusesToGuessVersion(Pipeline pipeline) throws IOException {
         Map<String, String> config = config(Connector.SINK_PRODUCTS);
         config.remove("version.from");
 

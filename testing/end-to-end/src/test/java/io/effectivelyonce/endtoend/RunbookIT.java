@@ -102,7 +102,7 @@ class RunbookIT extends Runbook {
 
     @Test
     @Tag("slow")
-    void aSecondConsumerAppliesPastOrdersAndCanBeRebuiltWhileTheFirstRepeatsNothing() throws Exception {
+    void rebuildsSecondConsumerAlone() throws Exception {
         for (String sql : RunbookPage.named(checkout, "Add a second consumer").blocks("sql")) {
             pipeline.business().run("drop table if exists customers;" + sql);
         }

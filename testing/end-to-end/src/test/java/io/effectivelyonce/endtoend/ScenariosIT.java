@@ -18,7 +18,7 @@ class ScenariosIT {
     private static final String LATE_WORK = "work finishes after its 504";
 
     @Test
-    void aPaymentThatFinishesAfterItsTimeoutHarmsTheControlAndNotTheSample(Pipeline pipeline) {
+    void latePaymentHarmsOnlyControl(Pipeline pipeline) {
         assertHold(pipeline, LATE_WORK::equals);
     }
 

@@ -77,7 +77,7 @@ class SpringOrdersIT {
     }
 
     @Test
-    void aChangedChildAndEachOfTwoEventsInOneTransactionRaiseTheVersion() throws Exception {
+    void raisesVersionForEachChange() throws Exception {
         String order = application.create("bob@example.com");
 
         assertThat(application.addLine(order, "5.00").join()).isEqualTo(200);
@@ -88,7 +88,7 @@ class SpringOrdersIT {
     }
 
     @Test
-    void racingRequestsAllSucceedAndEachEventContainsTheChangesBeforeIt() throws Exception {
+    void ordersEventsOfRacingRequests() throws Exception {
         String order = application.create("cy@example.com");
         List<CompletableFuture<Integer>> responses = new ArrayList<>();
 
@@ -116,7 +116,7 @@ class SpringOrdersIT {
     }
 
     @Test
-    void eachEventHasItsEffectOnceDespiteAKilledWorkerRepeatedEventsAndAReplay() throws Exception {
+    void appliesEventsOnceThroughKillAndReplay() throws Exception {
         List<String> paid = new ArrayList<>(placeOrders());
         await().atMost(LIMIT).pollInterval(Duration.ofMillis(10)).until(() -> !mails().isEmpty());
         cluster.worker().kill();

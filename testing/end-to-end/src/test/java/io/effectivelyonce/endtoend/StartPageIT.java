@@ -73,7 +73,7 @@ class StartPageIT {
 
     /** The last commands print the same before the replay as after it, so they run only when both sinks have read every record. */
     @Test
-    void theQuickstartLeavesOneInvoiceAndTheNewestDocumentAfterItsReplay() throws Exception {
+    void runsQuickstartAndItsReplay() throws Exception {
         List<Block> blocks = blocks("docs/getting-started/quickstart.md", "Build the pipeline");
         int last = blocks.size() - 2;
         follow(blocks.subList(0, last));

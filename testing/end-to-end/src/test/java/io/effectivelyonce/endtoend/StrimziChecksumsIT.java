@@ -25,7 +25,7 @@ class StrimziChecksumsIT {
     private Path folder;
 
     @Test
-    void thePluginsAreTheArchivesOfThisBuildAndTheirChecksumsAreFilledIn() throws IOException, InterruptedException {
+    void fillsInChecksumsOfArchives() throws IOException, InterruptedException {
         Map<String, String> sums = new HashMap<>();
         List<String> modules = new ArrayList<>(ShippedModules.plugins());
         modules.add("cli");

@@ -144,7 +144,7 @@ class StrimziTest {
     }
 
     @Test
-    void debeziumsArchiveIsTheOneThatTheBuildResolvesAndHasItsChecksum() throws Exception {
+    void pinsDebeziumArchiveAndChecksum() throws Exception {
         JsonNode artifact = debezium();
         String url = artifact.path("url").asText();
         Path archive = checkout.target().resolve("debezium").resolve(url.substring(url.lastIndexOf('/') + 1));

@@ -77,7 +77,7 @@ class UpgradeIT {
     }
 
     @Test
-    void anUpgradeFromTheLastReleaseAndAReplayLeaveOneEffectOfEachEvent() throws Exception {
+    void upgradesFromLastRelease() throws Exception {
         upgradeAndReplay(Release.LAST, PREFIX + "last");
     }
 

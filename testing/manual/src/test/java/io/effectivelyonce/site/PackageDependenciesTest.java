@@ -67,7 +67,7 @@ class PackageDependenciesTest {
 
     /** Other classes decide by the cause that the table of codes gives. */
     @Test
-    void onlyTheTablesOfCodesAndTheirParsersReadTheCodeOfADatabaseError() {
+    void confinesErrorCodesToTheirTables() {
         noClasses()
                 .that()
                 .haveNameNotMatching(".*\\.(PostgresErrorCodes|PostgresErrorFields|MySqlErrorCodes|MySqlError)")

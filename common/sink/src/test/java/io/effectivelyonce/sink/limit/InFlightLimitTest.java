@@ -30,7 +30,7 @@ class InFlightLimitTest {
     }
 
     @Test
-    void timeOutsInARowLowerItToHalfOfWhatWasConfirmedMeanwhileAndAreLoggedOnce() {
+    void halvesLimitAfterTimeoutsInARow() {
         InFlightLimit limit = limit(4, 250);
         List<Work> hanging = begin(limit, 3, 250);
         limit.begin(100).succeeded();

@@ -160,7 +160,7 @@ class SelectorTest {
     }
 
     @Test
-    void theTopicIsTheCurrentOneAndPartitionAndOffsetAreTheOriginalOnes() {
+    void selectsCurrentTopicAndOriginalOffset() {
         SinkRecord record = new SinkRecord(
                 "renamed", 5, null, null, null, null, 6, 1234L, TimestampType.CREATE_TIME, null, "orders", 1, 42);
 

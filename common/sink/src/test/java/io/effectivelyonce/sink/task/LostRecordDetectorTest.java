@@ -27,7 +27,7 @@ class LostRecordDetectorTest {
     }
 
     @Test
-    void aTaskAsksForItsCommittedOffsetsAndSeesWhatWasRemovedAfterThem() {
+    void detectsRemovalAfterCommittedOffsets() {
         assertThat(context.commitRequested()).isTrue();
         commit(2);
 
@@ -107,7 +107,7 @@ class LostRecordDetectorTest {
     }
 
     @Test
-    void aFailureOfTheDetectionNeitherStopsTheTaskNorChangesItsOffsets() {
+    void survivesFailedDetection() {
         ReadMonitor monitor = new ReadMonitor(
                 new LostRecordDetector(
                         context,

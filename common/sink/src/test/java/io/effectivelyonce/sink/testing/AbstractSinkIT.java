@@ -97,7 +97,7 @@ public abstract class AbstractSinkIT {
     }
 
     @Test
-    void aRecordWithoutTheSelectedValueIsADeadLetterThatHoldsUpNoOther() {
+    void rejectsRecordWithoutSelectedValue() {
         config.put(idOption, "header.reference");
         SinkRecord valid = event(1, "Placed");
         valid.headers().addString("reference", "a");
@@ -135,7 +135,7 @@ public abstract class AbstractSinkIT {
     /** If {@code put} throws a RetriableException here, Connect drops the records at the rebalance and commits their offsets. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aRebalanceAfterTheFirstPollOfATopicThatBeginsLaterPassesNoRecord(boolean renames) {
+    void skipsNoRecordAfterEarlyRebalance(boolean renames) {
         TopicPartition partition = new TopicPartition(topic.name(), 0);
         FakeCluster cluster = new FakeCluster();
         cluster.beginAt(partition, 100);
@@ -372,7 +372,7 @@ public abstract class AbstractSinkIT {
     }
 
     @Test
-    void aPreviewHasNoEffectAndWhatADetachedTaskWritesIsADuplicateForTheConnector() {
+    void previewsWithoutEffectAndSharesDuplicates() {
         write(event(1, "Placed"));
         SinkRecord second = event(2, "Paid");
         try (SinkInspector<?> inspector = ServiceLoader.load(InspectorProvider.class)

@@ -35,7 +35,7 @@ class CombinedStatementsIT {
 
     @ParameterizedTest
     @MethodSource("cases")
-    void theResultIsThatOfTheEventsOneByOneAndTheLogSaysHowTheyWereSent(Case given) {
+    void matchesSingleEventsAndLogsMethod(Case given) {
         new Comparison(postgres).check(given);
     }
 

@@ -93,7 +93,7 @@ class CommitLoopIT {
 
     @ParameterizedTest
     @CsvSource({"table, IMMEDIATE", "table, DEFERRED", "none, IMMEDIATE", "none, DEFERRED"})
-    void aFailureInTheMiddleRejectsOneEventAndCountsTheOthersAsApplied(String dedupeMode, String checked) {
+    void rejectsOnlyFailedEventOfLoop(String dedupeMode, String checked) {
         postgres.run("CREATE FUNCTION refuse() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE ''no''; END';"
                 + " CREATE CONSTRAINT TRIGGER refuse AFTER INSERT ON payments INITIALLY " + checked
                 + " FOR EACH ROW WHEN (new.amount % 20 = 13) EXECUTE FUNCTION refuse()");

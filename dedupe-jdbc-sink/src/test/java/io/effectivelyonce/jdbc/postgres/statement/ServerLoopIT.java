@@ -148,7 +148,7 @@ class ServerLoopIT {
     }
 
     @Test
-    void aRoleThatMayCreateNothingGetsTheLoopAndWithoutTheLanguageDoesWithout() throws IOException {
+    void usesLoopIfRoleHasLanguage() throws IOException {
         try (SinkTaskHarness owner = new Comparison(postgres).start(new Case(List.of("all: " + UPDATE)), 1)) {
             owner.write(Events.forStatements(1));
         }

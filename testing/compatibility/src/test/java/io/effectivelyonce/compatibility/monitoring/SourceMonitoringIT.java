@@ -50,7 +50,7 @@ class SourceMonitoringIT {
     }
 
     @Test
-    void aPausedConnectorAndTheSlotThatItLeavesBehindRaiseTheirAlertsAndShowOnTheDashboard(@TempDir Path folder)
+    void alertsOnPausedConnectorAndItsSlot(@TempDir Path folder)
             throws Exception {
         Database shop = postgres.database(NAME);
         // The exporter refuses the single iteration with which the test servers hash passwords.

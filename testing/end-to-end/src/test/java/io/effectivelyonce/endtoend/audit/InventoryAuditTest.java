@@ -26,7 +26,7 @@ class InventoryAuditTest {
     }
 
     @Test
-    void anOrderReservedTwiceAndReleasedTwiceIsSeenAlthoughTheSumIsRight() {
+    void detectsDoubleReservationWithRightSum() {
         assertThat(InventoryAudit.compare(Map.of("lamp", new Stock(0, 2)), Map.of("lamp", new Stock(0, 4)))
                         .count(ViolationKind.DOUBLED))
                 .isEqualTo(2);

@@ -28,7 +28,7 @@ class HangingTransactionsIT {
     private static final TopicPartition PARTITION = new TopicPartition("t", 0);
 
     @Test
-    void onlyAnOldTransactionIsAbortedSoThatConsumersOfCommittedRecordsContinue() throws Exception {
+    void abortsOnlyOldTransaction() throws Exception {
         Checkout checkout = Checkout.find();
         try (LocalStack stack = LocalStack.in(Folder.emptied(
                                 checkout.target().resolve("tests").resolve("hanging")))

@@ -15,7 +15,7 @@ class OperatorTest {
     }
 
     @Test
-    void aTransactionThatTheBrokerHasAbortedIsNotAFailureOfTheTransform() {
+    void ignoresTransactionAbortedByBroker() {
         assertThat(Operator.isOfTheBroker("""
                         org.apache.kafka.connect.errors.ConnectException: Unrecoverable exception from producer send callback
                         Caused by: org.apache.kafka.common.errors.InvalidProducerEpochException: Producer attempted to produce with an old epoch.""")).isTrue();

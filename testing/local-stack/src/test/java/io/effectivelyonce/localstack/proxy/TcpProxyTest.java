@@ -61,7 +61,7 @@ class TcpProxyTest {
     }
 
     @Test
-    void disconnectedItRefusesConnectionsUntilItIsRestoredAtTheSamePort() throws IOException {
+    void refusesConnectionsWhileDisconnected() throws IOException {
         try (TcpProxy proxy = new TcpProxy(server.port());
                 Socket client = connect(proxy.port())) {
             ask(client, "one");
@@ -109,7 +109,7 @@ class TcpProxyTest {
     }
 
     @Test
-    void itCrashesBeforeTheRequestOrBeforeTheAnswerCountedFromTheFirstWordOn() throws IOException {
+    void crashesAtChosenStep() throws IOException {
         for (int point = 0; point < 4; point++) {
             server.received().clear();
             try (CrashPointProxy proxy = new CrashPointProxy(server.port(), "begin", point);

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class CdsArchiveTest {
     @Test
-    void aServerThatEndedBeforeItsClassesWereWrittenLeavesThatToALaterOne(@TempDir Path folder) throws IOException {
+    void leavesUnwrittenArchiveToLaterServer(@TempDir Path folder) throws IOException {
         Path lib = Files.createDirectory(folder.resolve("lib"));
         List<Integer> asked = new ArrayList<>();
         for (int start = 1; start <= 20; start++) {

@@ -19,7 +19,7 @@ class PortsIT {
     }
 
     @Test
-    void whatAnotherJvmHasIsTakenAlsoWhileItsServerIsDownAndIsFreeAfterItsDeath() throws Exception {
+    void reservesPortsAcrossJvms() throws Exception {
         Process other = new ProcessBuilder(List.of(
                         Jdk.current().program("java"),
                         "-cp",
