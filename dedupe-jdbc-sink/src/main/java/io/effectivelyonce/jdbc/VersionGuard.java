@@ -44,16 +44,16 @@ record VersionGuard(List<Integer> key, int version) {
                             .filter(set -> !set.getKey().equals(column))
                             .map(Map.Entry::getValue)
                             .allMatch(value -> value.has(0, "IF")
-                                    && demandsLower(value.from(2).split(",").get(0), statement, column));
+                                    && requiresLower(value.from(2).split(",").get(0), statement, column));
         }
         // With a further condition, the first record of a version may have changed nothing.
         List<Expression> parts = statement.condition().conjuncts();
         return parts.size()
                         == 1 + (statement.upserts() ? 0 : statement.equalities().size())
-                && parts.stream().anyMatch(part -> demandsLower(part, statement, column));
+                && parts.stream().anyMatch(part -> requiresLower(part, statement, column));
     }
 
-    private static boolean demandsLower(Expression comparison, TableStatement statement, String column) {
+    private static boolean requiresLower(Expression comparison, TableStatement statement, String column) {
         return !comparison.contains("=", "OR", "AND")
                 && StatementWriteSets.lowerSide(comparison)
                         .column(statement.alias())

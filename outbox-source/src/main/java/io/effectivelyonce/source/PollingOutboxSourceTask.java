@@ -82,7 +82,7 @@ public final class PollingOutboxSourceTask extends SourceTask {
     @Override
     public List<SourceRecord> poll() throws InterruptedException {
         pollingThread = Thread.currentThread();
-        metrics.showWaiting();
+        metrics.registerWaiting();
         if (!awaitConfirmed() || !poller.awaitDue(LONGEST_WAIT)) {
             return null;
         }

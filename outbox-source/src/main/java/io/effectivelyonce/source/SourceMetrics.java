@@ -39,13 +39,13 @@ final class SourceMetrics {
     private Instant lookedAt = Instant.EPOCH;
 
     SourceMetrics(TaskMetrics metrics, Outage outage) {
-        metrics.show(
+        metrics.register(
                 AGE,
                 () -> oldest.map(since -> Duration.between(since, Instant.now()).toMillis())
                         .orElse(0L));
-        metrics.show(PUBLISHED, published::get);
-        metrics.show(DURATION, () -> pollMillis);
-        metrics.show(PENDING_BYTES, () -> pendingBytes);
+        metrics.register(PUBLISHED, published::get);
+        metrics.register(DURATION, () -> pollMillis);
+        metrics.register(PENDING_BYTES, () -> pendingBytes);
         metrics.waiting().add(outage::since);
     }
 

@@ -467,8 +467,7 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
             attempts = 1                        | attempts = 7                             | sent late
             status = 'sent' and attempts < 5    | ""                                       | ""
             """)
-    void deletesOnlyForeignRowsWithConstantStatus(
-            String condition, String marking, String deleted) throws Exception {
+    void deletesOnlyForeignRowsWithConstantStatus(String condition, String marking, String deleted) throws Exception {
         run("""
                 create table outbox_event (id {serial} primary key, type text, status varchar(20), attempts int, processed_at {time});
                 insert into outbox_event (type, status, attempts, processed_at) values ('sent', 'sent', 0, '2020-01-01'),

@@ -189,8 +189,7 @@ abstract class AbstractMySqlSourceIT extends AbstractSourceIT {
 
     @ParameterizedTest
     @CsvSource({"datetime(6), now()", "bit(1) not null default 0, 1"})
-    void avoidsScanAfterRecommendedStatements(String type, String mark)
-            throws Exception {
+    void avoidsScanAfterRecommendedStatements(String type, String mark) throws Exception {
         database.run("alter table outbox_event drop published_at, add published_at " + type);
         assertThat(advice()).hasSize(2).first().satisfies(database::run);
         assertThat(advice("order.column", "seq")).singleElement().satisfies(database::run);

@@ -185,8 +185,7 @@ class PostgresExistingOutboxIT extends AbstractExistingOutboxIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"update", "delete"})
-    void publishesModulithEventsOnce(String completion)
-            throws Exception {
+    void publishesModulithEventsOnce(String completion) throws Exception {
         postgres.run(PollingGuide.table());
         Map<String, Object> properties = new HashMap<>(MODULITH);
         properties.put("spring.modulith.events.completion-mode", completion);

@@ -102,8 +102,7 @@ class DriverSettingsValidatorTest {
         "aws-wrapper:postgresql, secretsManagerSecretUsernameProperty, Private",
         "aws-wrapper:postgresql, database, shop?Private"
     })
-    void refusesOptionsThatLeakWorkerData(
-            String scheme, String option, String value) throws IOException {
+    void refusesOptionsThatLeakWorkerData(String scheme, String option, String value) throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             assertRefused("jdbc:" + scheme + "://127.0.0.1:" + silent.getLocalPort() + "/shop", option, value);
         }

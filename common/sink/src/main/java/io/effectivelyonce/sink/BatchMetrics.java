@@ -27,10 +27,10 @@ public final class BatchMetrics {
     private final WindowedStat sizes = new WindowedStat();
 
     public BatchMetrics(TaskMetrics metrics) {
-        metrics.show(TOTAL, total::sum);
-        metrics.show(MS_AVG, millis::average);
-        metrics.show(MS_MAX, millis::max);
-        metrics.show(RECORDS_AVG, sizes::average);
+        metrics.register(TOTAL, total::sum);
+        metrics.register(MS_AVG, millis::average);
+        metrics.register(MS_MAX, millis::max);
+        metrics.register(RECORDS_AVG, sizes::average);
     }
 
     /** Returns the batch metrics, followed by the given metrics of one sink. */

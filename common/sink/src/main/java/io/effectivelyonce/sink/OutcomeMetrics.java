@@ -69,15 +69,15 @@ public final class OutcomeMetrics {
     }
 
     /** Registers the metrics until the task ends. */
-    public void showIn(TaskMetrics shown) {
-        metrics = Optional.of(shown);
-        deadLetters = Optional.of(new TaggedCounter(DEAD_LETTERS, shown));
-        counts.forEach((outcome, count) -> shown.show(RECORDS, outcome.label(), count::sum));
-        shown.show(OLDEST_PENDING, this::oldestPendingMillis);
-        shown.show(RECORD_AGE, this::recordAgeMillis);
-        shown.show(WATERMARK_LAG, () -> lag);
-        shown.show(PENDING_BYTES, () -> bytes);
-        shown.show(PENDING_BYTES_LIMIT, () -> bytesLimit);
+    public void registerIn(TaskMetrics metrics) {
+        this.metrics = Optional.of(metrics);
+        deadLetters = Optional.of(new TaggedCounter(DEAD_LETTERS, metrics));
+        counts.forEach((outcome, count) -> metrics.register(RECORDS, outcome.label(), count::sum));
+        metrics.register(OLDEST_PENDING, this::oldestPendingMillis);
+        metrics.register(RECORD_AGE, this::recordAgeMillis);
+        metrics.register(WATERMARK_LAG, () -> lag);
+        metrics.register(PENDING_BYTES, () -> bytes);
+        metrics.register(PENDING_BYTES_LIMIT, () -> bytesLimit);
     }
 
     private long recordAgeMillis() {
@@ -109,7 +109,7 @@ public final class OutcomeMetrics {
         oldestTimestamp = timestamp;
         oldestSince = since;
         lag = offsets;
-        metrics.ifPresent(TaskMetrics::showWaiting);
+        metrics.ifPresent(TaskMetrics::registerWaiting);
     }
 
     void memory(long pending, long limit) {

@@ -25,7 +25,7 @@ public final class ConnectionOptions {
                 TIME_ZONE,
                 ConfigDef.Type.STRING,
                 "UTC",
-                (ConfigDef.Validator) ConnectionOptions::demandZone,
+                (ConfigDef.Validator) ConnectionOptions::validateZone,
                 Importance.LOW,
                 "Time zone of the database session. It applies to strings without an offset that are written to a"
                         + " timestamptz, and to functions such as current_date. It doesn't affect times of Connect's own"
@@ -36,7 +36,7 @@ public final class ConnectionOptions {
      * Accepts only the name of a region. An offset such as GMT+2 has opposite signs in Java and in PostgreSQL, whereas a
      * region means the same in both.
      */
-    private static void demandZone(String key, Object value) {
+    private static void validateZone(String key, Object value) {
         if (!(value instanceof String zone)
                 || !zone.matches("[A-Za-z0-9_/+-]+")
                 || !ZoneId.getAvailableZoneIds().contains(zone)

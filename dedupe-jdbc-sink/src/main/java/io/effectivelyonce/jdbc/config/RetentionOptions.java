@@ -42,7 +42,7 @@ public final class RetentionOptions {
                 KEEP,
                 ConfigDef.Type.LONG,
                 -1L,
-                (ConfigDef.Validator) RetentionOptions::demandDays,
+                (ConfigDef.Validator) RetentionOptions::validateDays,
                 Importance.MEDIUM,
                 "How long claims are kept, in milliseconds from the time of the event: at least a day (86400000) and at"
                         + " most a hundred years, or -1 to keep claims forever. The time must be longer than the retention of the"
@@ -55,7 +55,7 @@ public final class RetentionOptions {
                         + " events, as after a switch from another sink. An event that has a claim is always a duplicate.");
     }
 
-    private static void demandDays(String key, Object value) {
+    private static void validateDays(String key, Object value) {
         if (value instanceof Long millis && millis != -1 && (millis < DAY || millis > MOST)) {
             throw new ConfigException(key, value, "must be -1, or between " + DAY + " (a day) and " + MOST);
         }

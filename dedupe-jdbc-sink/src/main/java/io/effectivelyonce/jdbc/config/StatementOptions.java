@@ -47,7 +47,7 @@ public final class StatementOptions {
                 STATEMENTS,
                 ConfigDef.Type.LIST,
                 "",
-                (ConfigDef.Validator) StatementOptions::demandNames,
+                (ConfigDef.Validator) StatementOptions::validateNames,
                 Importance.HIGH,
                 "The names of the statements. All statements that match an event run for it, in this order. Each"
                         + " statement has its SQL in statements.NAME.sql. A statement runs once for every record, unless"
@@ -69,7 +69,7 @@ public final class StatementOptions {
                 sqlOf(name),
                 ConfigDef.Type.STRING,
                 NO_DEFAULT_VALUE,
-                (key, value) -> demandSql(key, value, syntax),
+                (key, value) -> validateSql(key, value, syntax),
                 Importance.HIGH,
                 "One SQL statement with named parameters. :name is a field of the record value. Other parameters are :key,"
                         + " :value, :topic, :partition, :offset, :timestamp, :header.NAME, :value.A.B, :item.A (with"
@@ -171,7 +171,7 @@ public final class StatementOptions {
         return STATEMENTS + "." + statement + ".order.by";
     }
 
-    private static void demandNames(String key, Object value) {
+    private static void validateNames(String key, Object value) {
         if (!(value instanceof List<?> names)) {
             return;
         }
@@ -186,7 +186,7 @@ public final class StatementOptions {
                 });
     }
 
-    private static void demandSql(String key, Object value, IdentifierSyntax syntax) {
+    private static void validateSql(String key, Object value, IdentifierSyntax syntax) {
         if (value != null) {
             try {
                 ParsedSql.parse((String) value, syntax);

@@ -97,7 +97,7 @@ public final class TableNameFormat {
         TableName named = new TableName(List.copyOf(parts), syntax);
         TableName table = named.asStored();
         boolean hasWholeTopic = format.contains(TOPIC) && rest.equals(topic) && table.equals(named);
-        demandOneTopic(topic, table, !constant() && !hasWholeTopic);
+        requireOneTopic(topic, table, !constant() && !hasWholeTopic);
         return table;
     }
 
@@ -105,7 +105,7 @@ public final class TableNameFormat {
      * Refuses two topics that map to the same table because a name was shortened. Two source databases may have tables with
      * the same name, whose rows must not overwrite each other.
      */
-    private void demandOneTopic(String topic, TableName table, boolean isShortened) {
+    private void requireOneTopic(String topic, TableName table, boolean isShortened) {
         String other = isShortened
                 ? known.entrySet().stream()
                         .filter(entry -> entry.getValue().equals(table))

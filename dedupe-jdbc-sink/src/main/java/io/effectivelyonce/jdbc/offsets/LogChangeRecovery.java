@@ -191,8 +191,9 @@ final class LogChangeRecovery {
         String action;
         if (!mayScan(partition)) {
             action = "That has happened " + MAX_SCANS
-                    + " times before, so this task ignores it until it has not happened for a day, and may miss"
-                    + " lost commits. If a connector on another cluster has the same dedupe.consumer, give each its own"
+                    + " times before, so this task no longer reads the partition again, and may miss lost commits."
+                    + " The task checks again after a day without such an offset."
+                    + " If a connector on another cluster has the same dedupe.consumer, give each its own"
                     + " offsets.table.name";
         } else if (fromBeginning) {
             action = "Reading the partition from its beginning, and writing its records again from the time " + resumeAt

@@ -75,7 +75,7 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
         this.offsets = config.offsets()
                 .map(table -> new JdbcOffsetStore<>(scheduler, MarkPolicy.of(config), queues.get(0)::wakeUp));
         WriterMetrics metrics = new WriterMetrics(shown);
-        metrics.showDays(
+        metrics.registerDays(
                 () -> cleaner.flatMap(ClaimsCleanerThread::cutoff),
                 () -> cleaner.flatMap(ClaimsCleanerThread::oldestDay));
         InFlightLimit limit = new InFlightLimit(config.batchSize() * config.writers(), shown, scheduler::nanoTime);

@@ -39,7 +39,7 @@ final class SingleRecordFailureCheck {
             return altered.get();
         }
         try {
-            return !lacksValueOfOthers(session, event, failure)
+            return !omitsColumnThatOthersFilled(session, event, failure)
                             && session.givesNoValue(event.row(), event.runs(), failure)
                     ? failure.notFromRecord()
                     : failure;
@@ -52,7 +52,7 @@ final class SingleRecordFailureCheck {
      * Returns whether the row lacks a value for the column of the error, although other records had one. If no record had one, a migration
      * has probably added the column, and the table refuses every record.
      */
-    private boolean lacksValueOfOthers(WriteSession session, JdbcEvent event, DatabaseException failure) {
+    private boolean omitsColumnThatOthersFilled(WriteSession session, JdbcEvent event, DatabaseException failure) {
         return event.row().isPresent()
                 && failure.column().isPresent()
                 && !refusingSinceAltered.contains(refusing(failure))

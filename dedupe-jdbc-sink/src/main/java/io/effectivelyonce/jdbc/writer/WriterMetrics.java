@@ -83,18 +83,18 @@ public final class WriterMetrics {
         this.metrics = metrics;
         this.retries = new TaggedCounter(RETRIES, metrics);
         this.batches = new BatchMetrics(metrics);
-        metrics.show(DEADLOCKS, deadlocks::sum);
-        metrics.show(GIVEN_WAY, givenWay::sum);
-        metrics.show(TIES, ties::sum);
+        metrics.register(DEADLOCKS, deadlocks::sum);
+        metrics.register(GIVEN_WAY, givenWay::sum);
+        metrics.register(TIES, ties::sum);
 
-        metrics.show(EVENT_TO_COMMIT_AVG, eventToCommit::average);
-        metrics.show(EVENT_TO_COMMIT_MAX, eventToCommit::max);
+        metrics.register(EVENT_TO_COMMIT_AVG, eventToCommit::average);
+        metrics.register(EVENT_TO_COMMIT_MAX, eventToCommit::max);
     }
 
     /** Registers the metrics for the retention cutoff and for the oldest day that still has claims. */
-    void showDays(Supplier<Optional<LocalDate>> horizon, Supplier<Optional<LocalDate>> oldest) {
-        metrics.show(HORIZON, () -> millis(horizon.get()));
-        metrics.show(OLDEST_DAY, () -> millis(oldest.get()));
+    void registerDays(Supplier<Optional<LocalDate>> horizon, Supplier<Optional<LocalDate>> oldest) {
+        metrics.register(HORIZON, () -> millis(horizon.get()));
+        metrics.register(OLDEST_DAY, () -> millis(oldest.get()));
     }
 
     private static long millis(Optional<LocalDate> day) {

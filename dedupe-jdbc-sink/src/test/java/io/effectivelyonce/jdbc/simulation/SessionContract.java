@@ -187,8 +187,7 @@ public abstract class SessionContract {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void waitsForConcurrentClaim(boolean commits)
-            throws DatabaseException {
+    void waitsForConcurrentClaim(boolean commits) throws DatabaseException {
         WriteSession first = session();
         WriteSession second = session();
         claim(first, 1);

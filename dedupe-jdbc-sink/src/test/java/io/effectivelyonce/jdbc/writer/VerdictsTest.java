@@ -61,8 +61,7 @@ class VerdictsTest {
 
     @ParameterizedTest
     @CsvSource({"all, dead, '..., rejects a'", "none, '', ..."})
-    void rejectsRecordFollowedByOtherStatements(
-            String tolerance, String queue, String end) {
+    void rejectsRecordFollowedByOtherStatements(String tolerance, String queue, String end) {
         options.putAll(Map.of(
                 "errors.tolerance", tolerance,
                 "errors.deadletterqueue.topic.name", queue,

@@ -50,14 +50,14 @@ public final class BulkMetrics {
         this.metrics = metrics;
         this.retries = new TaggedCounter(RETRIES, metrics);
         this.batches = new BatchMetrics(metrics);
-        metrics.show(BATCH_BYTES_AVG, batchBytes::average);
-        metrics.show(BYTES, bytes::sum);
-        metrics.show(SUPERSEDED, superseded::sum);
+        metrics.register(BATCH_BYTES_AVG, batchBytes::average);
+        metrics.register(BYTES, bytes::sum);
+        metrics.register(SUPERSEDED, superseded::sum);
     }
 
     /** Publishes the number of requests in flight. */
-    void showInFlight(IntSupplier inFlight) {
-        metrics.show(IN_FLIGHT, inFlight::getAsInt);
+    void registerInFlight(IntSupplier inFlight) {
+        metrics.register(IN_FLIGHT, inFlight::getAsInt);
     }
 
     /** A request is sent. */

@@ -53,7 +53,7 @@ public final class ElasticsearchSinkWriter extends QueuedSinkWriter<BulkOperatio
         this.metrics = metrics;
         this.queue = new OperationQueue(
                 config.batching(), VersionPrecedence.of(config.versionType()), config.bulksInFlight());
-        metrics.showInFlight(inFlight::size);
+        metrics.registerInFlight(inFlight::size);
         metrics.ofTask().waiting().add(queue::pausedSince, () -> WaitCause.TARGET);
         BulkClient client = new BulkClient(
                 transport,

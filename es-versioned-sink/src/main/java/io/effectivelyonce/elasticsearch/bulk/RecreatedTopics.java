@@ -39,7 +39,7 @@ final class RecreatedTopics {
         this.progress = indices.progress();
         this.reused = new ReusedOffsetDetector(metrics, InstantSource.system());
         this.behavior = behavior;
-        metrics.show(TooOldRecordHandler.METRIC, tooOld::sum);
+        metrics.register(TooOldRecordHandler.METRIC, tooOld::sum);
     }
 
     /** Withdraws the outcome of a duplicate or stale operation if its record is, or may be, from another log. */

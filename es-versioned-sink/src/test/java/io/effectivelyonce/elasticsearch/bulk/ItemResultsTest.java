@@ -23,8 +23,7 @@ class ItemResultsTest {
     private static final List<Item> CONFLICT = List.of(new Item(409, "version_conflict_engine_exception", ""));
 
     @Test
-    void repeatsUnversionedConflictOnce()
-            throws InterruptedException {
+    void repeatsUnversionedConflictOnce() throws InterruptedException {
         List<QueuedOperation> sent = queued(TestOperations.write("p1", 5));
 
         ItemResults first = new ItemResults(sent, CONFLICT);

@@ -143,8 +143,8 @@ class SecurityIT {
     @Test
     void reportsRefusedCredentialsWithoutValues() throws Exception {
         String trust = Files.readString(certificates.authorityPem());
-        try (TlsProxy guarded =
-                new TlsProxy(server.url(), folder.resolve("server.p12"), null).demand("ApiKey cmlnaHQ=")) {
+        try (TlsProxy guarded = new TlsProxy(server.url(), folder.resolve("server.p12"), null)
+                .requireAuthorization("ApiKey cmlnaHQ=")) {
             Map<String, String> wrong =
                     Map.of("elastic.https.ssl.truststore.certificates", trust, "connection.api.key", "d3Jvbmc=");
             assertThat(problems(guarded, wrong)).containsOnlyKeys("connection.api.key");

@@ -63,11 +63,11 @@ public final class DeliveryMetrics {
         this.ofTask = metrics;
         this.retries = new TaggedCounter(RETRIES, metrics);
         this.unknown = new TaggedCounter(UNKNOWN, metrics);
-        metrics.show(REQUESTS, requests::sum);
-        metrics.show(REQUEST_MS_AVG, requestMillis::average);
-        metrics.show(REQUEST_MS_MAX, requestMillis::max);
-        metrics.show(IN_FLIGHT, inFlight::sum);
-        metrics.show(BYTES, bytes::sum);
+        metrics.register(REQUESTS, requests::sum);
+        metrics.register(REQUEST_MS_AVG, requestMillis::average);
+        metrics.register(REQUEST_MS_MAX, requestMillis::max);
+        metrics.register(IN_FLIGHT, inFlight::sum);
+        metrics.register(BYTES, bytes::sum);
         this.tooOld = new TooOldRecordHandler(TooOldBehavior.FAIL, metrics);
         this.reusedOffsets = new ReusedOffsetDetector(metrics, InstantSource.system());
         metrics.waiting().add(() -> waitingSince, () -> waitCause);

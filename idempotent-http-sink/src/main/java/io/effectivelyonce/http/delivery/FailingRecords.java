@@ -38,7 +38,7 @@ final class FailingRecords {
     void add(Delivery delivery, AttemptResult result, String advice, long now) {
         metrics.again(result.cause()); // first, so that no wait is shown without its cause
         since.putIfAbsent(delivery, System.currentTimeMillis());
-        show();
+        publishWaitingSince();
         if (warning.isDue(result.cause())) {
             LOG.warn(
                     "A request will be tried again ({}; {} failing in all): {}. {}; the task skips no record{}.",
@@ -70,7 +70,7 @@ final class FailingRecords {
     void remove(Delivery delivery) {
         withoutProgressSince = OptionalLong.empty();
         if (since.remove(delivery) != null) {
-            show();
+            publishWaitingSince();
         }
     }
 
@@ -81,7 +81,7 @@ final class FailingRecords {
                 .forEach(this::remove);
     }
 
-    private void show() {
+    private void publishWaitingSince() {
         metrics.waitingSince(since.isEmpty() ? 0 : since.values().iterator().next());
     }
 

@@ -146,8 +146,7 @@ class SourceOnWorkersIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void failsWhenRetriesRunOut(boolean exactlyOnce)
-            throws Exception {
+    void failsWhenRetriesRunOut(boolean exactlyOnce) throws Exception {
         String name = "retries-" + exactlyOnce;
         Map<String, String> config = probe(name, "unconverted");
         config.put("value.converter", ProbeConverter.class.getName());

@@ -38,8 +38,7 @@ class RefusalIT {
     }
 
     @Test
-    void validatesOptionsOfEachStatement(Pipeline pipeline)
-            throws IOException {
+    void validatesOptionsOfEachStatement(Pipeline pipeline) throws IOException {
         Map<String, String> config = config(Connector.SINK_BUSINESS);
         Map<String, JsonNode> definitions =
                 pipeline.rest().definitions(config.get("connector.class"), new HashMap<>(config));

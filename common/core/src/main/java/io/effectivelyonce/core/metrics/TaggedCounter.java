@@ -21,7 +21,7 @@ public final class TaggedCounter {
 
     private LongAdder begin(String label) {
         LongAdder count = new LongAdder();
-        metrics.show(metric, label, count::sum);
+        metrics.register(metric, label, count::sum);
         return count;
     }
 }

@@ -71,12 +71,12 @@ public final class TaskMetrics implements AutoCloseable {
     }
 
     /** Adds a metric without a tag. */
-    public void show(Metric metric, Supplier<? extends Number> value) {
-        show(metric, "", value);
+    public void register(Metric metric, Supplier<? extends Number> value) {
+        register(metric, "", value);
     }
 
     /** Adds a metric for one value of its tag. */
-    public synchronized void show(Metric metric, String label, Supplier<? extends Number> value) {
+    public synchronized void register(Metric metric, String label, Supplier<? extends Number> value) {
         export(() -> shown.add(metric, label, value));
     }
 
@@ -84,7 +84,7 @@ public final class TaskMetrics implements AutoCloseable {
      * Adds the metrics whose names were still in use by an earlier run of the same task, if that run has ended. This method
      * must be called regularly.
      */
-    public synchronized void showWaiting() {
+    public synchronized void registerWaiting() {
         export(shown::addWaiting);
     }
 

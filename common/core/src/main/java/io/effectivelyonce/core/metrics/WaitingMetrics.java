@@ -23,8 +23,8 @@ public final class WaitingMetrics {
     private final List<Supplier<Wait>> parts = new CopyOnWriteArrayList<>();
 
     public WaitingMetrics(TaskMetrics metrics) {
-        metrics.show(WAITING, () -> since() == 0 ? 0 : 1);
-        metrics.show(SINCE, this::since);
+        metrics.register(WAITING, () -> since() == 0 ? 0 : 1);
+        metrics.register(SINCE, this::since);
     }
 
     /**

@@ -27,7 +27,7 @@ public enum EventIdType {
     TEXT("text") {
         @Override
         public EventId parse(String text) {
-            TextValidator.demand("the event id", text);
+            TextValidator.requireValid("the event id", text);
             if (text.getBytes(StandardCharsets.UTF_8).length > LONGEST) {
                 throw new RecordException(
                         "the event id is longer than " + LONGEST + " bytes and would not fit into the index of the"

@@ -65,7 +65,7 @@ public final class SharedVersionWarning<E> implements RecordConverter<E> {
             Map<String, String> props,
             TaskMetrics metrics) {
         LongAdder conflicts = new LongAdder();
-        metrics.show(CONFLICTS, conflicts::sum);
+        metrics.register(CONFLICTS, conflicts::sum);
         boolean duplicatesDiffer = props.entrySet().stream()
                 .map(option -> option.getKey() + "=" + option.getValue())
                 .anyMatch(ADDS_POSITION_OR_TIME.asMatchPredicate());

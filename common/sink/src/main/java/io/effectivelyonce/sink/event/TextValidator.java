@@ -13,7 +13,7 @@ public final class TextValidator {
      * @param what names the text in the message
      * @throws RecordException if PostgreSQL would refuse it or store something else
      */
-    public static String demand(String what, String text) {
+    public static String requireValid(String what, String text) {
         for (int i = 0; i < text.length(); i++) {
             // One comparison finds both U+0000 and the surrogates. That is fast for the usual string, which has
             // neither.

@@ -59,7 +59,7 @@ public final class InFlightLimit {
     public InFlightLimit(int requests, int requestSize, TaskMetrics metrics, LongSupplier nanos) {
         this.rules = new InFlightLimitRules(requests, requestSize);
         this.nanos = nanos;
-        metrics.show(METRIC, this::current);
+        metrics.register(METRIC, this::current);
     }
 
     /** Returns how many records may be in flight; at least one. */

@@ -45,7 +45,7 @@ public final class ReusedOffsetDetector {
     public ReusedOffsetDetector(TaskMetrics metrics, InstantSource clock) {
         this.clock = clock;
         this.startedAt = clock.millis();
-        metrics.show(METRIC, count::sum);
+        metrics.register(METRIC, count::sum);
     }
 
     /** Returns the {@linkplain LogVerdict#of verdict} at the present time. */

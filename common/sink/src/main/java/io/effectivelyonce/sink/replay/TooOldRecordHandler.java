@@ -36,7 +36,7 @@ public final class TooOldRecordHandler {
 
     public TooOldRecordHandler(TooOldBehavior behavior, TaskMetrics metrics) {
         this(behavior, new LongAdder());
-        metrics.show(METRIC, count::sum);
+        metrics.register(METRIC, count::sum);
     }
 
     private TooOldRecordHandler(TooOldBehavior behavior, LongAdder count) {

@@ -66,7 +66,7 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
     final StartedSinkTask<E> startWith(
             Map<String, String> props, TaskMetrics metrics, OutcomeMetrics outcomes, boolean readsDeadLetters) {
         ErrorTolerance tolerance = ErrorTolerance.of(props, context);
-        outcomes.showIn(metrics);
+        outcomes.registerIn(metrics);
         LostRecordDetector lost = new LostRecordDetector(context, new ConsumerLead(props), metrics);
         fetchedSize = new FetchedRecordSize(props);
         Parts<E> parts = startParts(props, tolerance, metrics);

@@ -66,7 +66,7 @@ public final class LostRecordDetector {
     LostRecordDetector(SinkTaskContext context, Function<TopicPartition, OptionalLong> lead, TaskMetrics metrics) {
         this.context = context;
         this.lead = lead;
-        metrics.show(METRIC, count::sum);
+        metrics.register(METRIC, count::sum);
     }
 
     /**

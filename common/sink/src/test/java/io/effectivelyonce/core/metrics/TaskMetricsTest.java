@@ -61,7 +61,7 @@ class TaskMetricsTest {
     void aNewWorkerExportsTheMetrics() {
         FakeSinkTaskContext context = new FakeSinkTaskContext(NAMED);
         TaskMetrics metrics = TaskMetrics.of(context);
-        metrics.show(TOTAL, () -> 3);
+        metrics.register(TOTAL, () -> 3);
         new TaggedCounter(RETRIES, metrics).add("40P01");
 
         assertThat(context.metrics().names())
@@ -77,18 +77,18 @@ class TaskMetricsTest {
         FakeSinkTaskContext context = new FakeSinkTaskContext(NAMED);
         FakePluginMetrics worker = context.metrics();
         TaskMetrics earlier = TaskMetrics.of(context);
-        earlier.show(TOTAL, () -> 3);
+        earlier.register(TOTAL, () -> 3);
         TaskMetrics next = TaskMetrics.of(context);
-        next.show(TOTAL, () -> 4);
-        next.show(RETRIES, "40P01", () -> 1);
-        next.showWaiting();
+        next.register(TOTAL, () -> 4);
+        next.register(RETRIES, "40P01", () -> 1);
+        next.registerWaiting();
         assertThat(worker.names()).hasSize(2);
         assertThat(worker.value("batches-total", "")).hasValue(3);
 
         worker.removeAll("batches-total");
-        next.showWaiting();
+        next.registerWaiting();
         assertThat(worker.value("batches-total", "")).hasValue(4);
-        next.showWaiting();
+        next.registerWaiting();
         assertThat(worker.names()).hasSize(2);
     }
 
@@ -100,7 +100,7 @@ class TaskMetricsTest {
         ObjectName tagged =
                 new ObjectName("io.effectivelyonce:type=plugins,connector=\"orders: all\",task=7,cause=40P01");
         TaskMetrics metrics = onOlderWorker(missing);
-        metrics.show(TOTAL, () -> 3);
+        metrics.register(TOTAL, () -> 3);
         TaggedCounter retries = new TaggedCounter(RETRIES, metrics);
         retries.add("40P01");
         retries.add("40P01");
@@ -111,7 +111,7 @@ class TaskMetricsTest {
 
         // the previous run ends late
         TaskMetrics next = onOlderWorker(missing);
-        next.show(TOTAL, () -> 4);
+        next.register(TOTAL, () -> 4);
         assertThat(jmx.getAttribute(plain, "batches-total")).isEqualTo(4);
         metrics.close();
         retries.add("08006");

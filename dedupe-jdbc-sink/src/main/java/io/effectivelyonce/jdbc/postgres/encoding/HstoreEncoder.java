@@ -64,6 +64,6 @@ final class HstoreEncoder {
     }
 
     private static String element(String text) {
-        return ValueEncoder.element(text == null ? null : TextValidator.demand("a string", text));
+        return ValueEncoder.element(text == null ? null : TextValidator.requireValid("a string", text));
     }
 }

@@ -22,19 +22,19 @@ final class TextEncoder {
      */
     static String of(String text, PostgresType type) {
         return switch (type.name()) {
-            case "bytea" -> demandBytes(text);
+            case "bytea" -> requireBytes(text);
             case "date", "timestamptz" -> YearLastDates.withoutDots(text);
             case "timestamp" -> withoutOffset(YearLastDates.withoutDots(text), type);
             case "time" -> withoutOffset(text, type);
             case "hstore" -> text.startsWith("{") ? HstoreEncoder.ofJson(text) : text;
-            case "name" -> demandLength(text, LONGEST_NAME, type);
-            case "char" -> text.matches("\\\\[0-7]{3}") ? text : demandLength(text, 1, type);
+            case "name" -> requireLength(text, LONGEST_NAME, type);
+            case "char" -> text.matches("\\\\[0-7]{3}") ? text : requireLength(text, 1, type);
             default -> text;
         };
     }
 
     /** Refuses a string that is too long for the types {@code name} and {@code "char"}, which would truncate it without an error. */
-    private static String demandLength(String text, int bytes, PostgresType type) {
+    private static String requireLength(String text, int bytes, PostgresType type) {
         if (text.getBytes(StandardCharsets.UTF_8).length > bytes) {
             throw new RecordException("a string is too long for the type \"" + type.name() + "\", which keeps " + bytes
                     + (bytes == 1 ? " byte" : " bytes") + "; correct the record, or make the column text");
@@ -46,7 +46,7 @@ final class TextEncoder {
      * Refuses a string for a bytea column unless it is in PostgreSQL's escape syntax. The server would store base64 characters as they are,
      * and not the bytes that they encode.
      */
-    private static String demandBytes(String text) {
+    private static String requireBytes(String text) {
         if (text.isEmpty() || text.charAt(0) == '\\') {
             return text;
         }

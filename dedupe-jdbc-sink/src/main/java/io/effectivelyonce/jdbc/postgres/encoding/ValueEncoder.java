@@ -74,7 +74,7 @@ public final class ValueEncoder {
     }
 
     private static String storable(String text) {
-        return TextValidator.demand("a string", text);
+        return TextValidator.requireValid("a string", text);
     }
 
     private static String hex(byte[] bytes, PostgresType type) {

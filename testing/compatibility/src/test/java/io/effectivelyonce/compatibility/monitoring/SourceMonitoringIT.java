@@ -50,8 +50,7 @@ class SourceMonitoringIT {
     }
 
     @Test
-    void alertsOnPausedConnectorAndItsSlot(@TempDir Path folder)
-            throws Exception {
+    void alertsOnPausedConnectorAndItsSlot(@TempDir Path folder) throws Exception {
         Database shop = postgres.database(NAME);
         // The exporter refuses the single iteration with which the test servers hash passwords.
         shop.run("set scram_iterations = 4096", "create role monitor login password 'secret' in role pg_monitor");

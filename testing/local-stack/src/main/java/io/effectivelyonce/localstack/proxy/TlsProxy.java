@@ -61,7 +61,7 @@ public final class TlsProxy implements AutoCloseable {
         return "https://127.0.0.1:" + https.getAddress().getPort();
     }
 
-    public TlsProxy demand(String authorization) {
+    public TlsProxy requireAuthorization(String authorization) {
         requiredAuthorization = authorization;
         return this;
     }
