@@ -618,12 +618,12 @@
           <configuration>
             <java>
               <includes>
-                <include>src/main/java/**/*.java</include>
-                <include>src/test/java/**/*.java</include>
+                <include>src/**/*.java</include>
                 <include>examples/*/src/**/*.java</include>
               </includes>
               <palantirJavaFormat>
                 <version>${palantir-java-format.version}</version>
+                <formatJavadoc>true</formatJavadoc>
               </palantirJavaFormat>
               <removeUnusedImports/>
               <trimTrailingWhitespace/>

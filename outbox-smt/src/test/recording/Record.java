@@ -20,7 +20,10 @@ import org.apache.kafka.connect.source.SourceTask;
 import org.apache.kafka.connect.source.SourceTaskContext;
 import org.apache.kafka.connect.storage.OffsetStorageReader;
 
-/** Records what a Debezium connector delivers, with all schemas: {@code java -cp ... Record.java CONNECTOR PORT FILE [KEY=VALUE]...}. */
+/**
+ * Records what a Debezium connector delivers, with all schemas: {@code java -cp ... Record.java CONNECTOR PORT FILE
+ * [KEY=VALUE]...}.
+ */
 final class Record {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration QUIET = Duration.ofSeconds(8);

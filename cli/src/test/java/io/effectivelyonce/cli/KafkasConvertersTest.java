@@ -16,7 +16,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The command writes with its own version of Kafka's converters. That is right only as long as the workers' versions read alike. */
+/**
+ * The command writes with its own version of Kafka's converters. That is right only as long as the workers' versions
+ * read alike.
+ */
 class KafkasConvertersTest {
 
     private static final List<String> TEXTS = """

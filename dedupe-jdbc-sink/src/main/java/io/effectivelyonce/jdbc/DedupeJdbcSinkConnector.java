@@ -10,8 +10,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /**
- * Writes events to a database so that each is applied exactly once: the event id is claimed in the same transaction that
- * runs the event's statements. If an event is redelivered, its claim already exists, and it is counted as a duplicate.
+ * Writes events to a database so that each is applied exactly once: the event id is claimed in the same transaction
+ * that runs the event's statements. If an event is redelivered, its claim already exists, and it is counted as a
+ * duplicate.
  */
 public final class DedupeJdbcSinkConnector extends AbstractSinkConnector {
     private final Duration stepTimeout;
@@ -32,8 +33,8 @@ public final class DedupeJdbcSinkConnector extends AbstractSinkConnector {
     }
 
     /**
-     * Also writes the offsets that an operator sets to the offsets table. Otherwise the tasks would return to the offsets
-     * that the table had before.
+     * Also writes the offsets that an operator sets to the offsets table. Otherwise the tasks would return to the
+     * offsets that the table had before.
      *
      * @throws ConnectException if the database can't be reached; nothing is changed then
      */

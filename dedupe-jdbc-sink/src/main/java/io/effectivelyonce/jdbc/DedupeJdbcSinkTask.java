@@ -20,7 +20,10 @@ import io.effectivelyonce.sink.task.AbstractSinkTask;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** A task of {@link DedupeJdbcSinkConnector}. Starting it needs no database: it connects when there is something to write. */
+/**
+ * A task of {@link DedupeJdbcSinkConnector}. Starting it needs no database: it connects when there is something to
+ * write.
+ */
 public final class DedupeJdbcSinkTask extends AbstractSinkTask<JdbcEvent> {
 
     private static final MemoryPool MEMORY = MemoryPool.forPlugin();

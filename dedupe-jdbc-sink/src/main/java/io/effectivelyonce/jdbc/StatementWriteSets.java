@@ -17,9 +17,9 @@ import java.util.Set;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Derives from the SQL statements which rows an event writes, and whether applying the event late would overwrite the effect
- * of a later event. It would, unless each statement only inserts, adds to numbers or compares versions. If a statement
- * doesn't show which row it writes, the record's key represents the row.
+ * Derives from the SQL statements which rows an event writes, and whether applying the event late would overwrite the
+ * effect of a later event. It would, unless each statement only inserts, adds to numbers or compares versions. If a
+ * statement doesn't show which row it writes, the record's key represents the row.
  */
 final class StatementWriteSets {
 
@@ -76,8 +76,8 @@ final class StatementWriteSets {
     }
 
     /**
-     * Returns whether the condition has {@code column < value} or {@code value > column}, for a column that the statement
-     * sets.
+     * Returns whether the condition has {@code column < value} or {@code value > column}, for a column that the
+     * statement sets.
      */
     private static boolean comparesVersions(TableStatement statement) {
         Expression condition = statement.condition();
@@ -88,8 +88,8 @@ final class StatementWriteSets {
     }
 
     /**
-     * Returns the side of a comparison that has to be lower; empty for any other condition. Each character of an operator is
-     * a separate token.
+     * Returns the side of a comparison that has to be lower; empty for any other condition. Each character of an
+     * operator is a separate token.
      */
     static Expression lowerSide(Expression comparison) {
         int sign = comparison.find("<", ">");
@@ -100,7 +100,8 @@ final class StatementWriteSets {
     }
 
     /**
-     * Returns an identity for the row: the name of the table, with the values by which ON CONFLICT or WHERE finds the row.
+     * Returns an identity for the row: the name of the table, with the values by which ON CONFLICT or WHERE finds the
+     * row.
      */
     private static Optional<Object> row(TableStatement statement, StatementRun run) {
         Map<String, Integer> parameters = new HashMap<>(statement.equalities());

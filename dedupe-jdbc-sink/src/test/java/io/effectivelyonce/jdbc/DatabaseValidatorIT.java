@@ -119,7 +119,9 @@ class DatabaseValidatorIT {
                 .contains("3D000");
     }
 
-    /** The server never responds and the driver waits for an hour, so only the validation's own limit can end the wait. */
+    /**
+     * The server never responds and the driver waits for an hour, so only the validation's own limit can end the wait.
+     */
     @Test
     @Timeout(600)
     void aServerThatHangsIsReported() {

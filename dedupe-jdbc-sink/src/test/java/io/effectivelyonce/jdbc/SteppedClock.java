@@ -14,11 +14,15 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkTask;
 
 /**
- * The clock of a task whose waits a test measures in steps, and not in seconds. A step needs both a call from the test and a pause of the
- * task's writer, so a wait of some steps allows as many polls and retries on a slow machine as on a fast one.
+ * The clock of a task whose waits a test measures in steps, and not in seconds. A step needs both a call from the test
+ * and a pause of the task's writer, so a wait of some steps allows as many polls and retries on a slow machine as on a
+ * fast one.
  */
 public final class SteppedClock implements Scheduler {
-    /** A shorter wait is a pause between two retries. It may end early, because the writer then looks at the clock again. */
+    /**
+     * A shorter wait is a pause between two retries. It may end early, because the writer then looks at the clock
+     * again.
+     */
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
 
     private static final Duration SHORTENED_PAUSE = Duration.ofMillis(10);
@@ -28,7 +32,10 @@ public final class SteppedClock implements Scheduler {
     private final AtomicInteger steps = new AtomicInteger();
     private final AtomicBoolean paused = new AtomicBoolean();
 
-    /** @param step what each step adds to the real time. The waits of a test must be far longer than the real time that the test takes. */
+    /**
+     * @param step what each step adds to the real time. The waits of a test must be far longer than the real time that
+     *     the test takes.
+     */
     public SteppedClock(Duration step) {
         this.step = step;
     }

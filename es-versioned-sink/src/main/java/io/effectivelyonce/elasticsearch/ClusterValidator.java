@@ -73,7 +73,9 @@ final class ClusterValidator {
         return targets(transport, topics);
     }
 
-    /** Before version 7 each request needs a type of documents. OpenSearch began again at 1, and names its distribution. */
+    /**
+     * Before version 7 each request needs a type of documents. OpenSearch began again at 1, and names its distribution.
+     */
     private static Optional<String> outdatedVersion(NodeResponse.Response response) {
         return response.json().get("version") instanceof Map<?, ?> version
                         && !version.containsKey("distribution")

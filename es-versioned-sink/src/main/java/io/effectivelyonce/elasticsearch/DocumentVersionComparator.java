@@ -22,8 +22,8 @@ import java.util.stream.IntStream;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /**
- * Finds out for the CLI whether records were applied. It compares the version of each record with that of the document in
- * the index, and also their contents if the versions are equal.
+ * Finds out for the CLI whether records were applied. It compares the version of each record with that of the document
+ * in the index, and also their contents if the versions are equal.
  */
 final class DocumentVersionComparator {
     /** How many documents one request fetches with their contents. */
@@ -37,7 +37,10 @@ final class DocumentVersionComparator {
         this.rules = rules;
     }
 
-    /** @param written the document that the sink makes of the operation at an index of the list; empty if the server may change it */
+    /**
+     * @param written the document that the sink makes of the operation at an index of the list; empty if the server may
+     *     change it
+     */
     List<Evidence> compare(List<BulkOperation> operations, IntFunction<Optional<String>> written) {
         List<Map<?, ?>> versions = documents(operations, false);
         List<Evidence> found = new ArrayList<>();

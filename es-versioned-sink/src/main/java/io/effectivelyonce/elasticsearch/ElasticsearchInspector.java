@@ -35,7 +35,9 @@ import java.util.regex.Pattern;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkConnector;
 
-/** Tells the CLI what the Elasticsearch sink would write for a record, and which version of the document the index has. */
+/**
+ * Tells the CLI what the Elasticsearch sink would write for a record, and which version of the document the index has.
+ */
 public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
     /** The CLI finds the Elasticsearch sink through this class, with a {@code ServiceLoader}. */
     public static final class Provider implements InspectorProvider {
@@ -123,7 +125,10 @@ public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
                 .compare(events.stream().map(ConvertedRecord::event).toList(), i -> document(request, events.get(i)));
     }
 
-    /** Returns the document that the index would store, or empty if an ingest pipeline or an unreadable mapping makes that unknown. */
+    /**
+     * Returns the document that the index would store, or empty if an ingest pipeline or an unreadable mapping makes
+     * that unknown.
+     */
     private Optional<String> document(DocumentAdapter.Request request, ConvertedRecord<BulkOperation> read) {
         return Optional.of(read.event())
                 .filter(operation ->
@@ -142,7 +147,10 @@ public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
         }
     }
 
-    /** A record counts as overwriting although versions protect documents, because the server soon forgets a deleted document's version. */
+    /**
+     * A record counts as overwriting although versions protect documents, because the server soon forgets a deleted
+     * document's version.
+     */
     @Override
     protected WriteSet writeSetOf(ConvertedRecord<BulkOperation> read) {
         Set<Object> document = Set.of(read.event().key());

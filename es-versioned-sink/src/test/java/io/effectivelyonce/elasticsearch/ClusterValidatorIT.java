@@ -34,7 +34,10 @@ class ClusterValidatorIT {
         assertThat(problems(alias).get("index.name.format")).contains("alias of 2 indices");
     }
 
-    /** The server never responds, and the task's own limits are longer than the test's, so only the validation's limit can end the wait. */
+    /**
+     * The server never responds, and the task's own limits are longer than the test's, so only the validation's limit
+     * can end the wait.
+     */
     @Test
     @Timeout(240)
     void aFrozenServerIsAProblemOfTheUrl() {

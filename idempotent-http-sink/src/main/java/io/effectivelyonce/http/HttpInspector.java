@@ -34,14 +34,19 @@ import java.util.regex.Pattern;
 import org.apache.kafka.common.config.types.Password;
 import org.apache.kafka.connect.sink.SinkConnector;
 
-/** Tells the CLI what the HTTP sink would send for a record, and what its delivery table shows. It never contacts the service. */
+/**
+ * Tells the CLI what the HTTP sink would send for a record, and what its delivery table shows. It never contacts the
+ * service.
+ */
 public final class HttpInspector extends SinkInspector<DeliveryRequest> {
     /** The CLI finds the HTTP sink through this class, with a {@code ServiceLoader}. */
     public static final class Provider implements InspectorProvider {
         private static final Pattern CONNECTION_OPTIONS = Pattern.compile(
                 "(delivery\\.connection|connection|auth|bearer|api\\.key|credentials|oauth2|webhook|hmac|https|http\\.proxy)\\.");
 
-        /** Matches the part of a URL before its path. A reference to a config provider in that part may contain slashes. */
+        /**
+         * Matches the part of a URL before its path. A reference to a config provider in that part may contain slashes.
+         */
         private static final Pattern ORIGIN = Pattern.compile("^(?:\\w+://)?(?:\\$\\{[\\w-]+:[^}]*+}|[^/?#])*+");
 
         @Override

@@ -8,11 +8,12 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * Sends each record as one HTTP request, with its event id as idempotency key, so that a replayed record has no second effect. For receivers
- * without idempotency keys, a database table records which requests were sent.
+ * Sends each record as one HTTP request, with its event id as idempotency key, so that a replayed record has no second
+ * effect. For receivers without idempotency keys, a database table records which requests were sent.
  *
- * <p>Guarantees: an offset is committed only after its record has an outcome; during an outage of the receiver all records wait; an invalid record
- * doesn't affect others and is handled by Connect's {@code errors.tolerance}; records with the same key are sent in order.
+ * <p>Guarantees: an offset is committed only after its record has an outcome; during an outage of the receiver all
+ * records wait; an invalid record doesn't affect others and is handled by Connect's {@code errors.tolerance}; records
+ * with the same key are sent in order.
  */
 public final class IdempotentHttpSinkConnector extends AbstractSinkConnector {
     private final Duration stepTimeout;

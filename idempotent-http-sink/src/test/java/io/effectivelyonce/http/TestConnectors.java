@@ -6,7 +6,10 @@ import io.effectivelyonce.sink.testing.Waiting;
 public final class TestConnectors {
     private TestConnectors() {}
 
-    /** A connector whose validation waits so long for each response that the result doesn't depend on the machine's speed. */
+    /**
+     * A connector whose validation waits so long for each response that the result doesn't depend on the machine's
+     * speed.
+     */
     public static IdempotentHttpSinkConnector withLongTimeout() {
         return new IdempotentHttpSinkConnector(Waiting.LIMIT);
     }

@@ -13,11 +13,14 @@ import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
 
 /**
- * Builds the value of an event that contains other columns besides the payload: a struct with the payload and, in the configured order,
- * these columns. The name of its schema is that of the row's schema, with the route value inserted before the last segment.
+ * Builds the value of an event that contains other columns besides the payload: a struct with the payload and, in the
+ * configured order, these columns. The name of its schema is that of the row's schema, with the route value inserted
+ * before the last segment.
  */
 final class EnvelopeBuilder {
-    /** Everything that a schema depends on. If a part were missing, one aggregate type could get the schema of another. */
+    /**
+     * Everything that a schema depends on. If a part were missing, one aggregate type could get the schema of another.
+     */
     private record Shape(Schema row, Schema payload, String route, Integer version) {}
 
     private static final WholeNumberReader VERSION = new WholeNumberReader(Integer.MIN_VALUE, Integer.MAX_VALUE);

@@ -11,7 +11,8 @@ import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.header.Headers;
 
 /**
- * Builds the event from an outbox row, or throws an {@link io.effectivelyonce.outbox.row.InvalidRowException}. Doesn't change the record.
+ * Builds the event from an outbox row, or throws an {@link io.effectivelyonce.outbox.row.InvalidRowException}. Doesn't
+ * change the record.
  *
  * @param binaryKeys decides what becomes of a key of bytes
  * @param payload reads the payload of a row

@@ -12,11 +12,11 @@ import java.util.Date;
 import org.apache.kafka.connect.data.Schema;
 
 /**
- * The Kafka timestamp of an event, in milliseconds: from a column of the row, or otherwise the time at which the connector processed the
- * change.
+ * The Kafka timestamp of an event, in milliseconds: from a column of the row, or otherwise the time at which the
+ * connector processed the change.
  *
- * <p>Debezium's three epoch types are truncated to milliseconds. ISO 8601 text with a time zone and Connect's own timestamp type are
- * converted. An INT64 without a logical type is taken as milliseconds.
+ * <p>Debezium's three epoch types are truncated to milliseconds. ISO 8601 text with a time zone and Connect's own
+ * timestamp type are converted. An INT64 without a logical type is taken as milliseconds.
  */
 final class EventTimestamp {
     private final String column;

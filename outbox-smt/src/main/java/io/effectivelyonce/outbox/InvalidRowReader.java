@@ -23,8 +23,8 @@ record InvalidRowReader(OutboxColumns.Names names, LogicalMessageOutbox messages
     }
 
     /**
-     * The value that the event would have had. For a logical message that can't be read it is the whole content, because that is stored in
-     * no table.
+     * The value that the event would have had. For a logical message that can't be read it is the whole content,
+     * because that is stored in no table.
      */
     SchemaAndValue value(ConnectRecord<?> record) {
         try {

@@ -22,12 +22,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Turns the captured rows of outbox tables into events: routed to the topic of their aggregate, keyed by the aggregate id, with their id,
- * type and version in headers.
+ * Turns the captured rows of outbox tables into events: routed to the topic of their aggregate, keyed by the aggregate
+ * id, with their id, type and version in headers.
  *
- * <p>Has the options of Debezium's EventRouter and produces the same events; the documentation lists the differences. A row that can't
- * become an event causes an {@link InvalidRowException}, which is handled according to {@code behavior.on.invalid.row}. Records that are
- * not a change of a row pass unchanged. Records and their headers are never modified in place.
+ * <p>Has the options of Debezium's EventRouter and produces the same events; the documentation lists the differences. A
+ * row that can't become an event causes an {@link InvalidRowException}, which is handled according to
+ * {@code behavior.on.invalid.row}. Records that are not a change of a row pass unchanged. Records and their headers are
+ * never modified in place.
  *
  * @param <R> the kind of record
  */
@@ -98,8 +99,8 @@ public final class OutboxEventRouter<R extends ConnectRecord<R>> implements Tran
     }
 
     /**
-     * Handles a record that is not a change event. A flattened row can't become an event, because an insert can't be distinguished from an
-     * update. Other records, such as heartbeats, pass unchanged.
+     * Handles a record that is not a change event. A flattened row can't become an event, because an insert can't be
+     * distinguished from an update. Other records, such as heartbeats, pass unchanged.
      */
     private R withoutChangeEvent(R record) {
         String table = CapturedTable.ofFlattenedRow(record);

@@ -53,7 +53,10 @@ final class PayloadConverter {
                 row.identity().table());
     }
 
-    /** Warns only once and logs further rows at DEBUG, because a table whose payloads can't be expanded would otherwise fill the log. */
+    /**
+     * Warns only once and logs further rows at DEBUG, because a table whose payloads can't be expanded would otherwise
+     * fill the log.
+     */
     private void warnOnce(OutboxRow row, String why) {
         RowIdentity identity = row.identity();
         String message = "Payload of the outbox row with event id {} in table {} was not expanded: {}";

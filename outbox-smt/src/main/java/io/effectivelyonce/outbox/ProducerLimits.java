@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds rows whose events the producer may not be able to send. The producer stops the connector if an event is too large, and waits
- * forever for a partition that the topic doesn't have. In both cases it doesn't name the row.
+ * Finds rows whose events the producer may not be able to send. The producer stops the connector if an event is too
+ * large, and waits forever for a partition that the topic doesn't have. In both cases it doesn't name the row.
  */
 final class ProducerLimits {
     private static final String LARGE_EVENT =
@@ -79,7 +79,10 @@ final class ProducerLimits {
         log.warn(LARGE_EVENT, identity.eventId(), identity.table(), size);
     }
 
-    /** A quick check that most events pass. Without a limit only the size of the payload matters, not that of the headers. */
+    /**
+     * A quick check that most events pass. Without a limit only the size of the payload matters, not that of the
+     * headers.
+     */
     private boolean isShortText(Object value) {
         return maxBytes == OutboxOptions.UNLIMITED
                 && value instanceof String text

@@ -10,8 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends invalid rows to a separate topic, in the same transaction as the events around them. Key and value have the types that the event
- * would have had, so that the connector's converters can write them. A row that is too large for the topic stops the connector.
+ * Sends invalid rows to a separate topic, in the same transaction as the events around them. Key and value have the
+ * types that the event would have had, so that the connector's converters can write them. A row that is too large for
+ * the topic stops the connector.
  */
 record QuarantineHandler(String topic, InvalidRowReader rows, ProducerLimits limits) implements InvalidRowHandler {
     private static final Logger LOGGER = LoggerFactory.getLogger(QuarantineHandler.class);

@@ -1,8 +1,8 @@
 package io.effectivelyonce.outbox;
 
 /**
- * Text that limits how often it is read. For some regular expressions the time doubles with each character of a text that they don't match.
- * The task would hang there without a message, and nothing could stop it.
+ * Text that limits how often it is read. For some regular expressions the time doubles with each character of a text
+ * that they don't match. The task would hang there without a message, and nothing could stop it.
  */
 final class ReadLimitedCharSequence implements CharSequence {
     /** Thrown to the matcher when the limit is reached. */
@@ -14,7 +14,9 @@ final class ReadLimitedCharSequence implements CharSequence {
         }
     }
 
-    /** So many reads take well under a second, and a simple expression needs thousands of times fewer for a long text. */
+    /**
+     * So many reads take well under a second, and a simple expression needs thousands of times fewer for a long text.
+     */
     private static final int READS = 20_000_000;
 
     private final String text;

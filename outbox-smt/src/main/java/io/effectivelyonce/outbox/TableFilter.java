@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Distinguishes outbox tables from other tables of the same connector, so that no predicate is needed. Without patterns every table is an
- * outbox.
+ * Distinguishes outbox tables from other tables of the same connector, so that no predicate is needed. Without patterns
+ * every table is an outbox.
  */
 final class TableFilter {
     private final List<Pattern> patterns;

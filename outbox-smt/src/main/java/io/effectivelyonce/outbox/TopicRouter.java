@@ -9,9 +9,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Determines the topic of an event. If the whole route value matches the regular expression, the topic is the replacement; otherwise it is
- * the route value itself. A name that the broker would refuse makes the row invalid, because the producer would otherwise stop the task,
- * whatever the options say.
+ * Determines the topic of an event. If the whole route value matches the regular expression, the topic is the
+ * replacement; otherwise it is the route value itself. A name that the broker would refuse makes the row invalid,
+ * because the producer would otherwise stop the task, whatever the options say.
  */
 final class TopicRouter {
     private final Pattern regex;
@@ -48,7 +48,10 @@ final class TopicRouter {
         return topic;
     }
 
-    /** Applies the regular expression. Java matches repeated alternatives recursively, so a long text can overflow the stack. */
+    /**
+     * Applies the regular expression. Java matches repeated alternatives recursively, so a long text can overflow the
+     * stack.
+     */
     private String rewritten(OutboxRow row, String route) {
         Matcher matcher = regex.matcher(new ReadLimitedCharSequence(route));
         try {

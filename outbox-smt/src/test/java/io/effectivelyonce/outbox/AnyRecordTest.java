@@ -26,8 +26,9 @@ import org.apache.kafka.connect.json.JsonConverter;
 import org.apache.kafka.connect.source.SourceRecord;
 
 /**
- * Tests random records under random options. Each record becomes an event that a converter can write, is dropped, passes unchanged, or
- * causes an {@link InvalidRowException}. No other exception is thrown, and with the quarantine only those for which the user chose to stop.
+ * Tests random records under random options. Each record becomes an event that a converter can write, is dropped,
+ * passes unchanged, or causes an {@link InvalidRowException}. No other exception is thrown, and with the quarantine
+ * only those for which the user chose to stop.
  */
 class AnyRecordTest {
     private final JsonConverter withSchemas = converter(true);

@@ -16,7 +16,10 @@ import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.transforms.Transformation;
 import org.junit.jupiter.api.Test;
 
-/** Tests change events in the documented format of Debezium's MySQL connector: no schemas in the database, ids as BINARY(16). */
+/**
+ * Tests change events in the documented format of Debezium's MySQL connector: no schemas in the database, ids as
+ * BINARY(16).
+ */
 class MySqlTest {
     private static final byte[] ID = {
         0x3f, 0x6c, 0x2a, 0x1e, 0x7f, 0x60, 0x4b, 0x3e, (byte) 0x9d, 0x58, 0x0b, 0x7b, (byte) 0x8f, 0x6f, 0x0a, 0x11

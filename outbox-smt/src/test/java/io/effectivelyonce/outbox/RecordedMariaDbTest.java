@@ -23,7 +23,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests records that Debezium's MariaDB connector delivered from a real server, with every type of column that an outbox has. */
+/**
+ * Tests records that Debezium's MariaDB connector delivered from a real server, with every type of column that an
+ * outbox has.
+ */
 class RecordedMariaDbTest {
     private static final String ID = "3f6c2a1e-7f60-4b3e-9d58-0b7b8f6f0a1";
     private static final long SECOND_JANUARY = 1_704_164_645_678L;

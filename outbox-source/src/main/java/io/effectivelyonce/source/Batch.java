@@ -19,7 +19,9 @@ import org.apache.kafka.connect.source.SourceRecord;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The rows of one poll, and which of them Kafka has confirmed. Thread-safe, because the producer's thread may confirm. */
+/**
+ * The rows of one poll, and which of them Kafka has confirmed. Thread-safe, because the producer's thread may confirm.
+ */
 final class Batch {
     /** The memory of the objects that the task has for each row, such as its digest, its record and its offset. */
     private static final long ROW_BYTES = 640;
@@ -195,8 +197,9 @@ final class Batch {
     }
 
     /**
-     * Names the rows that may hold up the others, since the producer's errors name none. Empty if all are confirmed. All their known topics
-     * are named, oldest first, because in a transaction a later record holds up the earlier ones.
+     * Names the rows that may hold up the others, since the producer's errors name none. Empty if all are confirmed.
+     * All their known topics are named, oldest first, because in a transaction a later record holds up the earlier
+     * ones.
      */
     synchronized Optional<String> describeUnconfirmed() {
         List<String> waiting = unconfirmedTopics();

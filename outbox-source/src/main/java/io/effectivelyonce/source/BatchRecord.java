@@ -24,8 +24,8 @@ final class BatchRecord extends TrackedRecord {
     }
 
     /**
-     * Connect asks for the offsets in the order of the batch, and only for records that it sends. With exactly-once support that is the only
-     * sign of a dropped record before the offset of a later one is committed.
+     * Connect asks for the offsets in the order of the batch, and only for records that it sends. With exactly-once
+     * support that is the only sign of a dropped record before the offset of a later one is committed.
      */
     @Override
     public Map<String, ?> sourceOffset() {

@@ -21,7 +21,10 @@ import org.slf4j.LoggerFactory;
 final class Marking {
     private static final Logger LOG = LoggerFactory.getLogger(Marking.class);
 
-    /** Of a large batch whose rows were all changed, only so many are read again. A later row that still waits leads the next batch. */
+    /**
+     * Of a large batch whose rows were all changed, only so many are read again. A later row that still waits leads the
+     * next batch.
+     */
     private static final int CHECKED = 128;
 
     private final RepeatedWarning changed = new RepeatedWarning(InstantSource.system());
@@ -73,8 +76,9 @@ final class Marking {
     }
 
     /**
-     * The rows as they can be looked for in a table whose primary key may have changed since they were read. Only their digests identify
-     * them then. If their keys don't fit the present key at all, there are none. This may begin the transaction again.
+     * The rows as they can be looked for in a table whose primary key may have changed since they were read. Only their
+     * digests identify them then. If their keys don't fit the present key at all, there are none. This may begin the
+     * transaction again.
      */
     ReadRows findable(Outbox outbox, ReadRows rows) throws SQLException {
         if (rows.ids().isEmpty() || findsAny(outbox, rows.withoutVersions())) {

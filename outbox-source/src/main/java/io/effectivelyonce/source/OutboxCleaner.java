@@ -16,7 +16,10 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Deletes rows after their retention, once a minute and in small transactions. It has its own connection, so that no poll waits for it. */
+/**
+ * Deletes rows after their retention, once a minute and in small transactions. It has its own connection, so that no
+ * poll waits for it.
+ */
 final class OutboxCleaner {
     private static final Logger LOG = LoggerFactory.getLogger(OutboxCleaner.class);
     private static final int PORTION = 5000;

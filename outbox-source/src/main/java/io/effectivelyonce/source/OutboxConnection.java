@@ -8,7 +8,9 @@ import io.effectivelyonce.source.table.Outbox;
 import java.sql.Connection;
 import java.sql.SQLException;
 
-/** Short transactions on an outbox beside those of the polls. It connects when it is used, and again after a failure. */
+/**
+ * Short transactions on an outbox beside those of the polls. It connects when it is used, and again after a failure.
+ */
 final class OutboxConnection implements AutoCloseable {
     private static final int PING_SECONDS = 5;
 

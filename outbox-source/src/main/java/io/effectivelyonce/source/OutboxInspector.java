@@ -120,12 +120,18 @@ public final class OutboxInspector implements AutoCloseable {
         return config.interval().multipliedBy(2).plus(StallWatcher.PATIENCE).plus(LOOK);
     }
 
-    /** Gives the consumer the rows with these event ids, in the order of the primary key. No transaction is open meanwhile. */
+    /**
+     * Gives the consumer the rows with these event ids, in the order of the primary key. No transaction is open
+     * meanwhile.
+     */
     public void withIds(Collection<String> ids, Consumer<Entry> consumer) throws SQLException {
         search(table -> RowSearch.oneOf(table.column(idColumn()), ids), consumer);
     }
 
-    /** The same for the rows with this record key. Where that is a field of a JSON column, they are all rows that have the text there. */
+    /**
+     * The same for the rows with this record key. Where that is a field of a JSON column, they are all rows that have
+     * the text there.
+     */
     public void withKey(String key, Consumer<Entry> consumer) throws SQLException {
         String path =
                 config.router().map(router -> router.column(RouterOptions.KEY)).orElse("");

@@ -25,7 +25,10 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Polls the outbox on the task's thread: when a poll is due, how many rows it asks for, and what happens after a failure. */
+/**
+ * Polls the outbox on the task's thread: when a poll is due, how many rows it asks for, and what happens after a
+ * failure.
+ */
 final class OutboxPoller {
     private static final Logger LOG = LoggerFactory.getLogger(OutboxPoller.class);
     private static final int SMALLEST_LIMIT = 128;
@@ -173,7 +176,10 @@ final class OutboxPoller {
         dueAt = System.nanoTime() + outage.failed(failure.sqlState(), reason).toNanos();
     }
 
-    /** The shared hints for an error that a row causes speak of inserts, and would send the operator to a sequence or a partition. */
+    /**
+     * The shared hints for an error that a row causes speak of inserts, and would send the operator to a sequence or a
+     * partition.
+     */
     private String remedy(DatabaseException failure) {
         if (failure.reason().kind() != DatabaseException.Kind.RECORD
                 && failure.reason() != FailureCause.RECORD_OR_TABLE) {

@@ -25,7 +25,10 @@ import org.apache.kafka.connect.source.SourceRecord;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The transactions of a task on one connection. None stays open while Kafka answers. After a failure the session must be closed. */
+/**
+ * The transactions of a task on one connection. None stays open while Kafka answers. After a failure the session must
+ * be closed.
+ */
 final class OutboxSession implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(OutboxSession.class);
     private static final Duration DEFINITION_AGE = Duration.ofSeconds(10);
@@ -58,7 +61,9 @@ final class OutboxSession implements AutoCloseable {
         this.marking = new Marking(connection, dialect, config);
     }
 
-    /** Takes the outbox. Each session does, because the server may be a standby that never got the source's own rows. */
+    /**
+     * Takes the outbox. Each session does, because the server may be a standby that never got the source's own rows.
+     */
     boolean own() throws SQLException {
         describe();
         state.create(connection);
@@ -73,7 +78,10 @@ final class OutboxSession implements AutoCloseable {
         return first;
     }
 
-    /** Without this time the retention deletes fewer rows, so a search that takes too long must not keep the task from publishing. */
+    /**
+     * Without this time the retention deletes fewer rows, so a search that takes too long must not keep the task from
+     * publishing.
+     */
     private void noteTakeover(Column mark) throws SQLException {
         dialect.begin(connection);
         try {
@@ -182,7 +190,10 @@ final class OutboxSession implements AutoCloseable {
                 rows.size() == limit || next.size() < rows.size());
     }
 
-    /** Marks what Kafka has of the last batch. Dropped rows are left to the next task: a stop also ends the retries of a converter. */
+    /**
+     * Marks what Kafka has of the last batch. Dropped rows are left to the next task: a stop also ends the retries of a
+     * converter.
+     */
     void finish(Batch last) throws SQLException {
         begin();
         dialect.requirePrimary(connection);

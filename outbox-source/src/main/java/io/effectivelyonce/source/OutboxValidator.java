@@ -42,8 +42,8 @@ final class OutboxValidator {
     }
 
     /**
-     * Connect's answer has no place for a warning, so the advice becomes the recommended values of the option that turns this check on.
-     * That option is then hidden, so that no form offers the advice as a choice.
+     * Connect's answer has no place for a warning, so the advice becomes the recommended values of the option that
+     * turns this check on. That option is then hidden, so that no form offers the advice as a choice.
      */
     static Config validate(Map<String, String> configured, Duration stepTimeout) {
         List<String> advice = new ArrayList<>();

@@ -16,7 +16,9 @@ import org.apache.kafka.connect.source.SourceConnector;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Publishes the unmarked rows of an outbox table as change events for outbox-smt, and marks each row when Kafka has it. */
+/**
+ * Publishes the unmarked rows of an outbox table as change events for outbox-smt, and marks each row when Kafka has it.
+ */
 public final class PollingOutboxSourceConnector extends SourceConnector {
     private static final Logger LOG = LoggerFactory.getLogger(PollingOutboxSourceConnector.class);
 

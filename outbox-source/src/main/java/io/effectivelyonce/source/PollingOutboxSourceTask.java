@@ -118,16 +118,19 @@ public final class PollingOutboxSourceTask extends SourceTask {
     }
 
     /**
-     * Returns the time at which the current batch was passed to Connect, if Kafka has left the batch unconfirmed for longer
-     * than {@link #LATE}; otherwise returns 0. A batch whose transaction has ended is never late, because a paused task is
-     * not polled and so cannot mark the batch as confirmed.
+     * Returns the time at which the current batch was passed to Connect, if Kafka has left the batch unconfirmed for
+     * longer than {@link #LATE}; otherwise returns 0. A batch whose transaction has ended is never late, because a
+     * paused task is not polled and so cannot mark the batch as confirmed.
      */
     private long lateSince() {
         boolean waiting = !transactionEnded && !batch.isConfirmed();
         return waiting && System.currentTimeMillis() - sentAt > LATE.toMillis() ? sentAt : 0;
     }
 
-    /** Has its own thread: the task's may be blocked in the producer, and with exactly-once support Connect calls the task on no other. */
+    /**
+     * Has its own thread: the task's may be blocked in the producer, and with exactly-once support Connect calls the
+     * task on no other.
+     */
     private void watch(SourceConfig config) throws InterruptedException {
         RepeatedWarning late = new RepeatedWarning(InstantSource.system());
         try (StallWatcher stalls = new StallWatcher(config, connections, poller.metrics())) {
@@ -162,8 +165,8 @@ public final class PollingOutboxSourceTask extends SourceTask {
     }
 
     /**
-     * A record without metadata was dropped. If another poll follows, a transform has done that, and the poll marks its row too, or it would
-     * be read forever. Nothing else marks such a row.
+     * A record without metadata was dropped. If another poll follows, a transform has done that, and the poll marks its
+     * row too, or it would be read forever. Nothing else marks such a row.
      */
     @Override
     public void commitRecord(SourceRecord record, RecordMetadata metadata) {
@@ -171,9 +174,9 @@ public final class PollingOutboxSourceTask extends SourceTask {
     }
 
     /**
-     * With exactly-once support, Connect doesn't call {@link #commitRecord} for a batch whose records were all dropped, but only this method,
-     * on the polling thread. The call counts only if another poll follows: any worker also makes it when a task ends. Without that support
-     * a timer's thread makes the other calls, which prove nothing.
+     * With exactly-once support, Connect doesn't call {@link #commitRecord} for a batch whose records were all dropped,
+     * but only this method, on the polling thread. The call counts only if another poll follows: any worker also makes
+     * it when a task ends. Without that support a timer's thread makes the other calls, which prove nothing.
      */
     @Override
     public void commit() {

@@ -4,7 +4,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 
-/** Decides when a task needs a new producer, because the brokers may forget its transactional id. See {@link TaskRestarter}. */
+/**
+ * Decides when a task needs a new producer, because the brokers may forget its transactional id. See
+ * {@link TaskRestarter}.
+ */
 final class ProducerSilence {
     /** Well within the week that brokers wait by default. */
     private static final Duration LONGEST = Duration.ofDays(1);
@@ -47,7 +50,10 @@ final class ProducerSilence {
         requested = true;
     }
 
-    /** Whether the batch that Kafka never confirmed was the first after a silence. Never so for a task's first poll, which ends the restarts. */
+    /**
+     * Whether the batch that Kafka never confirmed was the first after a silence. Never so for a task's first poll,
+     * which ends the restarts.
+     */
     boolean mayExplainFailure() {
         return afterSilence;
     }

@@ -13,7 +13,10 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** While a task doesn't poll, because it is paused or held up, this keeps the age metric true and notes the cause for the command. */
+/**
+ * While a task doesn't poll, because it is paused or held up, this keeps the age metric true and notes the cause for
+ * the command.
+ */
 final class StallWatcher implements AutoCloseable {
     /** How long a poll may be overdue, and how often the watcher then looks. */
     static final Duration PATIENCE = Duration.ofSeconds(4);

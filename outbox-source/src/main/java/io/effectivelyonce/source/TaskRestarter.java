@@ -18,9 +18,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs in the connector, and passes on a task's request for a restart.
  *
- * <p>Brokers forget a transactional id that has been silent for a week, and its producer then fails. Only a restart gives a task a new
- * producer, only the connector can cause one, and it may run on another worker. A heartbeat would need a topic of its own, and would end
- * when the connector is paused.
+ * <p>Brokers forget a transactional id that has been silent for a week, and its producer then fails. Only a restart
+ * gives a task a new producer, only the connector can cause one, and it may run on another worker. A heartbeat would
+ * need a topic of its own, and would end when the connector is paused.
  */
 final class TaskRestarter {
     private static final Logger LOG = LoggerFactory.getLogger(TaskRestarter.class);

@@ -5,7 +5,10 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.header.Header;
 import org.apache.kafka.connect.source.SourceRecord;
 
-/** A record that reports the topic which each transform gives it. Connect tells a task the topic only when Kafka has the record. */
+/**
+ * A record that reports the topic which each transform gives it. Connect tells a task the topic only when Kafka has the
+ * record.
+ */
 class TrackedRecord extends SourceRecord {
     private final Consumer<String> onTopic;
 

@@ -41,7 +41,10 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Outboxes that other relays have filled, in the shapes that their frameworks give them. Names in double quotes keep their capitals. */
+/**
+ * Outboxes that other relays have filled, in the shapes that their frameworks give them. Names in double quotes keep
+ * their capitals.
+ */
 @Timeout(600)
 abstract class AbstractExistingOutboxIT extends SourceFixture {
     static final Map<String, Object> MODULITH =
@@ -739,8 +742,8 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
     }
 
     /**
-     * While the application has a transaction open, the SQL must give up instead of making inserts queue. Its backfill must let inserts
-     * pass, and in the end the table must be in the same file.
+     * While the application has a transaction open, the SQL must give up instead of making inserts queue. Its backfill
+     * must let inserts pass, and in the end the table must be in the same file.
      */
     @Test
     void noAdvisedSqlRewritesTheTableOrKeepsInsertsWaiting() throws Exception {

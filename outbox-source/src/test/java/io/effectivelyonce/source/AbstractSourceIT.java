@@ -41,7 +41,10 @@ abstract class AbstractSourceIT extends SourceFixture {
         database.run(problem.replaceFirst(".*?(; run|create it with:) ", ""));
     }
 
-    /** Takes each privilege from a running task of the user app, whose log must then have the statement that lets it continue. */
+    /**
+     * Takes each privilege from a running task of the user app, whose log must then have the statement that lets it
+     * continue.
+     */
     final void followRemediesOfARunningTask(String[] options) throws Exception {
         for (String privilege : List.of(
                 "select on outbox_event", "update (published_at) on outbox_event", "insert on outbox_source_batches")) {

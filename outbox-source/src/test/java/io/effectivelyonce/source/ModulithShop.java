@@ -11,7 +11,10 @@ import org.springframework.modulith.events.ApplicationModuleListener;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** An application with Spring Modulith's event publication registry. Its module listener fails the first time that it gets an order. */
+/**
+ * An application with Spring Modulith's event publication registry. Its module listener fails the first time that it
+ * gets an order.
+ */
 @EnableAutoConfiguration
 public class ModulithShop {
     public record OrderPaid(String orderId) {}

@@ -28,7 +28,10 @@ final class PollingGuide {
         return section.substring(start, section.indexOf("\nEND\n", start));
     }
 
-    /** Returns the options of the guide's connector for an existing outbox, without its connection. The caller may change them. */
+    /**
+     * Returns the options of the guide's connector for an existing outbox, without its connection. The caller may
+     * change them.
+     */
     static Map<String, String> connector() throws IOException {
         Map<String, String> options = new LinkedHashMap<>();
         new ObjectMapper()

@@ -5,7 +5,10 @@ import java.util.List;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** A subcommand that only reads, from any number of connectors. It hides the contents of records unless the operator asks for them. */
+/**
+ * A subcommand that only reads, from any number of connectors. It hides the contents of records unless the operator
+ * asks for them.
+ */
 abstract class AbstractQueryCommand extends AbstractCommand {
     @Parameters(paramLabel = "CONNECTOR", description = ALL_BY_DEFAULT)
     List<String> connectors = new ArrayList<>();

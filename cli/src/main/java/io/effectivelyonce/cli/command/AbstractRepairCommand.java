@@ -12,7 +12,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** A subcommand that changes one sink, and stores who decided that and why. Without {@code --execute} it only prints its plan. */
+/**
+ * A subcommand that changes one sink, and stores who decided that and why. Without {@code --execute} it only prints its
+ * plan.
+ */
 abstract class AbstractRepairCommand extends AbstractCommand {
     @Parameters(
             index = "0",

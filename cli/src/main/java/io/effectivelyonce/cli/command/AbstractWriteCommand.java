@@ -27,7 +27,9 @@ abstract class AbstractWriteCommand extends AbstractRepairCommand {
         }
     }
 
-    /** Returns the exit code. If a write fails with an exception, the outcomes of the earlier writes are still printed. */
+    /**
+     * Returns the exit code. If a write fails with an exception, the outcomes of the earlier writes are still printed.
+     */
     int writeEach(List<RecordEvidence> records, Function<RecordEvidence, DetachedTask.Result> write) {
         List<ReportRow> rows = new ArrayList<>();
         int done = 0;

@@ -31,7 +31,10 @@ final class DeadLetterSelection {
         return all || !reason.isEmpty() || !search.isEmpty();
     }
 
-    /** Reads the sink's evidence with the contents of the selected dead letters, and reports the dead letters that are left out. */
+    /**
+     * Reads the sink's evidence with the contents of the selected dead letters, and reports the dead letters that are
+     * left out.
+     */
     SinkEvidence read(Sink sink, Report report) {
         AtomicLong earlier = new AtomicLong();
         SinkEvidence evidence = new SinkEvidence(sink, original -> {
@@ -61,7 +64,10 @@ final class DeadLetterSelection {
                 .toList();
     }
 
-    /** Reads like {@link #read}, for changing the selected dead letters. That is refused unless all earlier decisions can be read. */
+    /**
+     * Reads like {@link #read}, for changing the selected dead letters. That is refused unless all earlier decisions
+     * can be read.
+     */
     SinkEvidence readToChange(Sink sink, Report report) {
         if (!isGiven()) {
             throw CommandException.usage("choose dead letters with --id, --key, --record, --reason or --all");
@@ -73,7 +79,10 @@ final class DeadLetterSelection {
         return evidence;
     }
 
-    /** Reports that no selected dead letter is open. That is a success only if none was named, or an earlier run has closed them. */
+    /**
+     * Reports that no selected dead letter is open. That is a success only if none was named, or an earlier run has
+     * closed them.
+     */
     int noneIsOpen(List<RecordEvidence> chosen, Predicate<RecordState> wanted, Report report) {
         report.table("found", ReplayPlan.states(chosen));
         report.note("No such dead letter is open.");

@@ -75,7 +75,10 @@ final class DecideCommand extends AbstractRepairCommand {
         return ExitCodes.OK;
     }
 
-    /** An event that is not in doubt is accepted if an earlier run may have stored this decision. After not-done it may have been sent. */
+    /**
+     * An event that is not in doubt is accepted if an earlier run may have stored this decision. After not-done it may
+     * have been sent.
+     */
     private void requireDecided(String id, boolean done) {
         RecordEvidence stored = SinkEvidence.ofTable(sink, id)
                 .orElseThrow(() ->

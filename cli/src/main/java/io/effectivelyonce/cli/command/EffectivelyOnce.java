@@ -121,7 +121,10 @@ public final class EffectivelyOnce {
                 .orElseThrow(() -> new TypeConversionException("write a record as TOPIC:PARTITION:OFFSET"));
     }
 
-    /** Registers only the subcommand that the arguments name, if they name one, because reading all options takes noticeable time. */
+    /**
+     * Registers only the subcommand that the arguments name, if they name one, because reading all options takes
+     * noticeable time.
+     */
     private static CommandLine commandLine(String... arguments) {
         List<Class<?>> named = COMMANDS.stream()
                 .filter(command -> arguments.length > 0

@@ -21,8 +21,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The requests to the search cluster by which {@code move-index} copies and replaces an index. The new index has the UUID of the old one in
- * its {@code _meta}, so that a second run recognises the copy.
+ * The requests to the search cluster by which {@code move-index} copies and replaces an index. The new index has the
+ * UUID of the old one in its {@code _meta}, so that a second run recognises the copy.
  */
 record IndexMove(SearchCluster cluster, String from, String to) {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -38,7 +38,10 @@ record IndexMove(SearchCluster cluster, String from, String to) {
         return request("GET", path(from), null).has(to);
     }
 
-    /** Refuses an index whose {@code _source} lacks fields, because the copy would lack them and equal counts would hide that. */
+    /**
+     * Refuses an index whose {@code _source} lacks fields, because the copy would lack them and equal counts would hide
+     * that.
+     */
     void requireWholeSource() {
         JsonNode source = old().getValue().at("/mappings/_source");
         if (!source.path("enabled").asBoolean(true)
@@ -140,7 +143,9 @@ record IndexMove(SearchCluster cluster, String from, String to) {
                 && (refusal.status() == 405 || refusal.getMessage().contains("no handler found"));
     }
 
-    /** Refuses to go on if the old index was written after the copy, because deleting the index would lose those writes. */
+    /**
+     * Refuses to go on if the old index was written after the copy, because deleting the index would lose those writes.
+     */
     void requireUnchanged() {
         JsonNode copied = newMeta().path(WRITES);
         if (copied.isTextual() && !copied.asText().equals(writesToOld())) {
@@ -154,7 +159,10 @@ record IndexMove(SearchCluster cluster, String from, String to) {
         return (ObjectNode) request("GET", path(to), null).path(to).at("/mappings/_meta");
     }
 
-    /** Returns the last sequence number of each shard, which every write raises. It is empty if the user may not read statistics. */
+    /**
+     * Returns the last sequence number of each shard, which every write raises. It is empty if the user may not read
+     * statistics.
+     */
     private String writesToOld() {
         Map<String, Long> shards = new TreeMap<>();
         try {
@@ -170,7 +178,9 @@ record IndexMove(SearchCluster cluster, String from, String to) {
         return shards.values().stream().map(String::valueOf).collect(Collectors.joining(" "));
     }
 
-    /** Lets the server copy the documents with {@code _reindex}. Returns the error, or an empty text if there was none. */
+    /**
+     * Lets the server copy the documents with {@code _reindex}. Returns the error, or an empty text if there was none.
+     */
     private String reindex(long expected, Report report) {
         ObjectNode body = JSON.createObjectNode().put("conflicts", "proceed");
         body.putObject("source").put("index", from);

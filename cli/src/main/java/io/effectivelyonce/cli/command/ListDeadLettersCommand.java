@@ -30,7 +30,10 @@ import picocli.CommandLine.Mixin;
             "  effectively-once dead-letters list sink-business --reason 23514 --values"
         })
 final class ListDeadLettersCommand extends AbstractQueryCommand {
-    /** The dead letters of a connector are counted by the reason of their last rejection, which may have been that of a re-drive. */
+    /**
+     * The dead letters of a connector are counted by the reason of their last rejection, which may have been that of a
+     * re-drive.
+     */
     private record Cause(String connector, String reason) {}
 
     @Mixin

@@ -56,7 +56,10 @@ final class OtherIndexWriters {
         return Pattern.compile(pattern, Pattern.CASE_INSENSITIVE).matcher(index).matches();
     }
 
-    /** Returns whether the other sink's cluster has this very index. A cluster that can't be queried is assumed to have it. */
+    /**
+     * Returns whether the other sink's cluster has this very index. A cluster that can't be queried is assumed to have
+     * it.
+     */
     private static boolean reaches(Sink other, String name, String uuid) {
         Predicate<SearchCluster> hasIndex = search -> search.ask("GET", IndexMove.path(name) + "/_settings", "")
                 .toString()

@@ -128,7 +128,10 @@ final class ReapplyCommand extends AbstractWriteCommand {
                 .below("correction", record.correction().map(value -> "it is written with its corrected value"));
     }
 
-    /** Returns whether --repeat names the record as applied. The table can't show that if a run was killed after removing the claim. */
+    /**
+     * Returns whether --repeat names the record as applied. The table can't show that if a run was killed after
+     * removing the claim.
+     */
     private boolean wasApplied(RecordEvidence record) {
         return appliedBefore.isPresent() && repeated.contains(record.position());
     }
@@ -141,7 +144,10 @@ final class ReapplyCommand extends AbstractWriteCommand {
                 + " --execute";
     }
 
-    /** Returns the selected records that would have an effect, one for each event, and reports why the others are left out. */
+    /**
+     * Returns the selected records that would have an effect, one for each event, and reports why the others are left
+     * out.
+     */
     private List<RecordEvidence> due(SinkEvidence evidence, List<RecordEvidence> found) {
         List<RecordEvidence> possible = new ArrayList<>();
         List<ReportRow> leftOut = new ArrayList<>();
@@ -158,7 +164,10 @@ final class ReapplyCommand extends AbstractWriteCommand {
         return List.copyOf(due.values());
     }
 
-    /** Returns why the record must be left out. A claim must never be removed for an event that the sink would then not write. */
+    /**
+     * Returns why the record must be left out. A claim must never be removed for an event that the sink would then not
+     * write.
+     */
     private Optional<String> obstacle(RecordEvidence record) {
         if (!record.state().isDone() && record.dismissal().isPresent() && !search.names(record.raw(), sink.records())) {
             return Optional.of("it was " + record.dismissal().get() + ". To revoke that, name it with --record");

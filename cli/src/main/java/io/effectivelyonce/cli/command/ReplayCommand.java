@@ -130,7 +130,9 @@ final class ReplayCommand extends AbstractRepairCommand {
         return "stop " + connector + ", move its offsets back, and " + (paused ? "pause it again" : "resume it");
     }
 
-    /** Checks the records that the tasks have committed since the first check, because the replay reads those again too. */
+    /**
+     * Checks the records that the tasks have committed since the first check, because the replay reads those again too.
+     */
     private void checkAgain(List<OffsetRange> checked, Consumer<RecordEvidence> noting) {
         Map<TopicPartition, Long> committed = sink.offsets().committed();
         List<OffsetRange> later = checked.stream()

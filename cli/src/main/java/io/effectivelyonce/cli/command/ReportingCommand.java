@@ -12,7 +12,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The base of all subcommands. It chooses between text and JSON, and prints a failure as one line with an exit code. */
+/**
+ * The base of all subcommands. It chooses between text and JSON, and prints a failure as one line with an exit code.
+ */
 @Command(sortOptions = false, abbreviateSynopsis = true, footerHeading = "%nExamples:%n")
 abstract class ReportingCommand implements Callable<Integer> {
     @Spec

@@ -10,7 +10,10 @@ import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 
-/** Copies documents with their versions by scrolling and bulk requests, for a server that lacks the {@code _reindex} module. */
+/**
+ * Copies documents with their versions by scrolling and bulk requests, for a server that lacks the {@code _reindex}
+ * module.
+ */
 final class ScrollCopy {
 
     private static final String KEPT = "5m";

@@ -36,7 +36,10 @@ record SinkTrace(Sink sink, EventSearch search, boolean values) {
             .thenComparingInt(position -> position.partition().partition())
             .thenComparingLong(RecordPosition::offset);
 
-    /** Returns a row for each record, and for each selected event of which only a dead letter, a decision or a claim is left. */
+    /**
+     * Returns a row for each record, and for each selected event of which only a dead letter, a decision or a claim is
+     * left.
+     */
     List<ReportRow> rows(List<ConsumerRecord<byte[], byte[]>> found) {
         Map<RecordPosition, ConsumerRecord<byte[], byte[]>> records = new LinkedHashMap<>();
         found.forEach(record -> records.put(RecordPosition.of(record), record));
@@ -76,7 +79,9 @@ record SinkTrace(Sink sink, EventSearch search, boolean values) {
         return rows;
     }
 
-    /** A claim doesn't say which record has made it, so the selected records are judged with all others of their ids. */
+    /**
+     * A claim doesn't say which record has made it, so the selected records are judged with all others of their ids.
+     */
     private List<RecordEvidence> assess(
             SinkEvidence evidence, Map<RecordPosition, ConsumerRecord<byte[], byte[]>> selected) {
         List<RecordEvidence> alone = evidence.assess(List.copyOf(selected.values()));

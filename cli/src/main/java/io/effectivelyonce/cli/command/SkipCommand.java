@@ -33,7 +33,10 @@ import picocli.CommandLine.Option;
             "  effectively-once skip payments --record payments:0:41 --execute"
         })
 final class SkipCommand extends AbstractRepairCommand {
-    /** Connect doesn't name the record on which a converter failed, so this many offsets after the committed one are searched. */
+    /**
+     * Connect doesn't name the record on which a converter failed, so this many offsets after the committed one are
+     * searched.
+     */
     private static final int SEARCHED = 100_000;
 
     private static final int WRITTEN_AT_ONCE = 500;
@@ -121,8 +124,8 @@ final class SkipCommand extends AbstractRepairCommand {
     }
 
     /**
-     * A task without a committed offset began where {@code auto.offset.reset} says. Unless that is the start of the topic, the CLI can't
-     * know which earlier records the task was meant to read, so it assumes none.
+     * A task without a committed offset began where {@code auto.offset.reset} says. Unless that is the start of the
+     * topic, the CLI can't know which earlier records the task was meant to read, so it assumes none.
      */
     private SinkOffsets withoutOffset(
             SinkOffsets offsets, OffsetRange own, RecordPosition position, boolean failedThere) {
@@ -153,7 +156,10 @@ final class SkipCommand extends AbstractRepairCommand {
                 .toList();
     }
 
-    /** Refuses a record at which no task has failed, because a typo would lose a valid record. Without any failure, every record is accepted. */
+    /**
+     * Refuses a record at which no task has failed, because a typo would lose a valid record. Without any failure,
+     * every record is accepted.
+     */
     static void requireAmong(List<RecordPosition> failedRecords, RecordPosition position) {
         if (!failedRecords.isEmpty() && !failedRecords.contains(position)) {
             throw CommandException.refused(
@@ -175,7 +181,10 @@ final class SkipCommand extends AbstractRepairCommand {
         }
     }
 
-    /** Writes the uncommitted records before the skipped one, which the new offset would pass too, and then moves the offset. */
+    /**
+     * Writes the uncommitted records before the skipped one, which the new offset would pass too, and then moves the
+     * offset.
+     */
     private void pass(RecordEvidence record, OffsetRange own) {
         RecordPosition position = record.position();
         SinkEvidence evidence = new SinkEvidence(sink);

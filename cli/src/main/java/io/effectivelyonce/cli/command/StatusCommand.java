@@ -72,7 +72,10 @@ final class StatusCommand extends AbstractCommand {
         return exitCode;
     }
 
-    /** Some versions of Java return a console even without a terminal. Only these versions have the method {@code Console.isTerminal}. */
+    /**
+     * Some versions of Java return a console even without a terminal. Only these versions have the method
+     * {@code Console.isTerminal}.
+     */
     @SuppressWarnings("SystemConsoleNull")
     private static boolean isTerminal() {
         Console console = System.console();

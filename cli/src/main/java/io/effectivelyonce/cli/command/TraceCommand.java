@@ -108,7 +108,10 @@ final class TraceCommand extends AbstractQueryCommand {
                 .toList();
     }
 
-    /** Runs a query for one sink. A failure becomes a row, so that a server that is down doesn't hide the results of other sinks. */
+    /**
+     * Runs a query for one sink. A failure becomes a row, so that a server that is down doesn't hide the results of
+     * other sinks.
+     */
     private void ask(Sink sink, Runnable question) {
         try {
             if (!failed.contains(sink)) {

@@ -58,7 +58,10 @@ public final class ConfigFiles {
         }
     }
 
-    /** Returns the line and column at which a JSON parser has failed. The parser's own message is left out, because it quotes the text. */
+    /**
+     * Returns the line and column at which a JSON parser has failed. The parser's own message is left out, because it
+     * quotes the text.
+     */
     public static Optional<String> positionIn(Throwable failure) {
         return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
                 .limit(10)
@@ -80,7 +83,10 @@ public final class ConfigFiles {
         return properties.stringPropertyNames().stream().collect(Collectors.toMap(key -> key, properties::getProperty));
     }
 
-    /** Reads a connector's options from a properties file, or from JSON with or without the enclosing member {@code config}. */
+    /**
+     * Reads a connector's options from a properties file, or from JSON with or without the enclosing member
+     * {@code config}.
+     */
     public static Map<String, String> connector(Path file) {
         Map<String, String> config = file.toString().matches("(?is).*\\.json") ? options(json(file)) : properties(file);
         if (!config.containsKey("name")) {

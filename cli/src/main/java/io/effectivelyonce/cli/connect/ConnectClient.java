@@ -20,7 +20,10 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 
-/** The client for Kafka Connect's REST API. Each of its changes is idempotent, so an interrupted subcommand can be run again. */
+/**
+ * The client for Kafka Connect's REST API. Each of its changes is idempotent, so an interrupted subcommand can be run
+ * again.
+ */
 public final class ConnectClient {
     private static final Duration STATE_CHANGE = Duration.ofMinutes(2);
 
@@ -136,7 +139,10 @@ public final class ConnectClient {
         endStop(name, "resume", "resumed", now -> !now.is("STOPPED") && !now.is("PAUSED"));
     }
 
-    /** Returns a stopped connector to its earlier state, which is either paused or running. Returns whether the connector runs. */
+    /**
+     * Returns a stopped connector to its earlier state, which is either paused or running. Returns whether the
+     * connector runs.
+     */
     public boolean restore(Connector before) {
         if (!before.is("PAUSED")) {
             resume(before.name());
@@ -154,7 +160,10 @@ public final class ConnectClient {
         http.send("PUT", path(name, "config"), config);
     }
 
-    /** Sets the offsets of a stopped sink. The request goes through Connect, so that the sink also updates the offsets stored in its database. */
+    /**
+     * Sets the offsets of a stopped sink. The request goes through Connect, so that the sink also updates the offsets
+     * stored in its database.
+     */
     public void moveOffsets(Connector sink, List<RecordPosition> places) {
         List<Object> offsets = new ArrayList<>();
         for (RecordPosition position : places) {

@@ -22,7 +22,10 @@ import javax.net.ssl.SSLException;
 public final class ConnectHttp {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** The timeout for connecting includes the TLS handshake, which can take a new JVM on a busy machine more than five seconds. */
+    /**
+     * The timeout for connecting includes the TLS handshake, which can take a new JVM on a busy machine more than five
+     * seconds.
+     */
     private static final Duration CONNECTING = Duration.ofSeconds(20);
 
     private static final Duration READING = Duration.ofSeconds(30);

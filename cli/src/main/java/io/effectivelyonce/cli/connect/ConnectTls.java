@@ -14,7 +14,10 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/** Builds the TLS context for Connect's REST API from {@code --ca-file} and from the key and trust stores in the worker's properties. */
+/**
+ * Builds the TLS context for Connect's REST API from {@code --ca-file} and from the key and trust stores in the
+ * worker's properties.
+ */
 final class ConnectTls {
     private static final String SSL = "listeners.https.ssl.";
 

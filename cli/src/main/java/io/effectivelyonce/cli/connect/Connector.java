@@ -21,7 +21,10 @@ import java.util.stream.Stream;
  * @param status the status that Connect reports; empty if the connector was read from a file
  */
 public record Connector(Map<String, String> config, Optional<JsonNode> status) {
-    /** Matches the exceptions whose messages are safe to print. Other messages, such as those of parsers and drivers, may quote a record. */
+    /**
+     * Matches the exceptions whose messages are safe to print. Other messages, such as those of parsers and drivers,
+     * may quote a record.
+     */
     private static final Pattern WITHOUT_VALUES = Pattern.compile(
             "(?m)^(?:Caused by: )?(?:io\\.effectivelyonce\\.[\\w.]+|[\\w.]+\\.(?:Connect|Config|Debezium))Exception: (.*)");
 
@@ -44,7 +47,10 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
         return Plugins.names(className(), PollingOutboxSourceConnector.class, "Connector");
     }
 
-    /** Returns whether the connector publishes the rows of an outbox, either by polling or through Debezium with an outbox router. */
+    /**
+     * Returns whether the connector publishes the rows of an outbox, either by polling or through Debezium with an
+     * outbox router.
+     */
     public boolean readsOutbox() {
         return pollsOutbox() || outboxRouter().isPresent();
     }
@@ -72,12 +78,17 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
                 .isPresent();
     }
 
-    /** Returns whether the connector is stopped, failed or unassigned, so that stopping and resuming it would start tasks that don't read now. */
+    /**
+     * Returns whether the connector is stopped, failed or unassigned, so that stopping and resuming it would start
+     * tasks that don't read now.
+     */
     public boolean isStandingStill() {
         return !is("PAUSED") && (!is("RUNNING") || !failures().isEmpty());
     }
 
-    /** Returns whether the connector is stopped or all its tasks have failed, so that its consumer group has no member. */
+    /**
+     * Returns whether the connector is stopped or all its tasks have failed, so that its consumer group has no member.
+     */
     public boolean hasNoLiveTask() {
         return is("STOPPED") || (!failures().isEmpty() && taskStates().stream().allMatch("FAILED"::equals));
     }
@@ -86,7 +97,10 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
         return status.map(node -> node.path("tasks").findValuesAsText("state")).orElse(List.of());
     }
 
-    /** Returns the REST resources that restart each failed part. One request with {@code includeTasks} could block a cluster with exactly-once support. */
+    /**
+     * Returns the REST resources that restart each failed part. One request with {@code includeTasks} could block a
+     * cluster with exactly-once support.
+     */
     public List<String> restarts() {
         Stream<String> tasks = status.stream()
                 .flatMap(node -> node.path("tasks").valueStream())
@@ -134,7 +148,9 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
         return reasons;
     }
 
-    /** Returns whether a converter or a transform has failed a task. Connect's stack trace names no record in that case. */
+    /**
+     * Returns whether a converter or a transform has failed a task. Connect's stack trace names no record in that case.
+     */
     public boolean failedBeforeTheSink() {
         return failedWith(BEFORE_THE_SINK);
     }

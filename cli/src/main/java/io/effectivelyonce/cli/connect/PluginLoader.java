@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** A class loader that prefers a plugin's own jars to those of the CLI, as a worker's plugin loader does. Kafka's classes come from the CLI. */
+/**
+ * A class loader that prefers a plugin's own jars to those of the CLI, as a worker's plugin loader does. Kafka's
+ * classes come from the CLI.
+ */
 final class PluginLoader extends URLClassLoader {
 
     private static final Pattern SHARED = Pattern.compile("(javax?|org\\.slf4j|org\\.apache\\.kafka)\\..*");

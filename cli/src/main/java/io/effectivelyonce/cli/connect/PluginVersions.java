@@ -7,14 +7,19 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Chooses among the installed versions of a plugin as a worker does: the newest that its {@code plugin.version} allows. */
+/**
+ * Chooses among the installed versions of a plugin as a worker does: the newest that its {@code plugin.version} allows.
+ */
 public final class PluginVersions {
 
     private static final Pattern RANGE = Pattern.compile("[\\[(]([^,\\])]*),([^,\\])]*)[\\])]");
 
     private PluginVersions() {}
 
-    /** Returns the newest version that matches {@code plugin.version}, which is empty, one version, or a range such as {@code [1.0,2.0)}. */
+    /**
+     * Returns the newest version that matches {@code plugin.version}, which is empty, one version, or a range such as
+     * {@code [1.0,2.0)}.
+     */
     public static Optional<String> choose(Collection<String> versions, String pinned) {
         return versions.stream()
                 .filter(version -> allows(pinned.replace(" ", ""), version))

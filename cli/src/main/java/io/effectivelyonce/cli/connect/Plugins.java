@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 import org.apache.kafka.connect.components.Versioned;
 
 /**
- * Loads converters, transforms and config providers. Kafka's own transforms come from the worker's jars if those were found. Other plugins
- * are sought among the CLI's jars first, and then in the worker's {@code plugin.path}.
+ * Loads converters, transforms and config providers. Kafka's own transforms come from the worker's jars if those were
+ * found. Other plugins are sought among the CLI's jars first, and then in the worker's {@code plugin.path}.
  */
 public final class Plugins {
 
@@ -45,7 +45,10 @@ public final class Plugins {
                 .findFirst();
     }
 
-    /** Instantiates the newest installed version of a plugin that its {@code plugin.version} allows. The name is a class or an alias. */
+    /**
+     * Instantiates the newest installed version of a plugin that its {@code plugin.version} allows. The name is a class
+     * or an alias.
+     */
     public <T> Loaded<T> load(Class<T> kind, String name, String pinned) {
         Map<String, Loaded<T>> byVersion = new LinkedHashMap<>();
         Consumer<Class<? extends T>> add = type -> {
@@ -117,7 +120,10 @@ public final class Plugins {
                 name + " can't be loaded (" + cause + "); add the jars that it needs to its folder");
     }
 
-    /** Returns whether a name in a configuration refers to this class: by its full name, its simple name, or its simple name without the suffix. */
+    /**
+     * Returns whether a name in a configuration refers to this class: by its full name, its simple name, or its simple
+     * name without the suffix.
+     */
     public static boolean names(String name, Class<?> type, String suffix) {
         return name.equals(type.getName())
                 || name.equals(type.getSimpleName())
@@ -142,7 +148,10 @@ public final class Plugins {
         }
     }
 
-    /** Returns a class loader for each folder in an entry of the plugin path, and one for the entry's own jars, in case the entry is itself a plugin. */
+    /**
+     * Returns a class loader for each folder in an entry of the plugin path, and one for the entry's own jars, in case
+     * the entry is itself a plugin.
+     */
     private List<ClassLoader> installed() {
         if (installed == null) {
             installed = new ArrayList<>();
@@ -164,7 +173,10 @@ public final class Plugins {
         return file.toString().endsWith(".jar");
     }
 
-    /** Returns the wanted ones among a path and the files below it, down to this depth. A path that can't be read has none. */
+    /**
+     * Returns the wanted ones among a path and the files below it, down to this depth. A path that can't be read has
+     * none.
+     */
     private static List<Path> files(Path start, int depth, Predicate<Path> wanted) {
         if (!Files.isReadable(start)) {
             return List.of();

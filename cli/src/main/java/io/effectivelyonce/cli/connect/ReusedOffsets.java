@@ -5,8 +5,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * The advice for a sink whose ids or versions are offsets, after its topic was recreated or has moved to another cluster.
- * The repair depends on what the new topic contains, which only the operator knows, so the advice leads to the runbook.
+ * The advice for a sink whose ids or versions are offsets, after its topic was recreated or has moved to another
+ * cluster. The repair depends on what the new topic contains, which only the operator knows, so the advice leads to the
+ * runbook.
  */
 public final class ReusedOffsets {
     public static final String PAGE = MessageParts.REUSED_OFFSETS;
@@ -20,7 +21,9 @@ public final class ReusedOffsets {
 
     private ReusedOffsets() {}
 
-    /** Returns whether the ids or versions of a sink are offsets. The function gives "" for an option that isn't set. */
+    /**
+     * Returns whether the ids or versions of a sink are offsets. The function gives "" for an option that isn't set.
+     */
     public static boolean canAffect(UnaryOperator<String> options) {
         return options.apply("key.ignore").equalsIgnoreCase("true")
                 || Stream.of("event.id.from", "document.id.from", "version.from")

@@ -16,7 +16,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.config.types.Password;
 
-/** Derives the database login of a source connector, which is Debezium or the polling outbox source, from the connector's configuration. */
+/**
+ * Derives the database login of a source connector, which is Debezium or the polling outbox source, from the
+ * connector's configuration.
+ */
 public final class SourceDatabase {
     /** Maps Debezium's options below {@code database.ssl} to the names that the MySQL drivers have for them. */
     private static final Map<String, String> MYSQL_TLS = Map.of(
@@ -28,7 +31,9 @@ public final class SourceDatabase {
 
     private SourceDatabase() {}
 
-    /** Returns empty for any other connector, and for Debezium on another database than PostgreSQL, MySQL or MariaDB. */
+    /**
+     * Returns empty for any other connector, and for Debezium on another database than PostgreSQL, MySQL or MariaDB.
+     */
     public static Optional<ConnectionConfig> login(Connector source, WorkerConfig worker) {
         if (source.pollsOutbox()) {
             return Optional.of(SourceConfig.of(worker.resolve(source.config())).connection());

@@ -16,7 +16,10 @@ import java.util.regex.Pattern;
 import org.apache.kafka.common.config.ConfigTransformer;
 import org.apache.kafka.common.config.provider.ConfigProvider;
 
-/** The properties of a Connect worker, from which the CLI takes Kafka's address and credentials, the default converters and the config providers. */
+/**
+ * The properties of a Connect worker, from which the CLI takes Kafka's address and credentials, the default converters
+ * and the config providers.
+ */
 public final class WorkerConfig {
     /** Matches the options in which a connector gives an address or a login to one of its Kafka clients. */
     private static final Pattern KAFKA_LOGIN =
@@ -68,7 +71,9 @@ public final class WorkerConfig {
         return plugins;
     }
 
-    /** Returns the properties whose names begin with the prefix, without the prefix and with their references resolved. */
+    /**
+     * Returns the properties whose names begin with the prefix, without the prefix and with their references resolved.
+     */
     public Map<String, String> under(String prefix) {
         return resolve(unresolved(prefix));
     }
@@ -77,7 +82,9 @@ public final class WorkerConfig {
         return ConfigFiles.under(prefix, props);
     }
 
-    /** Returns the {@code auto.offset.reset} of the worker's consumers; empty if the worker's properties were not given. */
+    /**
+     * Returns the {@code auto.offset.reset} of the worker's consumers; empty if the worker's properties were not given.
+     */
     public Optional<String> offsetReset(String byDefault) {
         return given ? Optional.of(under("consumer.auto.offset.").getOrDefault("reset", byDefault)) : Optional.empty();
     }

@@ -10,8 +10,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Loads Kafka's transforms, predicates and converters from a worker's own jars. They need the {@code ConfigDef} of their Kafka version, which
- * their interfaces mention, so these interfaces are loaded again too and are called through a proxy. The record classes are shared.
+ * Loads Kafka's transforms, predicates and converters from a worker's own jars. They need the {@code ConfigDef} of
+ * their Kafka version, which their interfaces mention, so these interfaces are loaded again too and are called through
+ * a proxy. The record classes are shared.
  */
 final class WorkerKafkaJars {
 
@@ -41,7 +42,10 @@ final class WorkerKafkaJars {
         return type.getName().startsWith("org.apache.kafka.connect.transforms.");
     }
 
-    /** Instantiates a plugin behind a proxy. All methods of its interface work except {@code config}, whose result has another class. */
+    /**
+     * Instantiates a plugin behind a proxy. All methods of its interface work except {@code config}, whose result has
+     * another class.
+     */
     <T> Plugins.Loaded<T> load(Class<T> kind, String name) throws ReflectiveOperationException {
         Object plugin = loader.loadClass(name).getConstructor().newInstance();
         InvocationHandler forwarding = (proxy, method, arguments) -> {

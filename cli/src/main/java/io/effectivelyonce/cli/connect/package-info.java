@@ -1,2 +1,5 @@
-/** Reads what the CLI needs from Kafka Connect: its REST API, a worker's properties, connectors' files and the installed plugins. */
+/**
+ * Reads what the CLI needs from Kafka Connect: its REST API, a worker's properties, connectors' files and the installed
+ * plugins.
+ */
 package io.effectivelyonce.cli.connect;

@@ -107,7 +107,10 @@ final class RecordLine {
         }
     }
 
-    /** Returns the text of a string, and any other JSON exactly as it is written, so that no number loses a digit. Null stays null. */
+    /**
+     * Returns the text of a string, and any other JSON exactly as it is written, so that no number loses a digit. Null
+     * stays null.
+     */
     private byte[] bytes() throws IOException {
         JsonToken token = parser.currentToken();
         if (token == JsonToken.VALUE_NULL) {

@@ -36,8 +36,8 @@ record RecordResult(
     }
 
     /**
-     * Adds the outcome of the second delivery. If the sink applies or rejects an event that it had already processed, it has not
-     * recognised the duplicate. A constraint that rejects the second delivery only hides that fault.
+     * Adds the outcome of the second delivery. If the sink applies or rejects an event that it had already processed,
+     * it has not recognised the duplicate. A constraint that rejects the second delivery only hides that fault.
      */
     RecordResult retried(Result result, Supplier<UnrecognisedRetry> cause) {
         boolean wasDone = first.outcome() != Outcome.REJECTED && first.outcome() != Outcome.FILTERED;

@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds the records of a test that lose their effect because another event has their id, version or idempotency key. */
+/**
+ * Finds the records of a test that lose their effect because another event has their id, version or idempotency key.
+ */
 final class SharedIdentities {
     private static final String OWN_ID = "; set event.id.from to an id that each event has for itself";
 

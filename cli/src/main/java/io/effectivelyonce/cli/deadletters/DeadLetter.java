@@ -27,7 +27,10 @@ public record DeadLetter(String connector, ConsumerRecord<byte[], byte[]> origin
     private static final Pattern EVENT =
             Pattern.compile("^" + MessageParts.EVENT + "(?!" + MessageParts.WITHOUT_ID + ": )(.*?): ");
 
-    /** Parses a record of the queue. Returns empty if the record lacks the headers in which Connect names the original record. */
+    /**
+     * Parses a record of the queue. Returns empty if the record lacks the headers in which Connect names the original
+     * record.
+     */
     static Optional<DeadLetter> of(ConsumerRecord<byte[], byte[]> queued) {
         return RecordPosition.parse(
                         header(queued, "topic") + ":" + header(queued, "partition") + ":" + header(queued, "offset"))
@@ -38,7 +41,10 @@ public record DeadLetter(String connector, ConsumerRecord<byte[], byte[]> origin
                         header(queued, "exception.message")));
     }
 
-    /** Returns a record's position with a checksum, which distinguishes it from the record at the same offset of a recreated topic. */
+    /**
+     * Returns a record's position with a checksum, which distinguishes it from the record at the same offset of a
+     * recreated topic.
+     */
     public static String identity(ConsumerRecord<byte[], byte[]> original) {
         return RecordPosition.of(original) + ":" + checksum(original);
     }
@@ -49,14 +55,20 @@ public record DeadLetter(String connector, ConsumerRecord<byte[], byte[]> origin
         return Long.toHexString(content.getValue());
     }
 
-    /** Returns the event id that the sink's error message names. An id that contains a colon and a space is cut off there. */
+    /**
+     * Returns the event id that the sink's error message names. An id that contains a colon and a space is cut off
+     * there.
+     */
     Optional<String> eventId() {
         return Optional.of(EVENT.matcher(RecordPosition.removedFrom(message)))
                 .filter(Matcher::find)
                 .map(found -> found.group(1));
     }
 
-    /** Returns the record's own headers. Connect appends its error headers after them, beginning with the one for the topic. */
+    /**
+     * Returns the record's own headers. Connect appends its error headers after them, beginning with the one for the
+     * topic.
+     */
     private static List<Header> originalHeaders(ConsumerRecord<byte[], byte[]> queued) {
         List<Header> all = List.of(queued.headers().toArray());
         return all.subList(0, all.stream().map(Header::key).toList().lastIndexOf(PREFIX + "topic"));

@@ -16,7 +16,10 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 /** The dead letters of a connector. A record that has failed several times counts once, with its last reason. */
 public final class DeadLetterQueue {
 
-    /** At most this many dead letters are kept in memory with their contents. Of further ones only a {@link Rejection} is kept. */
+    /**
+     * At most this many dead letters are kept in memory with their contents. Of further ones only a {@link Rejection}
+     * is kept.
+     */
     private static final int MOST = 100_000;
 
     private static final int MOST_REJECTIONS = 250_000;
@@ -33,7 +36,10 @@ public final class DeadLetterQueue {
         this.connector = connector;
     }
 
-    /** Reads the sink's queue, if it has one, and keeps the contents of the dead letters whose original record is wanted. */
+    /**
+     * Reads the sink's queue, if it has one, and keeps the contents of the dead letters whose original record is
+     * wanted.
+     */
     public static DeadLetterQueue read(Sink sink, Predicate<ConsumerRecord<byte[], byte[]>> wanted) {
         DeadLetterQueue queue = new DeadLetterQueue(sink.name());
         List<OffsetRange> ranges = ranges(sink);
@@ -42,7 +48,10 @@ public final class DeadLetterQueue {
         return queue;
     }
 
-    /** Returns the offsets that each partition of the sink's dead letter queue has now, or none if the sink has no queue. */
+    /**
+     * Returns the offsets that each partition of the sink's dead letter queue has now, or none if the sink has no
+     * queue.
+     */
     public static List<OffsetRange> ranges(Sink sink) {
         return sink.reader().ranges(topic(sink).stream().toList());
     }
@@ -97,7 +106,10 @@ public final class DeadLetterQueue {
         return rejections.isEmpty();
     }
 
-    /** Refuses a queue that was too long to keep in memory, because a record without a known dead letter might then have one. */
+    /**
+     * Refuses a queue that was too long to keep in memory, because a record without a known dead letter might then have
+     * one.
+     */
     public void requireWhole() {
         if (!whole) {
             throw new CommandException(

@@ -6,7 +6,8 @@ import java.util.Optional;
 /**
  * A summary of all dead letters of one record.
  *
- * @param queuedAt the position of the last dead letter in the queue. Only this shows its age, because its timestamp is the record's
+ * @param queuedAt the position of the last dead letter in the queue. Only this shows its age, because its timestamp is
+ *     the record's
  * @param eventId the event id that the sink read, if the error message names it
  * @param inDoubt whether one of the dead letters says that the service may have carried out the request
  */

@@ -12,16 +12,18 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Something that an operator did about a record. The decision is stored before it is carried out and again when it is finished, so that an
- * interrupted run of the CLI leaves a trace.
+ * Something that an operator did about a record. The decision is stored before it is carried out and again when it is
+ * finished, so that an interrupted run of the CLI leaves a trace.
  *
  * @param key the decision's unique record key in its topic
- * @param record the record's {@link DeadLetter#identity}; empty for a request in doubt, of which only the event id is known
+ * @param record the record's {@link DeadLetter#identity}; empty for a request in doubt, of which only the event id is
+ *     known
  * @param author is empty if version 0.2.0 stored the decision
  * @param value the corrected value that replaces the record's value
  * @param consumer the name under which the sink recorded events at that time
  * @param claimedAt the time of the claim that a dismissal wrote or that {@code reapply} removed
- * @param queueEnds the end offsets of the dead letter queue at that time, which show whether a dead letter is newer than the decision
+ * @param queueEnds the end offsets of the dead letter queue at that time, which show whether a dead letter is newer
+ *     than the decision
  * @param removed the lost offsets, if the decision is about a loss and not about one record
  * @param reason the error with which the sink rejected the record when the CLI wrote it
  */
@@ -97,7 +99,10 @@ public record Decision(
                 .done();
     }
 
-    /** Returns the finding that Kafka removed these offsets before the sink had processed them, or the acknowledgement of that loss. */
+    /**
+     * Returns the finding that Kafka removed these offsets before the sink had processed them, or the acknowledgement
+     * of that loss.
+     */
     public static Decision aboutLoss(Kind kind, OffsetRange gap, Author author) {
         return intended(kind, Optional.empty(), Optional.empty(), Instant.now(), author, Map.of())
                 .finished(kind, Optional.of(gap), Optional.empty());
@@ -107,7 +112,9 @@ public record Decision(
         return finished(kind, removed, reason);
     }
 
-    /** Returns the decision that replaces this write after the sink has rejected it. The corrected value is not kept. */
+    /**
+     * Returns the decision that replaces this write after the sink has rejected it. The corrected value is not kept.
+     */
     public Decision rejected(String why) {
         return with(Optional.empty(), Optional.empty(), Optional.empty())
                 .finished(Kind.REJECTED, removed, Optional.of(why));
@@ -144,7 +151,10 @@ public record Decision(
         return record.flatMap(identity -> RecordPosition.parse(identity.substring(0, identity.lastIndexOf(':'))));
     }
 
-    /** Returns whether the dead letter is newer than this decision. For a decision of 0.2.0, any second dead letter may be newer. */
+    /**
+     * Returns whether the dead letter is newer than this decision. For a decision of 0.2.0, any second dead letter may
+     * be newer.
+     */
     public boolean precedes(Rejection rejection) {
         RecordPosition queued = rejection.queuedAt();
         return lacksDetails()

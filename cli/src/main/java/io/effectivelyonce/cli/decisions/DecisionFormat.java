@@ -22,8 +22,9 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Header;
 
 /**
- * Converts a decision to and from a record of a compacted topic. The value is JSON, and the key is unique, so that compaction keeps every
- * decision. A corrected value is in a header. Version 0.2.0 wrote one word as the value, under one key for each record.
+ * Converts a decision to and from a record of a compacted topic. The value is JSON, and the key is unique, so that
+ * compaction keeps every decision. A corrected value is in a header. Version 0.2.0 wrote one word as the value, under
+ * one key for each record.
  */
 final class DecisionFormat {
 

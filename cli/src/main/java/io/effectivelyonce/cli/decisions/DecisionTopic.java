@@ -27,8 +27,8 @@ import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
- * The compacted topic that keeps a connector's decisions: {@code QUEUE.resolved}, or {@code connect-NAME.resolved} while the connector has
- * no dead letter queue. The CLI writes no other topic.
+ * The compacted topic that keeps a connector's decisions: {@code QUEUE.resolved}, or {@code connect-NAME.resolved}
+ * while the connector has no dead letter queue. The CLI writes no other topic.
  */
 public final class DecisionTopic implements AutoCloseable {
 
@@ -105,7 +105,10 @@ public final class DecisionTopic implements AutoCloseable {
                 + sink.consumerSettings().origin();
     }
 
-    /** Creates the topic and the producer. Call this before changing a sink, so that a missing permission fails while nothing is changed. */
+    /**
+     * Creates the topic and the producer. Call this before changing a sink, so that a missing permission fails while
+     * nothing is changed.
+     */
     public void prepare() {
         if (producer == null) {
             admin().createCompacted(topic);

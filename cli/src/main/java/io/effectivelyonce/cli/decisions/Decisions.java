@@ -55,7 +55,10 @@ public final class Decisions {
         return related.indexOf(decision) == related.size() - 1;
     }
 
-    /** Returns the record's dead letter, with the reason of a later write by the CLI that was rejected too. Such a write leaves none. */
+    /**
+     * Returns the record's dead letter, with the reason of a later write by the CLI that was rejected too. Such a write
+     * leaves none.
+     */
     public Optional<Rejection> latestRejection(String identity, DeadLetterQueue queue) {
         return queue.rejection(identity)
                 .map(queued -> Optional.ofNullable(rejected.get(identity))
@@ -76,7 +79,10 @@ public final class Decisions {
                                         .isEmpty()));
     }
 
-    /** Returns the last value with which an operator has corrected the record, or an identical record with the same event id. */
+    /**
+     * Returns the last value with which an operator has corrected the record, or an identical record with the same
+     * event id.
+     */
     public Optional<byte[]> correction(ConsumerRecord<byte[], byte[]> record, Optional<String> eventId) {
         if (all.isEmpty()) {
             return Optional.empty();
@@ -87,7 +93,10 @@ public final class Decisions {
                 .reduce((earlier, later) -> later);
     }
 
-    /** Returns the decisions about a record or about another record of its event. Rejected writes are left out, as they changed nothing. */
+    /**
+     * Returns the decisions about a record or about another record of its event. Rejected writes are left out, as they
+     * changed nothing.
+     */
     public List<Decision> about(Optional<String> record, Optional<String> eventId) {
 
         return Stream.concat(record.map(byRecord::get).stream(), eventId.map(byId::get).stream())

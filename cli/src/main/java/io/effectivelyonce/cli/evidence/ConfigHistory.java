@@ -25,8 +25,8 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.KafkaException;
 
 /**
- * The configurations that a sink had before its present one, as far as the workers' config topic still has them. They are the only evidence
- * that a record without a claim was filtered, or that a delivery table is older than its rows.
+ * The configurations that a sink had before its present one, as far as the workers' config topic still has them. They
+ * are the only evidence that a record without a claim was filtered, or that a delivery table is older than its rows.
  */
 final class ConfigHistory {
     /** Tasks may go on for this long with a configuration that was replaced. */
@@ -42,7 +42,10 @@ final class ConfigHistory {
 
     private Runnable warning = () -> {};
 
-    /** Returns an empty history if the config topic can't be read, because without a history the verdicts only become more cautious. */
+    /**
+     * Returns an empty history if the config topic can't be read, because without a history the verdicts only become
+     * more cautious.
+     */
     static ConfigHistory read(Sink sink) {
         List<ConsumerRecord<byte[], byte[]>> stored = new ArrayList<>();
         String key = "connector-" + sink.name();

@@ -9,7 +9,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/** The questions that {@link SinkEvidence} asks of a sink's topics, target and connector. Tests implement it with a simulated sink. */
+/**
+ * The questions that {@link SinkEvidence} asks of a sink's topics, target and connector. Tests implement it with a
+ * simulated sink.
+ */
 interface EvidenceSource {
 
     /** Returns what the target shows of each record, in the order of the records. */
@@ -18,7 +21,10 @@ interface EvidenceSource {
     /** Returns what the sink's table of claims or deliveries has for an event id. */
     Optional<Evidence> stored(String id);
 
-    /** Returns the consumer name under which the sink records events, or empty if the sink has no table of claims or deliveries. */
+    /**
+     * Returns the consumer name under which the sink records events, or empty if the sink has no table of claims or
+     * deliveries.
+     */
     Optional<String> consumer();
 
     Optional<WriteSet> writeSet(ConsumerRecord<byte[], byte[]> record);

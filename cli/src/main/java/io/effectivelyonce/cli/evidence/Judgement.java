@@ -9,8 +9,8 @@ import io.effectivelyonce.sink.inspect.Finding;
 import java.util.Optional;
 
 /**
- * The conclusion about what became of a record, with its reason. The first rule that applies decides: the target's own state counts most,
- * then dead letters and decisions, then offsets.
+ * The conclusion about what became of a record, with its reason. The first rule that applies decides: the target's own
+ * state counts most, then dead letters and decisions, then offsets.
  *
  * @param why contains no value of the record, and is empty if the state needs no explanation
  */
@@ -51,7 +51,10 @@ public record Judgement(RecordState state, String why, Gap gap) {
         };
     }
 
-    /** The claim or version that the target has may come from a dismissal, from another record with the same id, or from this record. */
+    /**
+     * The claim or version that the target has may come from a dismissal, from another record with the same id, or from
+     * this record.
+     */
     private static Optional<Judgement> byClaim(RecordEvidence record) {
         Evidence target = record.target();
         return record.dismissalOfClaim()

@@ -19,10 +19,16 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
-/** Finds, for each record that overwrites, a later record that writes the same row, document or resource. It reads each partition once. */
+/**
+ * Finds, for each record that overwrites, a later record that writes the same row, document or resource. It reads each
+ * partition once.
+ */
 final class LaterRecordSearch {
 
-    /** A record for which a later record is sought. Its version orders it among the records of its key; without one, its offset does. */
+    /**
+     * A record for which a later record is sought. Its version orders it among the records of its key; without one, its
+     * offset does.
+     */
     private record Candidate(RecordEvidence record, OptionalLong version) {
         boolean precedes(RecordEvidence other, WriteSet writes) {
             if (record.id().isPresent() && record.id().equals(other.id())) {
@@ -70,9 +76,11 @@ final class LaterRecordSearch {
     }
 
     /**
-     * Searches the topics, and returns the records that were added since the last search, each with its result and without its value.
+     * Searches the topics, and returns the records that were added since the last search, each with its result and
+     * without its value.
      *
-     * @param writtenAfter the records that don't count as later records, because the CLI is going to write them afterwards
+     * @param writtenAfter the records that don't count as later records, because the CLI is going to write them
+     *     afterwards
      */
     List<RecordEvidence> finish(Set<RecordPosition> writtenAfter) {
         candidates.forEach((partition, byName) -> {
@@ -111,7 +119,10 @@ final class LaterRecordSearch {
         }
     }
 
-    /** A record that is filtered or invalid today may have been written earlier or with a correction, so its key stands for its rows. */
+    /**
+     * A record that is filtered or invalid today may have been written earlier or with a correction, so its key stands
+     * for its rows.
+     */
     private WriteSet writeSetOf(ConsumerRecord<byte[], byte[]> record) {
         return sink.source().writeSet(record).orElseGet(() -> WriteSet.of(Set.of(keyOf(record)), false));
     }

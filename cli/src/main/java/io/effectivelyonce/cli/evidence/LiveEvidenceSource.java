@@ -15,7 +15,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/** Gets the evidence from a sink's real servers. It loads no plugin and contacts no target until a record is looked up. */
+/**
+ * Gets the evidence from a sink's real servers. It loads no plugin and contacts no target until a record is looked up.
+ */
 final class LiveEvidenceSource implements EvidenceSource {
     private final Sink sink;
     private final Map<RecordPosition, String> failures;
@@ -56,7 +58,10 @@ final class LiveEvidenceSource implements EvidenceSource {
         return sink.records().writeSet(record);
     }
 
-    /** Connect names no record when a converter or a transform stops a task, so then any unreadable record counts as the cause. */
+    /**
+     * Connect names no record when a converter or a transform stops a task, so then any unreadable record counts as the
+     * cause.
+     */
     @Override
     public Optional<String> failure(InspectedRecord record) {
         return Optional.ofNullable(failures.get(record.position()))

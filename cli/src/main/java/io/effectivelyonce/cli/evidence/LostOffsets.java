@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The offsets that Kafka removed before a sink had processed them. A loss stays open until an operator acknowledges it. */
+/**
+ * The offsets that Kafka removed before a sink had processed them. A loss stays open until an operator acknowledges it.
+ */
 public final class LostOffsets {
 
     private final List<OffsetRange> acknowledged;
@@ -81,7 +83,10 @@ public final class LostOffsets {
         return List.copyOf(joined);
     }
 
-    /** Returns the losses that must be stored as decisions, because the next task's first commit erases them from the offsets. */
+    /**
+     * Returns the losses that must be stored as decisions, because the next task's first commit erases them from the
+     * offsets.
+     */
     public List<Decision> toKeep() {
         return List.copyOf(toKeep);
     }

@@ -19,10 +19,12 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
- * The evidence about one record in one sink: what the target shows, the record's dead letter, the operators' decisions about it, and
- * whether its offset is committed. {@link Judgement}, {@link ReplayEffect} and {@link RepairAdvice} draw the conclusions.
+ * The evidence about one record in one sink: what the target shows, the record's dead letter, the operators' decisions
+ * about it, and whether its offset is committed. {@link Judgement}, {@link ReplayEffect} and {@link RepairAdvice} draw
+ * the conclusions.
  *
- * @param inKafka is empty if only the id of the event is left, because Kafka has removed its record. The methods that need it then throw
+ * @param inKafka is empty if only the id of the event is left, because Kafka has removed its record. The methods that
+ *     need it then throw
  * @param correction the value that an operator has given the record in place of its own
  * @param target what the target shows of the record, with its corrected value if it has one
  * @param decisions the decisions about the record or its event, the oldest first
@@ -38,7 +40,10 @@ public record RecordEvidence(
         ReadProgress progress,
         Context context) {
 
-    /** What other records and earlier configurations add to a record's evidence. It is filled in after the record has been looked up. */
+    /**
+     * What other records and earlier configurations add to a record's evidence. It is filled in after the record has
+     * been looked up.
+     */
     static final class Context {
         /** {@link ConfigHistory} sets this if an earlier configuration explains why the target lacks the effect. */
         Optional<Judgement> byConfigHistory = Optional.empty();
@@ -136,7 +141,10 @@ public record RecordEvidence(
         return correction.map(value -> RecordPosition.withValue(raw(), value)).orElse(raw());
     }
 
-    /** Returns the evidence without the memory of the value, unless the decision that a replay stores will need the value's checksum. */
+    /**
+     * Returns the evidence without the memory of the value, unless the decision that a replay stores will need the
+     * value's checksum.
+     */
     RecordEvidence withoutValue() {
         Optional<InspectedRecord> small = inKafka.map(InspectedRecord::withoutValue);
         return isOutdatedByReplay()
@@ -153,7 +161,10 @@ public record RecordEvidence(
                 .orElse(inspected().evidence());
     }
 
-    /** Returns the consumer name under which the sink would record the event, or empty if the sink has no table or the event no id. */
+    /**
+     * Returns the consumer name under which the sink would record the event, or empty if the sink has no table or the
+     * event no id.
+     */
     public Optional<String> consumer() {
         return id.flatMap(known -> sink.source().consumer());
     }
@@ -170,7 +181,10 @@ public record RecordEvidence(
         return judgement().why();
     }
 
-    /** Returns whether the sink has passed the record, and the target lacks the claim, delivery or document that it should have. */
+    /**
+     * Returns whether the sink has passed the record, and the target lacks the claim, delivery or document that it
+     * should have.
+     */
     public boolean isMissing() {
         return judgement().gap() == Judgement.Gap.MISSING;
     }
@@ -223,12 +237,18 @@ public record RecordEvidence(
         return Optional.of(target.reason()).filter(reason -> shows(Finding.INVALID));
     }
 
-    /** Returns whether the record's document is absent, so that its state depends on whether a later record deletes the document. */
+    /**
+     * Returns whether the record's document is absent, so that its state depends on whether a later record deletes the
+     * document.
+     */
     boolean mayBeDeletedLater() {
         return shows(Finding.ABSENT_OR_DELETED) && state() == RecordState.NOT_APPLIED;
     }
 
-    /** Returns whether a replay may give the record its effect, after which its dead letter or its last decision would mislead. */
+    /**
+     * Returns whether a replay may give the record its effect, after which its dead letter or its last decision would
+     * mislead.
+     */
     public boolean isOutdatedByReplay() {
         Finding finding = asRead().finding();
         return (rejection.isPresent() || !decisions.isEmpty())
@@ -247,7 +267,10 @@ public record RecordEvidence(
         };
     }
 
-    /** Returns whether the target would show an effect that followed the decision. It would not after a change of the ids or consumer. */
+    /**
+     * Returns whether the target would show an effect that followed the decision. It would not after a change of the
+     * ids or consumer.
+     */
     boolean targetCovers(Decision decision) {
         return !targetIsSilent() && (decision.lacksDetails() || hasIdAndConsumerOf(decision));
     }
@@ -256,7 +279,10 @@ public record RecordEvidence(
         return decision.eventId().equals(id) && decision.consumer().equals(consumer());
     }
 
-    /** Returns whether the record had another event id when it was rejected or written. It may have had its effect under that id. */
+    /**
+     * Returns whether the record had another event id when it was rejected or written. It may have had its effect under
+     * that id.
+     */
     boolean hadAnotherId() {
         if (consumer().isEmpty()) {
             return false;
@@ -276,7 +302,10 @@ public record RecordEvidence(
         return progress == ReadProgress.PASSED || progress == ReadProgress.EXPIRED;
     }
 
-    /** Returns whether the sink has yet to read the record for the first time, unless a task has read it without committing. */
+    /**
+     * Returns whether the sink has yet to read the record for the first time, unless a task has read it without
+     * committing.
+     */
     boolean isUnread() {
         // Rows that are younger than the record show that the sink has run before and has lost its offsets.
         return progress == ReadProgress.UNCOMMITTED
@@ -302,7 +331,10 @@ public record RecordEvidence(
         return lastWriteOrDismissal().filter(decision -> decision.kind() == Kind.DISMISSED);
     }
 
-    /** Returns an interrupted write whose result is unknown, because the target records nothing or the CLI had removed the claim. */
+    /**
+     * Returns an interrupted write whose result is unknown, because the target records nothing or the CLI had removed
+     * the claim.
+     */
     Optional<Decision> unresolvedWrite() {
         return last(decision -> decision.kind().writes() || decision.isFinishedWriteOrDismissal())
                 .filter(write -> !write.finished())
@@ -310,13 +342,19 @@ public record RecordEvidence(
                         || (write.kind() == Kind.REAPPLIED && (write.claimedAt().isPresent() || write.lacksDetails())));
     }
 
-    /** Returns an interrupted dismissal that no other decision has followed. A skip doesn't count, because it changes no claim. */
+    /**
+     * Returns an interrupted dismissal that no other decision has followed. A skip doesn't count, because it changes no
+     * claim.
+     */
     public Optional<Decision> interruptedDismissal() {
         return last(decision -> decision.kind() != Kind.SKIPPED)
                 .filter(decision -> decision.kind() == Kind.DISMISSED && !decision.finished());
     }
 
-    /** Returns whether the record's dead letter is newer than every write, every dismissal, and every replay whose result is unknown. */
+    /**
+     * Returns whether the record's dead letter is newer than every write, every dismissal, and every replay whose
+     * result is unknown.
+     */
     boolean isRejected() {
         return rejection.isPresent()
                 && decisions.stream()
@@ -325,19 +363,28 @@ public record RecordEvidence(
                         .allMatch(each -> each.precedes(rejection.get()));
     }
 
-    /** Returns whether the record is known to have had no effect. If the target records nothing, only an unreadable record is. */
+    /**
+     * Returns whether the record is known to have had no effect. If the target records nothing, only an unreadable
+     * record is.
+     */
     boolean certainlyHadNoEffect() {
         return state().hadNoEffect()
                 && (shows(Finding.INVALID) || !(targetIsSilent() || hadAnotherId()))
                 && !hasDecision(decision -> decision.kind().writes());
     }
 
-    /** Returns whether a dead letter says that the service may have carried out the request, and the delivery table doesn't deny it. */
+    /**
+     * Returns whether a dead letter says that the service may have carried out the request, and the delivery table
+     * doesn't deny it.
+     */
     boolean mayBeDelivered() {
         return rejection.filter(Rejection::inDoubt).isPresent() && !shows(Finding.ABSENT);
     }
 
-    /** Returns the skip that certainly left the record without an effect, because the target would show one or the record is invalid. */
+    /**
+     * Returns the skip that certainly left the record without an effect, because the target would show one or the
+     * record is invalid.
+     */
     Optional<Decision> skipWithoutEffect() {
         return last(decision -> decision.kind() == Kind.SKIPPED)
                 .filter(skip -> shows(Finding.INVALID)
@@ -346,15 +393,18 @@ public record RecordEvidence(
                 .filter(skip -> lastWriteOrDismissal().isEmpty());
     }
 
-    /** Returns the dismissal that wrote the event's claim, if the claim stands for a dismissal and not for an effect. */
+    /**
+     * Returns the dismissal that wrote the event's claim, if the claim stands for a dismissal and not for an effect.
+     */
     public Optional<Decision> dismissalOfClaim() {
         return dismissalWithin(SAME_MOMENT)
                 .filter(decision -> progress != ReadProgress.EXPIRED || !decision.lacksDetails());
     }
 
     /**
-     * Returns the dismissal that may have written the event's claim. A finished dismissal stores the exact time of its claim. Of an
-     * interrupted dismissal, or one by version 0.2.0, only its own time is known, which the claim may follow by the tolerance.
+     * Returns the dismissal that may have written the event's claim. A finished dismissal stores the exact time of its
+     * claim. Of an interrupted dismissal, or one by version 0.2.0, only its own time is known, which the claim may
+     * follow by the tolerance.
      */
     Optional<Decision> dismissalWithin(Duration tolerance) {
         return Stream.concat(interruptedDismissal().stream(), dismissal().stream())

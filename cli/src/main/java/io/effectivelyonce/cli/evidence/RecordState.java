@@ -16,7 +16,10 @@ public enum RecordState {
     NOT_APPLIED,
     CANNOT_KNOW;
 
-    /** Returns whether the target has the event's id or version, or a newer version, so that writing the record would do nothing. */
+    /**
+     * Returns whether the target has the event's id or version, or a newer version, so that writing the record would do
+     * nothing.
+     */
     public boolean isDone() {
         return this == APPLIED || this == DUPLICATE || this == CONFLICTING || this == SUPERSEDED;
     }

@@ -4,7 +4,10 @@ import io.effectivelyonce.cli.sink.SinkOffsets.ReadProgress;
 import io.effectivelyonce.sink.inspect.Finding;
 import java.util.Optional;
 
-/** Says which subcommand repairs a record, and which risk of writing the record from the CLI the operator must accept with --force. */
+/**
+ * Says which subcommand repairs a record, and which risk of writing the record from the CLI the operator must accept
+ * with --force.
+ */
 public record RepairAdvice(RecordEvidence record) {
     private static final String MAY_REPEAT = "it may have had its effect: ";
 
@@ -61,7 +64,10 @@ public record RepairAdvice(RecordEvidence record) {
                 .map(end -> MAY_REPEAT + record.why());
     }
 
-    /** Returns the risk of re-driving the record. A dismissal is one, because only {@code reapply} revokes a dismissal without --force. */
+    /**
+     * Returns the risk of re-driving the record. A dismissal is one, because only {@code reapply} revokes a dismissal
+     * without --force.
+     */
     public Optional<String> riskOfRedriving() {
         return riskOfWriting().or(() -> record.dismissal().map(dismissal -> "it was " + dismissal));
     }
@@ -85,7 +91,10 @@ public record RepairAdvice(RecordEvidence record) {
         return !record.shows(Finding.INVALID) && !record.shows(Finding.ABSENT) && !record.shows(Finding.IN_DOUBT);
     }
 
-    /** Returns what the operator must check before running the {@link #remedy}, if the evidence doesn't show that the remedy is right. */
+    /**
+     * Returns what the operator must check before running the {@link #remedy}, if the evidence doesn't show that the
+     * remedy is right.
+     */
     public Optional<String> precaution(String connector) {
         if (record.state() == RecordState.FAILED) {
             return Optional.of("repair the cause and restart the task, if you can. A skipped record has no effect");
@@ -109,7 +118,10 @@ public record RepairAdvice(RecordEvidence record) {
                         + record.position());
     }
 
-    /** Returns the command line that settles the record or shows more. It never has --force, so it refuses to do anything unsafe. */
+    /**
+     * Returns the command line that settles the record or shows more. It never has --force, so it refuses to do
+     * anything unsafe.
+     */
     public Optional<String> remedy(String connector) {
         String arguments = " " + connector + " --record " + record.position();
         String command = null;

@@ -2,7 +2,10 @@ package io.effectivelyonce.cli.evidence;
 
 import io.effectivelyonce.sink.inspect.Finding;
 
-/** The effect that a record would have if the connector's tasks read it from its topic now, together with the records that follow it. */
+/**
+ * The effect that a record would have if the connector's tasks read it from its topic now, together with the records
+ * that follow it.
+ */
 public enum ReplayEffect {
     DUPLICATE(Verdict.SAFE, "have no second effect"),
     FILTERED(Verdict.SAFE, "be filtered"),
@@ -30,7 +33,10 @@ public enum ReplayEffect {
     STOP(Verdict.UNSAFE, "stop the task"),
     REPEAT(Verdict.UNSAFE, "have their effect again");
 
-    /** Says whether records can be read without doubling or undoing an effect. The constants go from the best to the worst. */
+    /**
+     * Says whether records can be read without doubling or undoing an effect. The constants go from the best to the
+     * worst.
+     */
     enum Verdict {
         SAFE,
         CANNOT_KNOW,
@@ -117,7 +123,10 @@ public enum ReplayEffect {
         };
     }
 
-    /** Returns whether the record may undo a later one. Tasks write in order, so they undo only a record that they drop as a duplicate. */
+    /**
+     * Returns whether the record may undo a later one. Tasks write in order, so they undo only a record that they drop
+     * as a duplicate.
+     */
     static boolean mayUndoLater(RecordEvidence record) {
         ReplayEffect effect = of(record);
         return record.consumer().isPresent()

@@ -7,7 +7,10 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** Counts the records that a sink would read, by their state and by their {@link ReplayEffect}. The worst effect gives the verdict. */
+/**
+ * Counts the records that a sink would read, by their state and by their {@link ReplayEffect}. The worst effect gives
+ * the verdict.
+ */
 public final class ReplayPlan {
     private final Map<RecordState, Long> states = new EnumMap<>(RecordState.class);
     private final Map<ReplayEffect, Long> effects = new EnumMap<>(ReplayEffect.class);

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Compares the records that share one claim. The first record that can have made the claim counts as applied, and the others as dropped. */
+/**
+ * Compares the records that share one claim. The first record that can have made the claim counts as applied, and the
+ * others as dropped.
+ */
 final class SharedIdComparison {
     /** Only this many event ids are remembered, so records that are further apart are not compared. */
     static final int REMEMBERED = 100_000;
@@ -17,12 +20,18 @@ final class SharedIdComparison {
     /** The clock of a producer may be this far ahead of the database's. */
     private static final Duration CLOCK_SKEW = Duration.ofMinutes(10);
 
-    /** Two records are equal if either hash is: producers may format a value differently, and a transform may add the offset to it. */
+    /**
+     * Two records are equal if either hash is: producers may format a value differently, and a transform may add the
+     * offset to it.
+     */
     private record Content(int written, int converted, boolean followsClaim) {}
 
     private final Map<String, Content> contents = new LinkedHashMap<>();
 
-    /** A record that was rejected or skipped may owe its claim to a later record, so it must be compared after all other records. */
+    /**
+     * A record that was rejected or skipped may owe its claim to a later record, so it must be compared after all other
+     * records.
+     */
     static boolean comesLast(RecordEvidence record) {
         List<Decision> own = record.decisions().stream()
                 .filter(each -> each.position().equals(Optional.of(record.position())))
@@ -46,7 +55,9 @@ final class SharedIdComparison {
         return record.id().filter(contents::containsKey).isPresent();
     }
 
-    /** Adds to the record's evidence whether an earlier record has its id, and whether that record has the same value. */
+    /**
+     * Adds to the record's evidence whether an earlier record has its id, and whether that record has the same value.
+     */
     void compare(RecordEvidence record) {
         if (!record.isClaimed()) {
             return;

@@ -26,11 +26,15 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
- * Gathers the {@link RecordEvidence} for records of one sink. The sink's offsets, decisions and dead letters are read once, in this order
- * and before the target is queried, so every record below those offsets has its claim or its dead letter by then. Not thread-safe.
+ * Gathers the {@link RecordEvidence} for records of one sink. The sink's offsets, decisions and dead letters are read
+ * once, in this order and before the target is queried, so every record below those offsets has its claim or its dead
+ * letter by then. Not thread-safe.
  */
 public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions decisions, DeadLetterQueue queue) {
-    /** This many offsets are read between two searches for later records, which bounds the memory of the records that wait for one. */
+    /**
+     * This many offsets are read between two searches for later records, which bounds the memory of the records that
+     * wait for one.
+     */
     private static final int SLICE = 50_000;
 
     /** Prepares for checking any records of the sink. */
@@ -48,7 +52,10 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
                 DeadLetterQueue.read(sink, wanted));
     }
 
-    /** Returns the evidence that the sink's table alone has for an event, or empty if the table has no row. This needs no Kafka. */
+    /**
+     * Returns the evidence that the sink's table alone has for an event, or empty if the table has no row. This needs
+     * no Kafka.
+     */
     public static Optional<RecordEvidence> ofTable(Sink sink, String id) {
         return new SinkEvidence(
                         new LiveEvidenceSource(sink),
@@ -77,7 +84,10 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
         return all;
     }
 
-    /** Adds to each record's evidence the later record that it would undo if the CLI wrote all of these records, in this order. */
+    /**
+     * Adds to each record's evidence the later record that it would undo if the CLI wrote all of these records, in this
+     * order.
+     */
     public void prepareWriting(List<RecordEvidence> records) {
         LaterRecordSearch search = new LaterRecordSearch(this);
         records.forEach(search::add);
@@ -89,7 +99,10 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
         return RecordEvidence.of(this, original.inspected(), Optional.of(value));
     }
 
-    /** Returns the evidence that is left of an event whose records Kafka has removed, or empty if there is no row and no decision. */
+    /**
+     * Returns the evidence that is left of an event whose records Kafka has removed, or empty if there is no row and no
+     * decision.
+     */
     public Optional<RecordEvidence> expired(Optional<String> identity, Optional<String> id) {
         Optional<Evidence> stored = id.flatMap(source::stored);
         List<Decision> related = new ArrayList<>();
@@ -119,7 +132,10 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
                 new Context()));
     }
 
-    /** Returns the evidence for the wanted dead letters, open or not, in offset order. Without any, the target is not contacted. */
+    /**
+     * Returns the evidence for the wanted dead letters, open or not, in offset order. Without any, the target is not
+     * contacted.
+     */
     public List<RecordEvidence> deadLetters() {
         List<ConsumerRecord<byte[], byte[]>> originals = queue.originals().stream()
                 .sorted(Comparator.comparingLong(ConsumerRecord::offset))
@@ -127,7 +143,10 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
         return originals.isEmpty() ? List.of() : assess(originals);
     }
 
-    /** Returns the skipped records that have since neither had their effect nor been given up. Kafka may have removed some of them. */
+    /**
+     * Returns the skipped records that have since neither had their effect nor been given up. Kafka may have removed
+     * some of them.
+     */
     public List<RecordPosition> openSkips(TopicReader reader) {
         LostOffsets losses = new LostOffsets(decisions);
         return decisions.all().stream()
@@ -147,14 +166,17 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
     }
 
     /**
-     * Gives the action the evidence for each record in the ranges, in bounded memory. A record whose state depends on later records comes
-     * out of order, and without its value. The action must not read from Kafka.
+     * Gives the action the evidence for each record in the ranges, in bounded memory. A record whose state depends on
+     * later records comes out of order, and without its value. The action must not read from Kafka.
      */
     public void read(List<OffsetRange> ranges, Consumer<RecordEvidence> action) {
         read(ranges, RecordEvidence::mayBeDeletedLater, record -> false, action);
     }
 
-    /** Returns what would happen if the connector's tasks read these ranges, and gives the action the evidence for each record. */
+    /**
+     * Returns what would happen if the connector's tasks read these ranges, and gives the action the evidence for each
+     * record.
+     */
     public ReplayPlan planReading(List<OffsetRange> ranges, Consumer<RecordEvidence> action) {
         ReplayPlan plan = new ReplayPlan();
         read(

@@ -1,6 +1,7 @@
 /**
- * Decides what became of a record, and what reading or writing it now would do, for every subcommand. {@code SinkEvidence} gathers a
- * {@code RecordEvidence} for each record. From that, {@code Judgement} gives the record's state, {@code ReplayEffect} what a replay would
- * do, and {@code RepairAdvice} the risk of writing the record from the CLI. A {@code ReplayPlan} counts the states and effects.
+ * Decides what became of a record, and what reading or writing it now would do, for every subcommand.
+ * {@code SinkEvidence} gathers a {@code RecordEvidence} for each record. From that, {@code Judgement} gives the
+ * record's state, {@code ReplayEffect} what a replay would do, and {@code RepairAdvice} the risk of writing the record
+ * from the CLI. A {@code ReplayPlan} counts the states and effects.
  */
 package io.effectivelyonce.cli.evidence;

@@ -32,9 +32,15 @@ import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.TimeoutException;
 
-/** Wraps Kafka's admin client for topics and consumer groups, and turns its failures into one-line messages with a remedy. */
+/**
+ * Wraps Kafka's admin client for topics and consumer groups, and turns its failures into one-line messages with a
+ * remedy.
+ */
 public final class KafkaAdmin implements AutoCloseable {
-    /** If a request has no response after this time, the brokers' ports are probed, so that a wrong address fails before the client's timeout. */
+    /**
+     * If a request has no response after this time, the brokers' ports are probed, so that a wrong address fails before
+     * the client's timeout.
+     */
     private static final int PATIENCE_MS = 3_000;
 
     private static final Pattern ADDRESS = Pattern.compile("([\\w.:%-]+)]?:(\\d{1,5})");
@@ -72,7 +78,10 @@ public final class KafkaAdmin implements AutoCloseable {
         result(client.alterConsumerGroupOffsets(group, offsets).all(), "Read on group " + group);
     }
 
-    /** Returns false if this principal may not describe the topic. In that case {@link #topics} leaves the topic out even if it exists. */
+    /**
+     * Returns false if this principal may not describe the topic. In that case {@link #topics} leaves the topic out
+     * even if it exists.
+     */
     public boolean mayDescribe(String topic) {
         return result(
                 client.describeTopics(List.of(topic))
@@ -153,14 +162,19 @@ public final class KafkaAdmin implements AutoCloseable {
         }
     }
 
-    /** Explains the failure of a request that needs this permission. A producer wraps a refusal in another exception. */
+    /**
+     * Explains the failure of a request that needs this permission. A producer wraps a refusal in another exception.
+     */
     public CommandException explain(Throwable cause, String grant) {
         return cause instanceof AuthorizationException || cause.getCause() instanceof AuthorizationException
                 ? new CommandException(settings.refusal(grant))
                 : failure(problem(cause));
     }
 
-    /** Returns whether one of the addresses in a list such as {@code a:9092,b:9092} accepts a TCP connection from this machine in time. */
+    /**
+     * Returns whether one of the addresses in a list such as {@code a:9092,b:9092} accepts a TCP connection from this
+     * machine in time.
+     */
     public static boolean anyListens(String addresses, int millis) {
         return ADDRESS.matcher(addresses)
                 .results()

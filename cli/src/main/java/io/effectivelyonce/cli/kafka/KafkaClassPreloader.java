@@ -5,7 +5,10 @@ import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** Preloads the classes of Kafka's clients in a background thread while the CLI starts, because loading them takes longer than their requests. */
+/**
+ * Preloads the classes of Kafka's clients in a background thread while the CLI starts, because loading them takes
+ * longer than their requests.
+ */
 public final class KafkaClassPreloader {
     private KafkaClassPreloader() {}
 

@@ -43,7 +43,10 @@ public record KafkaTransactions(KafkaAdmin admin) {
                 .toList();
     }
 
-    /** Returns whether one of the partition's recent producers has used a transaction; empty if the broker reports no producer. */
+    /**
+     * Returns whether one of the partition's recent producers has used a transaction; empty if the broker reports no
+     * producer.
+     */
     public Optional<Boolean> areUsedIn(TopicPartition partition) {
         return producers(partition).stream()
                 .map(producer -> producer.coordinatorEpoch().isPresent()
@@ -58,7 +61,10 @@ public record KafkaTransactions(KafkaAdmin admin) {
                 "Describe on the topics of " + latest.keySet());
     }
 
-    /** Prefers the coordinator's start time to the producer's timestamp, which is that of its last record and may belong to an old event. */
+    /**
+     * Prefers the coordinator's start time to the producer's timestamp, which is that of its last record and may belong
+     * to an old event.
+     */
     private Open describe(OffsetRange heldBack) {
         for (ProducerState producer : producers(heldBack.partition())) {
             if (producer.currentTransactionStartOffset().equals(OptionalLong.of(heldBack.from()))) {
@@ -94,7 +100,9 @@ public record KafkaTransactions(KafkaAdmin admin) {
         return Optional.empty();
     }
 
-    /** Returns no producers if the request fails, because not every service that speaks Kafka's protocol supports it. */
+    /**
+     * Returns no producers if the request fails, because not every service that speaks Kafka's protocol supports it.
+     */
     private List<ProducerState> producers(TopicPartition partition) {
         DescribeProducersResult request = admin.client.describeProducers(List.of(partition));
         return CommandException.valueOr(

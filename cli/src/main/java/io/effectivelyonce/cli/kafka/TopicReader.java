@@ -25,7 +25,10 @@ import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
-/** Reads ranges of offsets from topics. It joins no consumer group, commits no offsets and creates no topics. Several threads may share it. */
+/**
+ * Reads ranges of offsets from topics. It joins no consumer group, commits no offsets and creates no topics. Several
+ * threads may share it.
+ */
 public final class TopicReader implements AutoCloseable {
     private static final Duration SILENCE = Duration.ofSeconds(30);
     private static final Duration POLL = Duration.ofMillis(20);
@@ -90,7 +93,10 @@ public final class TopicReader implements AutoCloseable {
         return exists ? firstOfEach(List.of(position.range())).stream().findFirst() : Optional.empty();
     }
 
-    /** Returns the first record of each range. A range that is empty, or has only transaction markers, contributes no record. */
+    /**
+     * Returns the first record of each range. A range that is empty, or has only transaction markers, contributes no
+     * record.
+     */
     public List<ConsumerRecord<byte[], byte[]>> firstOfEach(List<OffsetRange> ranges) {
         List<ConsumerRecord<byte[], byte[]>> first = new ArrayList<>();
         readWhile(ranges, batch -> {
@@ -105,7 +111,10 @@ public final class TopicReader implements AutoCloseable {
         read(ranges, batch -> batch.forEach(action));
     }
 
-    /** Passes the records to the action in batches, each from one partition and in offset order. The action must not use this reader. */
+    /**
+     * Passes the records to the action in batches, each from one partition and in offset order. The action must not use
+     * this reader.
+     */
     public void read(List<OffsetRange> ranges, Consumer<List<ConsumerRecord<byte[], byte[]>>> action) {
         readWhile(ranges, batch -> {
             action.accept(batch);
@@ -113,7 +122,10 @@ public final class TopicReader implements AutoCloseable {
         });
     }
 
-    /** Reads like {@link #read}, but stops reading a partition as soon as the predicate returns false for one of its batches. */
+    /**
+     * Reads like {@link #read}, but stops reading a partition as soon as the predicate returns false for one of its
+     * batches.
+     */
     public synchronized void readWhile(
             List<OffsetRange> ranges, Predicate<List<ConsumerRecord<byte[], byte[]>>> wantsMore) {
         List<OffsetRange> open = new ArrayList<>(ranges);

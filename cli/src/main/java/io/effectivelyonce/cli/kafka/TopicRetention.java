@@ -25,13 +25,19 @@ public record TopicRetention(Optional<Duration> time, boolean bySize, boolean co
         return topic.get(key) == null ? -1 : Long.parseLong(topic.get(key).value());
     }
 
-    /** Returns how much longer Kafka keeps a record with this timestamp at least; empty if the topic has no limit on age. */
+    /**
+     * Returns how much longer Kafka keeps a record with this timestamp at least; empty if the topic has no limit on
+     * age.
+     */
     public Optional<Duration> timeLeft(long timestamp) {
         long age = Math.max(0, System.currentTimeMillis() - timestamp);
         return time.map(kept -> Duration.ofMillis(Math.max(0, kept.toMillis() - age)));
     }
 
-    /** Returns whether it is certain that neither the limit on age nor that on size has removed a record of this time or later. */
+    /**
+     * Returns whether it is certain that neither the limit on age nor that on size has removed a record of this time or
+     * later.
+     */
     public boolean keepsAllSince(Instant since) {
         return !bySize
                 && timeLeft(since.toEpochMilli()).filter(Duration::isZero).isEmpty();

@@ -13,7 +13,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/** Knows the topics to which a connector's outbox router sends rows, and the headers by which their records identify the row. */
+/**
+ * Knows the topics to which a connector's outbox router sends rows, and the headers by which their records identify the
+ * row.
+ */
 public record OutboxTopics(Connector connector, Map<String, String> router, Cluster cluster) {
     public OutboxTopics(Connector connector, Cluster cluster) {
         this(connector, cluster.worker().resolve(connector.outboxRouter().orElse(Map.of())), cluster);
@@ -33,7 +36,10 @@ public record OutboxTopics(Connector connector, Map<String, String> router, Clus
         CANNOT_KNOW
     }
 
-    /** Returns the topics to which Connect has seen the connector write, and those that the router's options name literally. */
+    /**
+     * Returns the topics to which Connect has seen the connector write, and those that the router's options name
+     * literally.
+     */
     public Set<String> names() {
         Set<String> topics = new TreeSet<>(List.of(RawOptions.text(router, "route.topic.replacement"), quarantine()));
         topics.removeIf(topic -> topic.isEmpty() || topic.contains("$"));
@@ -55,7 +61,10 @@ public record OutboxTopics(Connector connector, Map<String, String> router, Clus
         return RawOptions.text(router, "quarantine.topic");
     }
 
-    /** Returns the event id of the row behind a record, also in the quarantine topic. It removes the quotes that JsonConverter puts around headers. */
+    /**
+     * Returns the event id of the row behind a record, also in the quarantine topic. It removes the quotes that
+     * JsonConverter puts around headers.
+     */
     public Optional<String> idOf(ConsumerRecord<byte[], byte[]> record) {
         return Texts.header(record, "outbox.fault.event.id")
                 .or(() -> Texts.header(record, router.getOrDefault("event.id.header", "id")))

@@ -29,7 +29,10 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.connect.data.Struct;
 
-/** Traces chosen events through the outbox of one polling source. A row counts as published only if Kafka has its record, whatever its mark says. */
+/**
+ * Traces chosen events through the outbox of one polling source. A row counts as published only if Kafka has its
+ * record, whatever its mark says.
+ */
 public final class OutboxTrace {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -123,7 +126,10 @@ public final class OutboxTrace {
         return states;
     }
 
-    /** Checks the key exactly if it is a field of a JSON column, because the database has then only searched the column for the key's text. */
+    /**
+     * Checks the key exactly if it is a field of a JSON column, because the database has then only searched the column
+     * for the key's text.
+     */
     private static boolean hasKey(Struct row, String path, String wanted) {
         if (row.schema().field(path) != null) {
             return true;

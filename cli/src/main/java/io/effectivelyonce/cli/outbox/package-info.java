@@ -1,2 +1,4 @@
-/** Follows the rows of an outbox table into their Kafka topics, for the subcommands {@code trace} and {@code verify}. */
+/**
+ * Follows the rows of an outbox table into their Kafka topics, for the subcommands {@code trace} and {@code verify}.
+ */
 package io.effectivelyonce.cli.outbox;

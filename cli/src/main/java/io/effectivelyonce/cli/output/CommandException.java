@@ -4,7 +4,10 @@ import java.nio.file.Path;
 import java.util.function.Supplier;
 import org.apache.kafka.common.KafkaException;
 
-/** Ends a subcommand with an exit code and a one-line message, which says what was found and what the operator should do. */
+/**
+ * Ends a subcommand with an exit code and a one-line message, which says what was found and what the operator should
+ * do.
+ */
 public final class CommandException extends RuntimeException {
     private final int exitCode;
 
@@ -26,7 +29,10 @@ public final class CommandException extends RuntimeException {
         return new CommandException(remedy, ExitCodes.USAGE);
     }
 
-    /** Returns the exception for an unreadable file. It leaves out the cause's message, because a parser's message quotes the file. */
+    /**
+     * Returns the exception for an unreadable file. It leaves out the cause's message, because a parser's message
+     * quotes the file.
+     */
     public static CommandException unreadable(Path file, Exception cause) {
         return new CommandException(file + " can't be read (" + cause.getClass().getSimpleName()
                 + "); check its path, permissions and format");
@@ -37,7 +43,10 @@ public final class CommandException extends RuntimeException {
         return new CommandException("interrupted; run the command again to finish");
     }
 
-    /** Returns the query's result, or the fallback if the query fails because a server, a secret or a permission is unavailable here. */
+    /**
+     * Returns the query's result, or the fallback if the query fails because a server, a secret or a permission is
+     * unavailable here.
+     */
     public static <T> T valueOr(Supplier<T> query, T fallback) {
         try {
             return query.get();

@@ -17,7 +17,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Writes the output of a subcommand, either as text while it runs or as one JSON object at its end. Progress goes to standard error. */
+/**
+ * Writes the output of a subcommand, either as text while it runs or as one JSON object at its end. Progress goes to
+ * standard error.
+ */
 public final class Report implements AutoCloseable {
     private static final Duration PROGRESS_EVERY = Duration.ofSeconds(3);
     private static final int SUMMARY_ROWS = 20;
@@ -60,7 +63,10 @@ public final class Report implements AutoCloseable {
         printRows(rows);
     }
 
-    /** Prints a table of which the text output has at most twenty rows, with the urgent ones first. The JSON output has all rows. */
+    /**
+     * Prints a table of which the text output has at most twenty rows, with the urgent ones first. The JSON output has
+     * all rows.
+     */
     public void summary(String name, List<ReportRow> rows, Predicate<ReportRow> urgent) {
         members.put(name, rows.stream().map(ReportRow::json).toList());
         if (rows.size() <= SUMMARY_ROWS) {
@@ -110,12 +116,18 @@ public final class Report implements AutoCloseable {
         }
     }
 
-    /** Restarts the progress timer of an activity. Each activity has its own timer, so that a long job of many short reads still shows progress. */
+    /**
+     * Restarts the progress timer of an activity. Each activity has its own timer, so that a long job of many short
+     * reads still shows progress.
+     */
     public void beginProgress(String activity) {
         lastProgress.put(activity, nanoTime.getAsLong());
     }
 
-    /** Prints an activity's progress at most every three seconds, so that quick work prints nothing. A total of {@code Long.MAX_VALUE} means unknown. */
+    /**
+     * Prints an activity's progress at most every three seconds, so that quick work prints nothing. A total of
+     * {@code Long.MAX_VALUE} means unknown.
+     */
     public void progress(String activity, long done, long total) {
         long now = nanoTime.getAsLong();
         if (done < total && now - lastProgress.computeIfAbsent(activity, first -> now) > PROGRESS_EVERY.toNanos()) {

@@ -7,7 +7,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 
-/** One row of the CLI's output. It is printed as a line of a table with further lines below it, or as an object in the JSON output. */
+/**
+ * One row of the CLI's output. It is printed as a line of a table with further lines below it, or as an object in the
+ * JSON output.
+ */
 public final class ReportRow {
     private final Map<String, Object> cells = new LinkedHashMap<>();
     private final Map<String, Object> below = new LinkedHashMap<>();
@@ -18,7 +21,10 @@ public final class ReportRow {
         return this;
     }
 
-    /** Adds a value that is too long for a column. Unless it is empty, it is printed on a line below the row; a map gets a line for each entry. */
+    /**
+     * Adds a value that is too long for a column. Unless it is empty, it is printed on a line below the row; a map gets
+     * a line for each entry.
+     */
     public ReportRow below(String name, Object value) {
         below.put(name, Texts.plain(value));
         return this;

@@ -25,7 +25,10 @@ public final class Texts {
 
     private Texts() {}
 
-    /** Removes the value from Kafka's message about an invalid option, because that value may be a secret from a config provider. */
+    /**
+     * Removes the value from Kafka's message about an invalid option, because that value may be a secret from a config
+     * provider.
+     */
     public static String withoutInvalidValue(String message) {
         return INVALID_VALUE.matcher(message).replaceAll("Invalid value for configuration ");
     }
@@ -35,8 +38,8 @@ public final class Texts {
     }
 
     /**
-     * Returns the message of the innermost Kafka exception, because Kafka's clients wrap the reason in "Failed to construct". Other causes, such as
-     * those about sasl.jaas.config, are left out, because they may quote a password.
+     * Returns the message of the innermost Kafka exception, because Kafka's clients wrap the reason in "Failed to
+     * construct". Other causes, such as those about sasl.jaas.config, are left out, because they may quote a password.
      */
     public static String reasonOf(KafkaException e) {
         return !(e instanceof ConnectException) && e.getCause() instanceof KafkaException cause
@@ -76,7 +79,10 @@ public final class Texts {
         return bytes == null ? null : new String(bytes, UTF_8);
     }
 
-    /** Returns the text of the record's last header with this name; empty if there is no such header or its value is null. */
+    /**
+     * Returns the text of the record's last header with this name; empty if there is no such header or its value is
+     * null.
+     */
     public static Optional<String> header(ConsumerRecord<?, ?> record, String name) {
         return Optional.ofNullable(record.headers().lastHeader(name)).map(header -> of(header.value()));
     }

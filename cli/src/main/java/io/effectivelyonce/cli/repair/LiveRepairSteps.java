@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/** Runs the steps of a repair on a sink's real servers. A task inside the CLI writes the records, so no topic or other connector sees them. */
+/**
+ * Runs the steps of a repair on a sink's real servers. A task inside the CLI writes the records, so no topic or other
+ * connector sees them.
+ */
 public final class LiveRepairSteps implements RepairSteps, AutoCloseable {
 
     private static final Duration PER_RECORD = Duration.ofMinutes(1);
@@ -32,13 +35,19 @@ public final class LiveRepairSteps implements RepairSteps, AutoCloseable {
         this.topic = new DecisionTopic(sink);
     }
 
-    /** Fails now if decisions can't be stored. Without this call, such a failure is only reported, and later verdicts are more cautious. */
+    /**
+     * Fails now if decisions can't be stored. Without this call, such a failure is only reported, and later verdicts
+     * are more cautious.
+     */
     public void requireDecisions() {
         mustStore = true;
         onTopic(topic::prepare);
     }
 
-    /** Starts the task that writes records. This must be called before any change, because it refuses versions that differ from the workers'. */
+    /**
+     * Starts the task that writes records. This must be called before any change, because it refuses versions that
+     * differ from the workers'.
+     */
     public void startTask(boolean appliesTooOld) {
         sink.requireWorkersVersion();
         sink.requireWorkersPlugins();

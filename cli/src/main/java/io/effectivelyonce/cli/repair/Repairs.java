@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Carries out an operator's decisions. Each is stored as unfinished before its first step. So if the CLI is killed between two steps, the
- * evidence still gives a true verdict, and a second run does no more than the first was to do.
+ * Carries out an operator's decisions. Each is stored as unfinished before its first step. So if the CLI is killed
+ * between two steps, the evidence still gives a true verdict, and a second run does no more than the first was to do.
  */
 public record Repairs(RepairSteps steps, Decision.Author author, Map<String, Long> queueEnds) {
 
@@ -22,7 +22,10 @@ public record Repairs(RepairSteps steps, Decision.Author author, Map<String, Lon
         return result.outcome() != Outcome.REJECTED && result.outcome() != Outcome.FILTERED;
     }
 
-    /** Dismisses a record, and claims its event so that no replay applies it. Returns the error if the claim can't be written. */
+    /**
+     * Dismisses a record, and claims its event so that no replay applies it. Returns the error if the claim can't be
+     * written.
+     */
     public Optional<String> dismiss(RecordEvidence record) {
         return dismiss(record, author);
     }
@@ -41,7 +44,10 @@ public record Repairs(RepairSteps steps, Decision.Author author, Map<String, Lon
         }
     }
 
-    /** Writes a record with its correction. Without force, a request is not sent once its idempotency key may have expired. */
+    /**
+     * Writes a record with its correction. Without force, a request is not sent once its idempotency key may have
+     * expired.
+     */
     public DetachedTask.Result write(RecordEvidence record, Kind kind, boolean forced) {
         Decision decision = intended(kind, record, author);
         if (kind == Kind.CORRECTED) {
@@ -64,7 +70,10 @@ public record Repairs(RepairSteps steps, Decision.Author author, Map<String, Lon
         return result;
     }
 
-    /** Removes an event's claim and writes the record again. A rejected record gets its claim back, because its first outcome still holds. */
+    /**
+     * Removes an event's claim and writes the record again. A rejected record gets its claim back, because its first
+     * outcome still holds.
+     */
     public DetachedTask.Result repeat(RecordEvidence record, Instant appliedBefore) {
         String id = record.id().orElseThrow();
         Instant claimedAt = record.target().at().orElse(appliedBefore);
@@ -88,7 +97,10 @@ public record Repairs(RepairSteps steps, Decision.Author author, Map<String, Lon
         return result;
     }
 
-    /** Stores the skip as unfinished, runs the step that moves the sink's offset past the record, and stores the skip as finished. */
+    /**
+     * Stores the skip as unfinished, runs the step that moves the sink's offset past the record, and stores the skip as
+     * finished.
+     */
     public void skip(RecordEvidence record, Runnable passing) {
         Decision skip = intended(Kind.SKIPPED, record, author);
         store(skip);
@@ -96,7 +108,9 @@ public record Repairs(RepairSteps steps, Decision.Author author, Map<String, Lon
         store(skip.done());
     }
 
-    /** Returns the decision that a replay reads the record again. The caller must store it before the offsets move back. */
+    /**
+     * Returns the decision that a replay reads the record again. The caller must store it before the offsets move back.
+     */
     public Decision replayed(RecordEvidence record) {
         return intended(Kind.REPLAYED, record, author).done();
     }

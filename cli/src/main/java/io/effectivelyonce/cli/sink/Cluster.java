@@ -25,7 +25,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The Connect and Kafka clients of one run of the CLI. Each is created at its first use, and shared by connectors with the same settings. */
+/**
+ * The Connect and Kafka clients of one run of the CLI. Each is created at its first use, and shared by connectors with
+ * the same settings.
+ */
 public final class Cluster implements AutoCloseable {
     private final ClusterOptions options;
     private final Report report;
@@ -83,7 +86,10 @@ public final class Cluster implements AutoCloseable {
                 : chosen.stream().map(this::connector).toList();
     }
 
-    /** Returns the connectors that Connect has, or none if Connect can't be reached, as when the operator gives only files. */
+    /**
+     * Returns the connectors that Connect has, or none if Connect can't be reached, as when the operator gives only
+     * files.
+     */
     public List<Connector> deployed() {
         return CommandException.valueOr(() -> connect().connectors(), List.of());
     }
@@ -168,7 +174,10 @@ public final class Cluster implements AutoCloseable {
         return readers.computeIfAbsent(settings, absent -> new TopicReader(settings, report));
     }
 
-    /** Closes the sinks, so that a subcommand that repeats its queries gets the connectors' present configurations each time. */
+    /**
+     * Closes the sinks, so that a subcommand that repeats its queries gets the connectors' present configurations each
+     * time.
+     */
     public void closeSinks() {
         sinks.forEach(Sink::close);
         sinks.clear();

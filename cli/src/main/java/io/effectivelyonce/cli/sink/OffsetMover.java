@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 
 /**
- * Moves the offsets of a stopped sink, and writes the time of the move into their commit metadata. That note tells {@code status} that a
- * replay is the reason for the lag, and the tasks' next commit replaces it.
+ * Moves the offsets of a stopped sink, and writes the time of the move into their commit metadata. That note tells
+ * {@code status} that a replay is the reason for the lag, and the tasks' next commit replaces it.
  */
 public final class OffsetMover {
     private static final String NOTE = "eo1 MOVED ";

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/** Shows the statements, documents or requests that a sink makes of a record, with the secrets of its configuration masked. */
+/**
+ * Shows the statements, documents or requests that a sink makes of a record, with the secrets of its configuration
+ * masked.
+ */
 public record Preview(Sink sink, boolean showsValues) {
 
     /**

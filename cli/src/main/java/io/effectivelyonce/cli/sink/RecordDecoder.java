@@ -27,7 +27,10 @@ import org.apache.kafka.connect.storage.HeaderConverter;
 import org.apache.kafka.connect.transforms.Transformation;
 import org.apache.kafka.connect.transforms.predicates.Predicate;
 
-/** Applies a connector's converters, predicates and transforms to a record, as a worker does before the sink gets the record. */
+/**
+ * Applies a connector's converters, predicates and transforms to a record, as a worker does before the sink gets the
+ * record.
+ */
 final class RecordDecoder {
     private final Map<String, String> config;
     private final WorkerConfig worker;
@@ -67,7 +70,10 @@ final class RecordDecoder {
         return record;
     }
 
-    /** Returns the record without its value, for reading an id from its key or headers. It is empty if a transform could change the id. */
+    /**
+     * Returns the record without its value, for reading an id from its key or headers. It is empty if a transform could
+     * change the id.
+     */
     Optional<SinkRecord> withoutValue(ConsumerRecord<byte[], byte[]> raw) {
         return transforms.isEmpty()
                 ? unlessInvalid(() -> Optional.of(with(raw, SchemaAndValue.NULL)))
@@ -122,7 +128,10 @@ final class RecordDecoder {
         }
     }
 
-    /** The messages of {@link ExactJsonConverter} quote no value, so they are shown. Of other messages only the line and column are. */
+    /**
+     * The messages of {@link ExactJsonConverter} quote no value, so they are shown. Of other messages only the line and
+     * column are.
+     */
     private static Optional<String> detailOf(RuntimeException failure) {
         boolean own = failure instanceof DataException
                 && Arrays.stream(failure.getStackTrace())
@@ -135,7 +144,10 @@ final class RecordDecoder {
         return converter(Converter.class, option, Converter::config, (plugin, own) -> plugin.configure(own, isKey));
     }
 
-    /** Returns a converter's class under the empty name, and its options. A connector that names a converter inherits none of the worker's options for it. */
+    /**
+     * Returns a converter's class under the empty name, and its options. A connector that names a converter inherits
+     * none of the worker's options for it.
+     */
     private Map<String, String> converterOptions(String option) {
         return config.containsKey(option) ? ConfigFiles.under(option, config) : worker.under(option);
     }

@@ -28,7 +28,10 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.sink.SinkRecord;
 
-/** Decodes Kafka records as one connector does, and asks the sink's own code what they write and what the target shows of them. */
+/**
+ * Decodes Kafka records as one connector does, and asks the sink's own code what they write and what the target shows
+ * of them.
+ */
 public final class RecordInspector {
 
     /** The reason for which a record is unreadable begins with this text if its key can't be converted. */
@@ -71,7 +74,10 @@ public final class RecordInspector {
                 .isPresent();
     }
 
-    /** Returns the decoded record, without its value if that can't be decoded. The result identifies the event, and must not be written. */
+    /**
+     * Returns the decoded record, without its value if that can't be decoded. The result identifies the event, and must
+     * not be written.
+     */
     public Optional<SinkRecord> readablePart(ConsumerRecord<byte[], byte[]> raw) {
         return RecordDecoder.unlessInvalid(() -> decoder.decode(raw)).or(() -> decoder.withoutValue(raw));
     }
@@ -130,7 +136,10 @@ public final class RecordInspector {
                 .flatMap(table -> table.find(List.of(id)).values().stream().findAny());
     }
 
-    /** Refuses a JSON value for a connector with a binary converter such as Avro's, which could misread the bytes as another value. */
+    /**
+     * Refuses a JSON value for a connector with a binary converter such as Avro's, which could misread the bytes as
+     * another value.
+     */
     public void requireFormatOfTopic(String name, byte[] value) {
         if (!TEXT_CONVERTER.matcher(decoder.valueConverter()).find() && value != null && isJson(value)) {
             throw CommandException.refused(name + " is JSON, but the connector reads values with "
@@ -161,7 +170,10 @@ public final class RecordInspector {
         return RecordDecoder.unlessInvalid(() -> decoder.decode(raw)).flatMap(inspector::versionedWrite);
     }
 
-    /** Explains why the sink took a producer's retry for a new event. The retry differs from the record only in its offset. */
+    /**
+     * Explains why the sink took a producer's retry for a new event. The retry differs from the record only in its
+     * offset.
+     */
     public UnrecognisedRetry explainRetry(ConsumerRecord<byte[], byte[]> record, ConsumerRecord<byte[], byte[]> retry) {
         if (!id(record).equals(id(retry))) {
             return new UnrecognisedRetry(
@@ -192,8 +204,8 @@ public final class RecordInspector {
     }
 
     /**
-     * Adds the decoded record to the list if it reaches the sink. The returned function takes the record's evidence from the lookup of that
-     * list.
+     * Adds the decoded record to the list if it reaches the sink. The returned function takes the record's evidence
+     * from the lookup of that list.
      */
     private Function<Iterator<Evidence>, InspectedRecord> decodeInto(
             List<SinkRecord> decoded, ConsumerRecord<byte[], byte[]> raw) {

@@ -13,10 +13,16 @@ import java.util.regex.Pattern;
  * @param forms matches the value, also in other letter case, and escaped for a URL, a form, JSON or HTML
  */
 record ResolvedSecret(String option, String reference, int length, Pattern forms) {
-    /** A long value is matched by this many characters at each end, because a regular expression needs stack for each character. */
+    /**
+     * A long value is matched by this many characters at each end, because a regular expression needs stack for each
+     * character.
+     */
     private static final int END = 200;
 
-    /** Strips the value first, because a sink drops the line break at the end of a secret's file. A blank value gives no secret. */
+    /**
+     * Strips the value first, because a sink drops the line break at the end of a secret's file. A blank value gives no
+     * secret.
+     */
     static Optional<ResolvedSecret> of(String option, String reference, String value) {
         List<String> each =
                 value.strip().codePoints().mapToObj(ResolvedSecret::formsOf).toList();

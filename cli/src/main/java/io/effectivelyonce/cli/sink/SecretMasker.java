@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigDef;
 
 /**
- * Replaces the values of config providers in a sink's output with the references to them. If such a value can't be located exactly in a
- * URL, body or statement, the configured option is shown instead of that text.
+ * Replaces the values of config providers in a sink's output with the references to them. If such a value can't be
+ * located exactly in a URL, body or statement, the configured option is shown instead of that text.
  */
 public final class SecretMasker {
     /** These options hold a request's URL, under our name and under the names that other HTTP sinks use. */
@@ -26,7 +26,10 @@ public final class SecretMasker {
     private static final Pattern OF_BODY =
             Pattern.compile("request\\.body|template\\..*|batch\\.(pre|suf)fix|connect\\.http\\.request\\.content");
 
-    /** The values of these options, which are for Connect and for clients, never appear in a statement, document or request. */
+    /**
+     * The values of these options, which are for Connect and for clients, never appear in a statement, document or
+     * request.
+     */
     private static final Pattern OF_CLIENTS =
             Pattern.compile("(^|^delivery\\.)connection\\.|converter\\.|\\.override\\.|^topics|^errors\\.|^tasks\\.");
 
@@ -75,8 +78,9 @@ public final class SecretMasker {
     }
 
     /**
-     * Masks a text that is made from certain options. A secret that occurs too seldom in it was expanded as a template or has changed. A
-     * secret that occurs too often is also part of other text, from which a reader could guess it. Both cases hide the whole text.
+     * Masks a text that is made from certain options. A secret that occurs too seldom in it was expanded as a template
+     * or has changed. A secret that occurs too often is also part of other text, from which a reader could guess it.
+     * Both cases hide the whole text.
      */
     private String maskPart(String text, Predicate<String> isMadeFrom) {
         List<ResolvedSecret> own = secrets.stream()

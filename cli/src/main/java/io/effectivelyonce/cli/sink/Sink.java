@@ -29,7 +29,10 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigValue;
 import org.apache.kafka.connect.sink.SinkConnector;
 
-/** A connector of one of this project's sinks. Its secrets are resolved and its servers are contacted only when they are needed. */
+/**
+ * A connector of one of this project's sinks. Its secrets are resolved and its servers are contacted only when they are
+ * needed.
+ */
 public final class Sink implements AutoCloseable {
     private final Connector connector;
     private final InspectorProvider provider;
@@ -87,7 +90,10 @@ public final class Sink implements AutoCloseable {
         return records;
     }
 
-    /** Builds something from the resolved configuration. Errors are masked, because the error for an invalid option quotes its value. */
+    /**
+     * Builds something from the resolved configuration. Errors are masked, because the error for an invalid option
+     * quotes its value.
+     */
     private <T> T configured(Function<Map<String, String>, T> reading) {
         try {
             return reading.apply(worker().resolve(connector.config()));
@@ -119,7 +125,10 @@ public final class Sink implements AutoCloseable {
         return cluster.reader(consumerSettings());
     }
 
-    /** Returns the topics that the connector lists, whether they exist or not, or the existing topics that match its pattern. */
+    /**
+     * Returns the topics that the connector lists, whether they exist or not, or the existing topics that match its
+     * pattern.
+     */
     public List<String> topics() {
         String pattern = option("topics.regex");
         return pattern.isEmpty()
@@ -139,14 +148,20 @@ public final class Sink implements AutoCloseable {
         return admin().committed(group());
     }
 
-    /** Returns the configured database and table in which the sink records events, for comparing them with another sink's. */
+    /**
+     * Returns the configured database and table in which the sink records events, for comparing them with another
+     * sink's.
+     */
     public List<String> claimsAddress() {
         return Stream.of("connection.url", "delivery.connection.url", "dedupe.table.name", "delivery.table")
                 .map(key -> option(key).replaceFirst("\\?.*", ""))
                 .toList();
     }
 
-    /** Returns whether the sink comes from a file that is known to name another database than the running connector of the same name does. */
+    /**
+     * Returns whether the sink comes from a file that is known to name another database than the running connector of
+     * the same name does.
+     */
     public boolean writesToDatabaseCopy() {
         Supplier<Boolean> differs = () -> inspector().table().isPresent()
                 && !cluster.deployedSink(name()).claimsAddress().equals(claimsAddress());
@@ -164,7 +179,10 @@ public final class Sink implements AutoCloseable {
         return new SinkOffsets(committed, offsetReset().orElse(SinkOffsets.EARLIEST), connector.is("RUNNING"));
     }
 
-    /** Returns the consumer's {@code auto.offset.reset}, or empty if it comes from the worker's properties and those are not given. */
+    /**
+     * Returns the consumer's {@code auto.offset.reset}, or empty if it comes from the worker's properties and those are
+     * not given.
+     */
     public Optional<String> offsetReset() {
         return Optional.of(option("consumer.override.auto.offset.reset"))
                 .filter(own -> !own.isEmpty())
@@ -186,18 +204,27 @@ public final class Sink implements AutoCloseable {
         return problems;
     }
 
-    /** Returns the connector's options, changed so that it writes to the test target and contacts none of its own servers. */
+    /**
+     * Returns the connector's options, changed so that it writes to the test target and contacts none of its own
+     * servers.
+     */
     public Map<String, String> optionsFor(TestTarget target) {
         return provider.redirect(connector.config(), target);
     }
 
-    /** Refuses transforms of another Kafka version than the workers have. This must be called before a decoded record is written. */
+    /**
+     * Refuses transforms of another Kafka version than the workers have. This must be called before a decoded record is
+     * written.
+     */
     public void requireWorkersPlugins() {
         records();
         plugins.requireWorkersKafka();
     }
 
-    /** Refuses a CLI of another version than the workers' sink, because it could write data that their version doesn't expect. */
+    /**
+     * Refuses a CLI of another version than the workers' sink, because it could write data that their version doesn't
+     * expect.
+     */
     public void requireWorkersVersion() {
         if (connector.status().isPresent()) {
             SinkConnector own = provider.connector();

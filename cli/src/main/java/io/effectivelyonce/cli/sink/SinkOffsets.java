@@ -9,7 +9,8 @@ import org.apache.kafka.common.TopicPartition;
 /**
  * A sink's committed offsets, and where Kafka will let the sink continue.
  *
- * @param reset the consumer's {@code auto.offset.reset}, which applies where no offset is committed or the topic no longer has it
+ * @param reset the consumer's {@code auto.offset.reset}, which applies where no offset is committed or the topic no
+ *     longer has it
  * @param running whether the connector has tasks that read, or that have failed while reading
  */
 public record SinkOffsets(Map<TopicPartition, Long> committed, String reset, boolean running) {
@@ -52,12 +53,16 @@ public record SinkOffsets(Map<TopicPartition, Long> committed, String reset, boo
         return commit == null || commit < all.from() || commit > all.until();
     }
 
-    /** Returns whether {@code auto.offset.reset} would make a task that starts now skip records that the partition has. */
+    /**
+     * Returns whether {@code auto.offset.reset} would make a task that starts now skip records that the partition has.
+     */
     public boolean skipsRecords(OffsetRange all) {
         return usesOffsetReset(all) && !reset.equals(EARLIEST);
     }
 
-    /** Returns the offset at which a task would start now. For {@code by_duration} this is the earliest possible offset. */
+    /**
+     * Returns the offset at which a task would start now. For {@code by_duration} this is the earliest possible offset.
+     */
     public long start(OffsetRange all) {
         if (!usesOffsetReset(all)) {
             return committed.get(all.partition());

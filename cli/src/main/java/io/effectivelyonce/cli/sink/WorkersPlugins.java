@@ -17,7 +17,10 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.transforms.Transformation;
 import org.apache.kafka.connect.transforms.predicates.Predicate;
 
-/** Creates a connector's converters and transforms, and refuses one whose version or options differ from those on the workers. */
+/**
+ * Creates a connector's converters and transforms, and refuses one whose version or options differ from those on the
+ * workers.
+ */
 final class WorkersPlugins {
 
     private static final String PINNED = "plugin.version";
@@ -64,7 +67,10 @@ final class WorkersPlugins {
         return Plugins.configured(loaded.plugin(), plugin -> configure.accept(plugin, options));
     }
 
-    /** Refuses Kafka's transforms in another version than the workers', because they may make another record from the same options. */
+    /**
+     * Refuses Kafka's transforms in another version than the workers', because they may make another record from the
+     * same options.
+     */
     void requireWorkersKafka() {
         bundledVersions.forEach((type, version) -> {
             List<String> theirs = ask(workers -> workers.versions(type)).orElse(List.of());
@@ -88,7 +94,9 @@ final class WorkersPlugins {
                 });
     }
 
-    /** Refuses an option that only one of the two versions has, because Kafka's plugins silently ignore unknown options. */
+    /**
+     * Refuses an option that only one of the two versions has, because Kafka's plugins silently ignore unknown options.
+     */
     private void requireSameOptions(String type, String version, Set<String> given, Set<String> own) {
         if (given.isEmpty()) {
             return;
@@ -107,7 +115,10 @@ final class WorkersPlugins {
                 });
     }
 
-    /** Returns empty if Connect can't be reached, because the CLI can work from a connector's file while Connect is down. */
+    /**
+     * Returns empty if Connect can't be reached, because the CLI can work from a connector's file while Connect is
+     * down.
+     */
     private <T> Optional<T> ask(Function<ConnectClient, T> question) {
         return CommandException.valueOr(() -> connect.map(question), Optional.empty());
     }

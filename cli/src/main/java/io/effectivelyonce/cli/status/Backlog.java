@@ -20,13 +20,17 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
-/** The records that a sink has yet to commit, with the notes that its tasks have stored in the metadata of their committed offsets. */
+/**
+ * The records that a sink has yet to commit, with the notes that its tasks have stored in the metadata of their
+ * committed offsets.
+ */
 final class Backlog {
     /** A task rounds the time in its note down to whole minutes, so a note can look older than it is by this much. */
     private static final Duration NOTE_PRECISION = Duration.ofMinutes(1);
 
     /**
-     * An unread record and the time until its topic's retention lets Kafka remove it. Kafka removes whole segments, so it may stay longer.
+     * An unread record and the time until its topic's retention lets Kafka remove it. Kafka removes whole segments, so
+     * it may stay longer.
      *
      * @param left zero if Kafka may remove the record at any time
      */
@@ -85,7 +89,10 @@ final class Backlog {
                 .filter(note -> note.written().plus(NOTE_PRECISION).isAfter(overdue));
     }
 
-    /** Returns the offsets that the tasks commit per second. It is empty without a backlog, or if no task has noted its rate lately. */
+    /**
+     * Returns the offsets that the tasks commit per second. It is empty without a backlog, or if no task has noted its
+     * rate lately.
+     */
     Optional<Double> rate() {
         double rate = ranges.stream()
                 .flatMap(range -> recentNote(range.partition()).stream())

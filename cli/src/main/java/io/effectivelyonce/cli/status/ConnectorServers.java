@@ -13,7 +13,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Names the servers in a connector's configuration by host and port, and tests whether they accept a TCP connection. */
+/**
+ * Names the servers in a connector's configuration by host and port, and tests whether they accept a TCP connection.
+ */
 final class ConnectorServers {
     private static final String[] URL_OPTIONS = {"http.api.url", "connection.url", "delivery.connection.url"};
     private static final Pattern AUTHORITY =
@@ -61,7 +63,10 @@ final class ConnectorServers {
         return hidden ? "the host in " + option : addresses(option);
     }
 
-    /** Returns the URL's servers as in {@code a:5432, b:6432}. It is empty if this machine lacks a secret that the URL refers to. */
+    /**
+     * Returns the URL's servers as in {@code a:5432, b:6432}. It is empty if this machine lacks a secret that the URL
+     * refers to.
+     */
     private String addresses(String option) {
         String url = CommandException.valueOr(() -> worker.resolve(option, RawOptions.text(config, option)), "");
         return AUTHORITY

@@ -15,7 +15,10 @@ import org.apache.kafka.common.KafkaException;
 
 /** Collects the findings of {@code status} about one connector: its health, its lag, further notices and metrics. */
 public final class ConnectorStatus {
-    /** The gauges that are known for some connectors. The constants' names appear in the JSON and in the Prometheus output. */
+    /**
+     * The gauges that are known for some connectors. The constants' names appear in the JSON and in the Prometheus
+     * output.
+     */
     enum Gauge {
         OPEN_DEAD_LETTERS,
         REQUESTS_IN_DOUBT,
@@ -29,7 +32,10 @@ public final class ConnectorStatus {
     final Health health;
     Optional<Long> lag = Optional.empty();
 
-    /** Queries the connector's servers. A failure goes to the handler, so that it doesn't hide the status of other connectors. */
+    /**
+     * Queries the connector's servers. A failure goes to the handler, so that it doesn't hide the status of other
+     * connectors.
+     */
     public ConnectorStatus(Cluster cluster, Connector connector, Consumer<RuntimeException> onFailure) {
         this.connector = connector;
         this.health = diagnose(cluster, onFailure);
@@ -69,7 +75,9 @@ public final class ConnectorStatus {
         return health.remedy().isEmpty() && notices.values().stream().noneMatch(Notice::urgent);
     }
 
-    /** Returns the connector's row of the output. A healthy connector gets a single line, unless advice is requested. */
+    /**
+     * Returns the connector's row of the output. A healthy connector gets a single line, unless advice is requested.
+     */
     public ReportRow row(boolean withAdvice) {
         List<String> tasks = connector.taskStates();
         String running = Collections.frequency(tasks, "RUNNING") + "/" + tasks.size();

@@ -8,11 +8,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Checks whether Kafka has removed dead letters from a sink's queue, or will. Connect creates the queue with the brokers' default retention. */
+/**
+ * Checks whether Kafka has removed dead letters from a sink's queue, or will. Connect creates the queue with the
+ * brokers' default retention.
+ */
 public final class DeadLetterRetention {
     private DeadLetterRetention() {}
 
-    /** Returns empty if the sink has no dead letter queue, or if the queue has lost nothing and keeps its records forever. */
+    /**
+     * Returns empty if the sink has no dead letter queue, or if the queue has lost nothing and keeps its records
+     * forever.
+     */
     public static Optional<Notice> of(Sink sink, boolean hasOpenDeadLetters) {
         List<OffsetRange> ranges = DeadLetterQueue.ranges(sink);
         if (ranges.isEmpty()) {

@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Diagnoses a Debezium connector by logging in to its database with its credentials. On PostgreSQL it also checks publication and grants. */
+/**
+ * Diagnoses a Debezium connector by logging in to its database with its credentials. On PostgreSQL it also checks
+ * publication and grants.
+ */
 final class DebeziumHealth {
     private static final Health RUNNING = new Health(Health.State.RUNNING, "", "");
     private static final String SNAPSHOT_TABLES = "snapshot.include.collection.list";
@@ -26,7 +29,10 @@ final class DebeziumHealth {
             WHERE NOT EXISTS (SELECT FROM pg_publication_tables
                               WHERE pubname = ? AND schemaname || '.' || tablename ~* ('^(' || pattern || ')$'))""";
 
-    /** Finds the grants that a snapshot lacks. If the replication slot is active, the snapshot is over and Debezium needs no grant. */
+    /**
+     * Finds the grants that a snapshot lacks. If the replication slot is active, the snapshot is over and Debezium
+     * needs no grant.
+     */
     private static final String MISSING_GRANTS = """
             SELECT DISTINCT format('GRANT %s TO %I', privilege, current_user)
             FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace, LATERAL (VALUES
@@ -70,7 +76,9 @@ final class DebeziumHealth {
         return checkGrants(connection, options);
     }
 
-    /** If the database refuses a snapshot, Debezium retries it forever while Connect reports the connector as RUNNING. */
+    /**
+     * If the database refuses a snapshot, Debezium retries it forever while Connect reports the connector as RUNNING.
+     */
     private static Health checkGrants(Connection connection, Map<String, String> options) throws SQLException {
         String[] tables =
                 patterns(options, options.containsKey(SNAPSHOT_TABLES) ? SNAPSHOT_TABLES : "table.include.list");

@@ -11,7 +11,10 @@ import java.util.Optional;
  * @param isAlwaysShown whether the cause is printed without {@code --verbose} even if there is no remedy
  */
 public record Health(State state, String why, String remedy, Optional<Instant> since, boolean isAlwaysShown) {
-    /** The states that {@code status} prints. RUNNING is Connect's word, for a connector whose progress the CLI can't see. */
+    /**
+     * The states that {@code status} prints. RUNNING is Connect's word, for a connector whose progress the CLI can't
+     * see.
+     */
     public enum State {
         MOVING,
         IDLE,
@@ -38,7 +41,10 @@ public record Health(State state, String why, String remedy, Optional<Instant> s
         return new Health(State.STUCK, why, remedy);
     }
 
-    /** A server that the CLI's machine can't reach may still be reachable for the worker, so the connector's state is unknown. */
+    /**
+     * A server that the CLI's machine can't reach may still be reachable for the worker, so the connector's state is
+     * unknown.
+     */
     static Health unreachable(String why) {
         return new Health(State.CANNOT_KNOW, why, "check that server, or ask from a worker's machine");
     }

@@ -9,7 +9,10 @@ import java.time.Duration;
  * @param urgent true if the finding makes {@code status} exit with 1, and false if it is only advice
  */
 public record Notice(Kind kind, String text, boolean urgent) {
-    /** The subjects of notices, in the order in which they are printed. Each names a line, a JSON member and a metric's label. */
+    /**
+     * The subjects of notices, in the order in which they are printed. Each names a line, a JSON member and a metric's
+     * label.
+     */
     public enum Kind {
         RATE,
         TRANSACTION,

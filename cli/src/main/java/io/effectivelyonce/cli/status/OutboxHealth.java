@@ -18,12 +18,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Diagnoses the polling outbox source from its table. The source counts as moving only if the CLI has seen it publish a row. */
+/**
+ * Diagnoses the polling outbox source from its table. The source counts as moving only if the CLI has seen it publish a
+ * row.
+ */
 record OutboxHealth(OutboxInspector outbox, OutboxStatus rows, Connector connector, Cluster cluster) {
     private static final Duration OVERDUE = Duration.ofMinutes(2);
 
     /**
-     * Adds the number of unpublished rows and the advice about the table to the connector's status, and returns the source's health.
+     * Adds the number of unpublished rows and the advice about the table to the connector's status, and returns the
+     * source's health.
      *
      * @param reported the problem that Connect reports for the connector, if it reports one
      */
@@ -43,7 +47,10 @@ record OutboxHealth(OutboxInspector outbox, OutboxStatus rows, Connector connect
         }
     }
 
-    /** A source that doesn't run is stuck if rows wait for it. A failed source keeps the state FAILED, which already needs attention. */
+    /**
+     * A source that doesn't run is stuck if rows wait for it. A failed source keeps the state FAILED, which already
+     * needs attention.
+     */
     private Health halted(Health reported) {
         if (rows.unpublished() == 0) {
             return reported;
@@ -53,7 +60,10 @@ record OutboxHealth(OutboxInspector outbox, OutboxStatus rows, Connector connect
         return withBacklog(state == Health.State.FAILED ? state : Health.State.STUCK, cause + "; ", reported.remedy());
     }
 
-    /** Waits until the task has published the next row or has noted why it can't. A running task does either within a known time. */
+    /**
+     * Waits until the task has published the next row or has noted why it can't. A running task does either within a
+     * known time.
+     */
     private Health watchNextRow() throws SQLException {
         Optional<List<String>> next = outbox.next();
         long end = System.nanoTime() + outbox.reactionTime().toNanos();
@@ -106,7 +116,9 @@ record OutboxHealth(OutboxInspector outbox, OutboxStatus rows, Connector connect
                 .toList();
     }
 
-    /** Returns a health that names the unpublished rows after the cause, and that began with the oldest of these rows. */
+    /**
+     * Returns a health that names the unpublished rows after the cause, and that began with the oldest of these rows.
+     */
     private Health withBacklog(Health.State state, String cause, String remedy) {
         return new Health(state, cause + rows.line(), remedy, rows.oldest().map(Instant.now()::minus));
     }

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Writes the results of {@code status} in Prometheus' text format. They include figures that only Kafka knows and no worker exports. */
+/**
+ * Writes the results of {@code status} in Prometheus' text format. They include figures that only Kafka knows and no
+ * worker exports.
+ */
 public final class PrometheusText {
     /** The lines of each metric by its name, because the format requires that they stand together. */
     private final Map<String, StringBuilder> metrics = new LinkedHashMap<>();

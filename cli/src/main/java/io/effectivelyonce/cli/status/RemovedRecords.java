@@ -18,9 +18,15 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
-/** Finds the records that Kafka removed before a sink had committed them, from the sink's offsets and from losses that earlier commands stored. */
+/**
+ * Finds the records that Kafka removed before a sink had committed them, from the sink's offsets and from losses that
+ * earlier commands stored.
+ */
 public final class RemovedRecords {
-    /** The advice begins with a look at the target, because a task may have written a removed record without committing its offset. */
+    /**
+     * The advice begins with a look at the target, because a task may have written a removed record without committing
+     * its offset.
+     */
     public static final String REMEDY =
             "look in the target for the effects of these events, and publish those that lack theirs again from their source";
 
@@ -34,7 +40,10 @@ public final class RemovedRecords {
     private final LostOffsets losses;
     private final Optional<String> decisionsReadError;
 
-    /** Single removed offsets for which it is unknown whether they held a record or only the commit marker of a transaction. */
+    /**
+     * Single removed offsets for which it is unknown whether they held a record or only the commit marker of a
+     * transaction.
+     */
     private final List<OffsetRange> doubtful = new ArrayList<>();
 
     public RemovedRecords(Sink sink) {
@@ -64,7 +73,10 @@ public final class RemovedRecords {
         }
     }
 
-    /** A gap of one offset is often only a transaction's commit marker, because a record in a transaction would take two offsets with its marker. */
+    /**
+     * A gap of one offset is often only a transaction's commit marker, because a record in a transaction would take two
+     * offsets with its marker.
+     */
     private boolean heldRecords(OffsetRange gap, OffsetRange present) {
         if (gap.size() > 1) {
             return true;
@@ -86,7 +98,10 @@ public final class RemovedRecords {
         return losses.open();
     }
 
-    /** Stores new losses in the decisions topic, because a restarted task forgets them. Returns a warning if they could not be stored. */
+    /**
+     * Stores new losses in the decisions topic, because a restarted task forgets them. Returns a warning if they could
+     * not be stored.
+     */
     public Optional<String> keep() {
         if (losses.toKeep().isEmpty()) {
             return Optional.empty();

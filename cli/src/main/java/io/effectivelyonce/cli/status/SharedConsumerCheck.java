@@ -8,7 +8,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/** Detects that two sinks share a consumer group or a consumer name, in which case each of them applies only some of the records. */
+/**
+ * Detects that two sinks share a consumer group or a consumer name, in which case each of them applies only some of the
+ * records.
+ */
 public final class SharedConsumerCheck {
     private SharedConsumerCheck() {}
 

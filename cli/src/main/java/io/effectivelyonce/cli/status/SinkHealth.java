@@ -15,7 +15,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/** Diagnoses whether a sink makes progress. It uses Connect's state, the committed offsets and the tasks' notes, and queries the target last. */
+/**
+ * Diagnoses whether a sink makes progress. It uses Connect's state, the committed offsets and the tasks' notes, and
+ * queries the target last.
+ */
 record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, UnsettledEvents unsettled) {
     /** Resumed tasks get this much time to start and to join their consumer group. */
     private static final Duration TASK_START = Duration.ofSeconds(30);
@@ -87,7 +90,10 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unsettle
         });
     }
 
-    /** Diagnoses an overdue record whose task has left no note. A task that starts during an outage has no offset that could carry a note. */
+    /**
+     * Diagnoses an overdue record whose task has left no note. A task that starts during an outage has no offset that
+     * could carry a note.
+     */
     private Optional<Health> overdueWithoutNote() {
         Optional<Health> justMoved = Optional.empty();
         for (ConsumerRecord<byte[], byte[]> record : backlog.waiting) {
@@ -125,7 +131,10 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unsettle
                 : new Health(Health.State.BEHIND, why + "its task has left no recent note", remedy);
     }
 
-    /** Runs the connector's validation against its server. The result is also empty if this machine lacks the connector's secrets. */
+    /**
+     * Runs the connector's validation against its server. The result is also empty if this machine lacks the
+     * connector's secrets.
+     */
     private Optional<String> serverProblem() {
         return CommandException.valueOr(
                 () -> sink.problems(true).values().stream().findFirst(), Optional.empty());

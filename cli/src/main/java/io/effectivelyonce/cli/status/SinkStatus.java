@@ -9,7 +9,10 @@ import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Runs all checks of {@code status} for one sink: its progress, the events that need an operator, and the limits of Kafka's retention. */
+/**
+ * Runs all checks of {@code status} for one sink: its progress, the events that need an operator, and the limits of
+ * Kafka's retention.
+ */
 final class SinkStatus {
     private final Sink sink;
     private final ConnectorStatus status;
@@ -62,7 +65,10 @@ final class SinkStatus {
         return needed;
     }
 
-    /** An unread record is urgent if half of its topic's retention time is over and the sink won't finish its backlog in the rest. */
+    /**
+     * An unread record is urgent if half of its topic's retention time is over and the sink won't finish its backlog in
+     * the rest.
+     */
     private void reportExpiry(Backlog.Expiry expiry, Optional<Duration> timeNeeded, boolean works) {
         Duration left = expiry.left();
         boolean urgent = left.compareTo(expiry.retention().time().orElseThrow().dividedBy(2)) < 0
@@ -84,7 +90,10 @@ final class SinkStatus {
         status.add(Notice.Kind.TRANSACTION, text, backlog.hangs(transaction));
     }
 
-    /** Warns about the offsets of a sink without tasks, because Kafka deletes the offsets of a group that has had no member for some time. */
+    /**
+     * Warns about the offsets of a sink without tasks, because Kafka deletes the offsets of a group that has had no
+     * member for some time.
+     */
     private void reportOffsets() {
         long records = backlog.ranges.stream().mapToLong(OffsetRange::size).sum();
         if (sink.connector().hasNoLiveTask() && !backlog.commits.isEmpty()) {

@@ -11,7 +11,10 @@ import java.sql.SQLException;
 import java.util.Optional;
 import org.apache.kafka.common.KafkaException;
 
-/** Diagnoses a connector that is none of our sinks. A source stays RUNNING in Connect while it retries, so its database is queried too. */
+/**
+ * Diagnoses a connector that is none of our sinks. A source stays RUNNING in Connect while it retries, so its database
+ * is queried too.
+ */
 final class SourceHealth {
     private SourceHealth() {}
 

@@ -15,7 +15,10 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.KafkaException;
 
-/** Counts a sink's events that need an operator: open dead letters, skipped records, and HTTP requests whose result is in doubt. */
+/**
+ * Counts a sink's events that need an operator: open dead letters, skipped records, and HTTP requests whose result is
+ * in doubt.
+ */
 final class UnsettledEvents {
     /** Checking more dead letters than this would make {@code status} too slow. */
     private static final int MOST_DEAD_LETTERS = 5_000;

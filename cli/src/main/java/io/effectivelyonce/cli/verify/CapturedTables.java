@@ -10,14 +10,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** The tables whose changes a Debezium connector publishes, according to its include and exclude lists, and the names of their topics. */
+/**
+ * The tables whose changes a Debezium connector publishes, according to its include and exclude lists, and the names of
+ * their topics.
+ */
 record CapturedTables(Connector debezium, WorkerConfig worker) {
-    /** Returns whether the connector is Debezium and publishes the changes of ordinary tables, as opposed to the events of an outbox. */
+    /**
+     * Returns whether the connector is Debezium and publishes the changes of ordinary tables, as opposed to the events
+     * of an outbox.
+     */
     static boolean areCapturedBy(Connector connector) {
         return connector.className().startsWith("io.debezium.") && !connector.readsOutbox();
     }
 
-    /** Returns whether a name passes Debezium's lists for its kind, such as {@code table.include.list} and {@code table.exclude.list}. */
+    /**
+     * Returns whether a name passes Debezium's lists for its kind, such as {@code table.include.list} and
+     * {@code table.exclude.list}.
+     */
     static boolean passes(Map<String, String> options, String kind, Object name) {
         Predicate<String> matches = pattern -> name.toString().matches("(?i)" + pattern);
         List<String> included = RawOptions.list(options, kind + ".include.list");
@@ -34,7 +43,9 @@ record CapturedTables(Connector debezium, WorkerConfig worker) {
                 .orElseThrow(() -> FollowedTable.refusal(debezium + " reads neither PostgreSQL, MySQL nor MariaDB"));
     }
 
-    /** Queries the database for the captured tables, and returns the names that their topics have before any transform. */
+    /**
+     * Queries the database for the captured tables, and returns the names that their topics have before any transform.
+     */
     List<String> topics() {
         Map<String, String> options = debezium.config();
         try (OnDemandConnection database = new OnDemandConnection(login())) {

@@ -21,11 +21,17 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
 
-/** Waits until Debezium or a sink has processed all changes that exist now. Before that, a missing row may simply be on its way. */
+/**
+ * Waits until Debezium or a sink has processed all changes that exist now. Before that, a missing row may simply be on
+ * its way.
+ */
 record CatchUpWaiter(Verification run, Connector debezium, OnDemandConnection database) {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
-    /** If Debezium doesn't confirm its position, it counts as caught up once its topics have had no new record for this long. */
+    /**
+     * If Debezium doesn't confirm its position, it counts as caught up once its topics have had no new record for this
+     * long.
+     */
     private static final Duration QUIET = Duration.ofSeconds(10);
 
     private static final String POSITION =
@@ -38,14 +44,20 @@ record CatchUpWaiter(Verification run, Connector debezium, OnDemandConnection da
             SELECT 1 FROM information_schema.processlist WHERE command LIKE 'Binlog Dump%' AND state LIKE '%has sent all%'
                 AND user = substring_index(user(), '@', 1)""";
 
-    /** The progress of a position in the database's log: not yet sent to Debezium, sent, or confirmed by Debezium as published. */
+    /**
+     * The progress of a position in the database's log: not yet sent to Debezium, sent, or confirmed by Debezium as
+     * published.
+     */
     private enum Progress {
         BEHIND,
         SENT,
         CONFIRMED
     }
 
-    /** Returns whether Debezium has published all that its database has committed so far. Also returns true as soon as the wait isn't needed. */
+    /**
+     * Returns whether Debezium has published all that its database has committed so far. Also returns true as soon as
+     * the wait isn't needed.
+     */
     boolean awaitDebezium(Collection<String> topics, BooleanSupplier needed) {
         boolean postgres = debezium.className().contains("Postgres");
         Supplier<Progress> progress = postgres ? inPostgres() : inMySql();
@@ -62,7 +74,10 @@ record CatchUpWaiter(Verification run, Connector debezium, OnDemandConnection da
         });
     }
 
-    /** Returns whether the sink has committed all records that the topics have now, including those of open transactions. */
+    /**
+     * Returns whether the sink has committed all records that the topics have now, including those of open
+     * transactions.
+     */
     boolean awaitSink(Sink sink, Collection<String> topics) {
         List<OffsetRange> published = ends(topics);
         return await(sink.connector(), () -> {
@@ -94,7 +109,10 @@ record CatchUpWaiter(Verification run, Connector debezium, OnDemandConnection da
         return true;
     }
 
-    /** Without a replication slot, a running connector is about to create one, and a stopped one will never publish the changes. */
+    /**
+     * Without a replication slot, a running connector is about to create one, and a stopped one will never publish the
+     * changes.
+     */
     private Supplier<Progress> inPostgres() {
         String slot = run.cluster.worker().resolve(debezium.config()).getOrDefault("slot.name", "debezium");
         String position = query(POSITION).orElseThrow();

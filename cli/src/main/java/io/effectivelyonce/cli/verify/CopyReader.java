@@ -8,15 +8,24 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Reads the table or index into which a sink copies a source table. Rows are identified by the source's primary key, in its canonical form. */
+/**
+ * Reads the table or index into which a sink copies a source table. Rows are identified by the source's primary key, in
+ * its canonical form.
+ */
 interface CopyReader extends AutoCloseable {
     /** Returns the copy's column for a column of the source; empty if the copy lacks it. */
     Optional<Column> counterpart(Column source);
 
-    /** Returns the rule by which the values of a source column are compared with the copy's; empty if they can't be compared. */
+    /**
+     * Returns the rule by which the values of a source column are compared with the copy's; empty if they can't be
+     * compared.
+     */
     Optional<ValueKind> comparison(Column source);
 
-    /** Returns the rows with these keys. Besides the given columns of the copy, each row has its version, so that every write changes it. */
+    /**
+     * Returns the rows with these keys. Besides the given columns of the copy, each row has its version, so that every
+     * write changes it.
+     */
     Map<List<String>, TableRow> find(List<Column> columns, Collection<List<String>> keys);
 
     /** Passes all keys of the copy to the action, in pages. */

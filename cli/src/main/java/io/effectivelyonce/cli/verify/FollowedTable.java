@@ -30,7 +30,10 @@ record FollowedTable(
     private static final List<String> CHANGES_COPY =
             List.of("statements", "when.in", "delete.when.in", "routing.from", "pipeline", "http.api.url");
 
-    /** Returns all tables that the sink follows. With {@code topics.regex} they include the captured tables that have no topic yet. */
+    /**
+     * Returns all tables that the sink follows. With {@code topics.regex} they include the captured tables that have no
+     * topic yet.
+     */
     static List<FollowedTable> all(Sink sink, List<Connector> connectors) {
         Set<String> topics = new LinkedHashSet<>(sink.topics());
         Pattern pattern = Pattern.compile(sink.option("topics.regex"));
@@ -53,7 +56,10 @@ record FollowedTable(
                 .collect(Collectors.toCollection(ArrayList::new));
     }
 
-    /** Returns the table behind a topic. Throws with the reason if the connectors' options make the copy differ from the table on purpose. */
+    /**
+     * Returns the table behind a topic. Throws with the reason if the connectors' options make the copy differ from the
+     * table on purpose.
+     */
     static FollowedTable of(Sink sink, String topic, List<Connector> connectors) {
         for (String option : CHANGES_COPY) {
             refuseIf(
@@ -95,7 +101,10 @@ record FollowedTable(
         return sources.get(0);
     }
 
-    /** Returns the topic's name after the connector's transforms. Throws if a transform does more than unwrap change events or rename topics. */
+    /**
+     * Returns the topic's name after the connector's transforms. Throws if a transform does more than unwrap change
+     * events or rename topics.
+     */
     static String routed(Connector connector, String topic) {
         String routed = topic;
         for (String name : RawOptions.list(connector.config(), "transforms")) {
@@ -132,7 +141,10 @@ record FollowedTable(
                 && (column.kind() != ValueKind.BYTES || binaryMode.equals("bytes"));
     }
 
-    /** Returns the advice on making Debezium publish all rows again. Deleting its offsets does that only if its snapshot options allow it. */
+    /**
+     * Returns the advice on making Debezium publish all rows again. Deleting its offsets does that only if its snapshot
+     * options allow it.
+     */
     String snapshotAdvice() {
         if (!RawOptions.text(debezium.config(), "snapshot.mode").matches("(?i)|initial|always|when_needed")
                 || debezium.config().containsKey("snapshot.include.collection.list")) {

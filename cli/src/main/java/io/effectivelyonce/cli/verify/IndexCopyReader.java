@@ -22,7 +22,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/** Reads the index into which the Elasticsearch sink copies a source table. A document's id joins the values of the key's columns, sorted by name. */
+/**
+ * Reads the index into which the Elasticsearch sink copies a source table. A document's id joins the values of the
+ * key's columns, sorted by name.
+ */
 final class IndexCopyReader implements CopyReader {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String SCROLL = "10m";
@@ -106,7 +109,10 @@ final class IndexCopyReader implements CopyReader {
         return value.isContainerNode() ? value.toString() : value.asText(null);
     }
 
-    /** Uses a scroll, because that is the only way to list all ids that every version of Elasticsearch and OpenSearch has. */
+    /**
+     * Uses a scroll, because that is the only way to list all ids that every version of Elasticsearch and OpenSearch
+     * has.
+     */
     @Override
     public void forEachKeyPage(Consumer<List<List<String>>> action) {
         Map<String, Object> search = Map.of("size", SqlTable.PAGE, "_source", false, "sort", List.of("_doc"));
@@ -129,7 +135,10 @@ final class IndexCopyReader implements CopyReader {
         }
     }
 
-    /** Splits a document's id into a primary key. An id that no key could produce stays in one piece, so that it matches no source row. */
+    /**
+     * Splits a document's id into a primary key. An id that no key could produce stays in one piece, so that it matches
+     * no source row.
+     */
     private List<String> keyOf(String id) {
         List<String> parts = ID_PART.matcher(id)
                 .results()

@@ -27,7 +27,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Checks that each outbox row of a period is in its topic, is in the quarantine topic, or is still waiting to be published. */
+/**
+ * Checks that each outbox row of a period is in its topic, is in the quarantine topic, or is still waiting to be
+ * published.
+ */
 final class OutboxCheck {
     /** At most this many rows are held in memory for one search of the topics. */
     private static final int MOST_SOUGHT = 200_000;
@@ -121,8 +124,9 @@ final class OutboxCheck {
     }
 
     /**
-     * Begins with the period's first record in each partition. If the row of such a record is older than the period, the source has worked off
-     * a backlog, and the check starts earlier. If the row is gone, the application deletes rows too early for a check.
+     * Begins with the period's first record in each partition. If the row of such a record is older than the period,
+     * the source has worked off a backlog, and the check starts earlier. If the row is gone, the application deletes
+     * rows too early for a check.
      */
     private boolean check(List<OutboxReader> outboxes, Instant since) {
         Set<String> names = topics.names();
@@ -180,7 +184,10 @@ final class OutboxCheck {
         }
     }
 
-    /** Learns which rows the source has finished before it searches for the last time, so that no row that is published meanwhile looks missing. */
+    /**
+     * Learns which rows the source has finished before it searches for the last time, so that no row that is published
+     * meanwhile looks missing.
+     */
     private void findInKafka(OutboxReader outbox) {
         if (search.sought.isEmpty()) {
             return;
@@ -200,7 +207,10 @@ final class OutboxCheck {
         search.sought.clear();
     }
 
-    /** Stops seeking the rows that the polling source hasn't marked as published, because {@link #countUnpublished} counts those. */
+    /**
+     * Stops seeking the rows that the polling source hasn't marked as published, because {@link #countUnpublished}
+     * counts those.
+     */
     private void keepMarkedRows() {
         Set<String> marked = new HashSet<>();
         try (OutboxInspector outbox = OutboxInspector.open(config)) {
@@ -237,7 +247,10 @@ final class OutboxCheck {
         }
     }
 
-    /** A row that isn't in Kafka may still have had its effect, so the advice to send it again always begins with a look at the target. */
+    /**
+     * A row that isn't in Kafka may still have had its effect, so the advice to send it again always begins with a look
+     * at the target.
+     */
     private void countAbsent(OutboxReader outbox, OutboxEvent event) {
         String absent = "it is not in " + event.topic();
         Instant time = event.time().orElse(Instant.EPOCH);

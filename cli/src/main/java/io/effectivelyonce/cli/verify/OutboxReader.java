@@ -19,9 +19,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads the rows of a period from an outbox table. It reads only what a search in Kafka needs: each row's event id, topic and time. */
+/**
+ * Reads the rows of a period from an outbox table. It reads only what a search in Kafka needs: each row's event id,
+ * topic and time.
+ */
 final class OutboxReader {
-    /** @param time the time at which the row was marked as published or was written; empty if neither a column nor the id has a time */
+    /**
+     * @param time the time at which the row was marked as published or was written; empty if neither a column nor the
+     *     id has a time
+     */
     record OutboxEvent(String id, String topic, Optional<Instant> time) {}
 
     /** A table with fewer rows than this may be searched without an index. */
@@ -33,7 +39,10 @@ final class OutboxReader {
     private static final Pattern CREATION = Pattern.compile("(?i)(creat|occur|insert).*|timestamp");
 
     final SqlTable table;
-    /** The column by which the query selects the period, which is a timestamp or a time-ordered id; empty if all rows must be read. */
+    /**
+     * The column by which the query selects the period, which is a timestamp or a time-ordered id; empty if all rows
+     * must be read.
+     */
     final Optional<Column> periodColumn;
 
     private final Map<String, String> router;
@@ -74,7 +83,9 @@ final class OutboxReader {
                 .toList();
     }
 
-    /** Returns whether all ids lie in the range that recent UUIDs of version 7 have. Random UUIDs would lie outside it. */
+    /**
+     * Returns whether all ids lie in the range that recent UUIDs of version 7 have. Random UUIDs would lie outside it.
+     */
     private boolean idsRiseWithTime() {
         return (id.kind() == ValueKind.UUID || id.kind() == ValueKind.BYTES)
                 && !table.hasRow(id, "<", firstIdAt(FIRST_UUID))
@@ -89,7 +100,10 @@ final class OutboxReader {
         return id.kind() == ValueKind.BYTES ? eventId.replace("-", "") : eventId;
     }
 
-    /** Returns how far a row's time may be from the true time. A column without a time zone may hold the local time of any zone. */
+    /**
+     * Returns how far a row's time may be from the true time. A column without a time zone may hold the local time of
+     * any zone.
+     */
     Duration timeTolerance() {
         boolean local = time.isPresent() && time.get().type().matches("timestamp|date|DATE(TIME)?");
         return local ? Duration.ofHours(14) : Duration.ZERO;
@@ -154,7 +168,10 @@ final class OutboxReader {
                 .toString();
     }
 
-    /** Returns the time in a UUID of version 7, or of version 1 as MySQL makes them. A hash can look like such a UUID, but seldom has a recent time. */
+    /**
+     * Returns the time in a UUID of version 7, or of version 1 as MySQL makes them. A hash can look like such a UUID,
+     * but seldom has a recent time.
+     */
     private static Optional<Instant> timeIn(String id) {
         return UuidParser.parse(id)
                 .filter(uuid -> id.contains("-") && (uuid.version() == 1 || uuid.version() == 7))

@@ -14,7 +14,10 @@ final class RateLimit {
         this.nanosEach = perSecond.map(rate -> 1_000_000_000L / rate).orElse(0L);
     }
 
-    /** Sleeps for the time that this many records may take. Time spent on other work counts toward that, up to one second. */
+    /**
+     * Sleeps for the time that this many records may take. Time spent on other work counts toward that, up to one
+     * second.
+     */
     void acquire(int count) {
         if (nanosEach > 0) {
             long now = System.nanoTime();

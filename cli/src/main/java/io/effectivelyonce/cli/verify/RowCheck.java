@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Compares a copy with its source table while both are being written. A difference counts as wrong only if the copy's row is still the same
- * after Debezium and the sink have caught up.
+ * Compares a copy with its source table while both are being written. A difference counts as wrong only if the copy's
+ * row is still the same after Debezium and the sink have caught up.
  */
 final class RowCheck {
     /** At most this many differing rows are held in memory before they are compared again. */
@@ -33,7 +33,10 @@ final class RowCheck {
 
     private static final int ROUNDS = 3;
 
-    /** A row that keeps changing is read this many times, to see whether its copy takes one of the states that the source had. */
+    /**
+     * A row that keeps changing is read this many times, to see whether its copy takes one of the states that the
+     * source had.
+     */
     private static final int SAMPLES = 30;
 
     /** PostgreSQL changes this system column with each write of a row, even if the write restores earlier values. */
@@ -62,7 +65,10 @@ final class RowCheck {
     /** The rows that the source and the copy have for one key. A side without such a row is null. */
     private record RowPair(List<String> key, TableRow source, TableRow copy) {}
 
-    /** The hashes of two differing rows when they were last read, and whether the copy has changed since the difference was first seen. */
+    /**
+     * The hashes of two differing rows when they were last read, and whether the copy has changed since the difference
+     * was first seen.
+     */
     private record Suspect(int source, int copy, boolean copyChanged) {
         Suspect(RowPair rows, boolean copyChanged) {
             this(Objects.hashCode(rows.source()), Objects.hashCode(rows.copy()), copyChanged);
@@ -96,7 +102,10 @@ final class RowCheck {
         this.waiter = new CatchUpWaiter(run, followed.debezium(), database);
     }
 
-    /** @param keys the record keys of the rows to compare, with commas between their values. If they are absent or unusable, all rows are compared */
+    /**
+     * @param keys the record keys of the rows to compare, with commas between their values. If they are absent or
+     *     unusable, all rows are compared
+     */
     static void run(Verification run, FollowedTable followed, Optional<Set<String>> keys, Tally tally) {
         try (OnDemandConnection database = new OnDemandConnection(followed.login())) {
             RowCheck check = new RowCheck(run, followed, database, tally);
@@ -195,7 +204,10 @@ final class RowCheck {
         suspects.clear();
     }
 
-    /** A difference is wrong if neither row has changed for one round, or if the copy's row hasn't changed in any round while the source's has. */
+    /**
+     * A difference is wrong if neither row has changed for one round, or if the copy's row hasn't changed in any round
+     * while the source's has.
+     */
     private void compareAgain(RowPair rows, boolean lastRound) {
         Suspect before = suspects.remove(rows.key());
         Suspect now = new Suspect(rows, before.copyChanged() || before.copy() != Objects.hashCode(rows.copy()));
@@ -212,7 +224,10 @@ final class RowCheck {
         }
     }
 
-    /** The copy of a row that changes all the time is always a little behind. It counts as equal if it has a state that the source has just had. */
+    /**
+     * The copy of a row that changes all the time is always a little behind. It counts as equal if it has a state that
+     * the source has just had.
+     */
     private void sampleChangingRows() {
         Map<List<String>, List<TableRow>> states = new HashMap<>();
         for (int sample = 0; sample < SAMPLES && !suspects.isEmpty(); sample++) {

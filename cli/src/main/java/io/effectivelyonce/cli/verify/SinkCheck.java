@@ -30,9 +30,14 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/** Checks the records that a sink has received or handled in a period, and all older records that are still unsettled. */
+/**
+ * Checks the records that a sink has received or handled in a period, and all older records that are still unsettled.
+ */
 final class SinkCheck {
-    /** If more keys than this have changed in a table that the sink copies, the whole table is compared instead of those keys. */
+    /**
+     * If more keys than this have changed in a table that the sink copies, the whole table is compared instead of those
+     * keys.
+     */
     private static final int MOST_KEYS = 100_000;
 
     private final Verification run;
@@ -142,14 +147,20 @@ final class SinkCheck {
         stale.settle(ranges, tally);
     }
 
-    /** Returns the source table of a topic if the sink copies it into a database without claims, so that only comparing rows can check it. */
+    /**
+     * Returns the source table of a topic if the sink copies it into a database without claims, so that only comparing
+     * rows can check it.
+     */
     private Optional<FollowedTable> copiedWithoutClaims(String topic) {
         boolean hasEvidence = sink.inspector().table().isPresent()
                 || sink.inspector().cluster().isPresent();
         return hasEvidence ? Optional.empty() : Optional.of(FollowedTable.of(sink, topic, run.pipeline));
     }
 
-    /** Extends a partition's range backwards to the older records that the sink has yet to read, or has handled only during the period. */
+    /**
+     * Extends a partition's range backwards to the older records that the sink has yet to read, or has handled only
+     * during the period.
+     */
     private OffsetRange widened(OffsetRange period, OffsetRange whole, SinkEvidence evidence) {
         String topic = whole.partition().topic();
         boolean beginsAtRemoval = since.isAfter(Instant.EPOCH) && whole.from() > 0 && period.from() <= whole.from();
@@ -215,7 +226,10 @@ final class SinkCheck {
         }
     }
 
-    /** Returns whether the claim is from before the period, or older than the record by more than any time zone explains. */
+    /**
+     * Returns whether the claim is from before the period, or older than the record by more than any time zone
+     * explains.
+     */
     private boolean hasOlderClaim(RecordEvidence record) {
         return record.isClaimedBefore(since.minus(Verification.CLOCK_SKEW))
                 || record.isClaimedBefore(

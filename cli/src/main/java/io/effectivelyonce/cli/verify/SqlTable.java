@@ -28,7 +28,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Reads a table of PostgreSQL, MySQL or MariaDB, with all values as text. Each page is a separate statement, so no long transaction stays open. */
+/**
+ * Reads a table of PostgreSQL, MySQL or MariaDB, with all values as text. Each page is a separate statement, so no long
+ * transaction stays open.
+ */
 final class SqlTable {
     static final int PAGE = 1_000;
 
@@ -147,7 +150,10 @@ final class SqlTable {
         forEachPage(key, wanted, Optional.empty(), PAGE, action);
     }
 
-    /** Passes the rows to the action in pages, ordered by a unique key. If {@code from} is given, it is the least value of the key's first column. */
+    /**
+     * Passes the rows to the action in pages, ordered by a unique key. If {@code from} is given, it is the least value
+     * of the key's first column.
+     */
     void forEachPage(
             List<Column> key, List<Column> wanted, Optional<String> from, int size, Consumer<List<TableRow>> action) {
         String order = " ORDER BY " + joined(key, this::sql) + " LIMIT " + size;
@@ -167,7 +173,10 @@ final class SqlTable {
         }
     }
 
-    /** Returns the condition for the rows after the given one. For MySQL it compares column by column, because MySQL uses no index for a row comparison. */
+    /**
+     * Returns the condition for the rows after the given one. For MySQL it compares column by column, because MySQL
+     * uses no index for a row comparison.
+     */
     private String after(List<Column> key, Map<String, String> last, List<Object> arguments) {
         if (postgres) {
             key.forEach(column -> arguments.add(argument(column, last.get(column.name()))));
@@ -183,7 +192,10 @@ final class SqlTable {
                 + after(key.subList(1, key.size()), last, arguments) + ")";
     }
 
-    /** Returns the rows with these canonical keys. Two tables are compared by lookups and not by merging, because servers sort keys differently. */
+    /**
+     * Returns the rows with these canonical keys. Two tables are compared by lookups and not by merging, because
+     * servers sort keys differently.
+     */
     Map<List<String>, TableRow> find(List<Column> key, List<Column> wanted, Collection<List<String>> keys) {
         List<List<String>> possible =
                 keys.stream().filter(each -> fits(key, each)).toList();
@@ -266,7 +278,10 @@ final class SqlTable {
         return new TableRow(parts, values);
     }
 
-    /** Returns the SQL that reads a column as text. A plain cast would lose the padding of PostgreSQL's {@code char} and digits of MySQL's {@code float}. */
+    /**
+     * Returns the SQL that reads a column as text. A plain cast would lose the padding of PostgreSQL's {@code char} and
+     * digits of MySQL's {@code float}.
+     */
     private String asText(Column column) {
         String value = sql(column);
         return switch (column.kind()) {
@@ -278,7 +293,10 @@ final class SqlTable {
         };
     }
 
-    /** Returns the SQL for a column. A {@code timetz} is converted to UTC as Debezium does, because PostgreSQL treats the same time in two zones as unequal. */
+    /**
+     * Returns the SQL for a column. A {@code timetz} is converted to UTC as Debezium does, because PostgreSQL treats
+     * the same time in two zones as unequal.
+     */
     private String sql(Column column) {
         String quoted = "t." + name.syntax().quoted(column.name());
         return column.type().equals("timetz") ? "(" + quoted + " AT TIME ZONE 'UTC')::time" : quoted;

@@ -16,7 +16,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 
-/** Checks the records whose document in the index has a higher version. Such a record is correct only if a newer record explains that version, which a manual edit raises too. */
+/**
+ * Checks the records whose document in the index has a higher version. Such a record is correct only if a newer record
+ * explains that version, which a manual edit raises too.
+ */
 final class SupersededRecords {
     private static final int MOST_DOCUMENTS = 100_000;
 
@@ -34,7 +37,10 @@ final class SupersededRecords {
         this.tally = tally;
     }
 
-    /** Must be called for every record of the period. Returns true if the record is superseded, in which case this class counts it. */
+    /**
+     * Must be called for every record of the period. Returns true if the record is superseded, in which case this class
+     * counts it.
+     */
     boolean intercept(RecordEvidence record) {
         boolean superseded = record.hasNewerDocument();
         if (superseded || !held.isEmpty()) {

@@ -13,7 +13,10 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The results of {@code verify} for one connector or table. The totals, the verdict and the exit code of a run follow from its tallies alone. */
+/**
+ * The results of {@code verify} for one connector or table. The totals, the verdict and the exit code of a run follow
+ * from its tallies alone.
+ */
 final class Tally {
     /** Says how an outcome counts in the totals. The last three constants all count as not checked. */
     enum Grade {
@@ -56,7 +59,10 @@ final class Tally {
     }
 
     private record Outcome(Grade grade, String word) {
-        /** Returns the member of the JSON that counts this outcome. The released JSON has fewer members than the text has words. */
+        /**
+         * Returns the member of the JSON that counts this outcome. The released JSON has fewer members than the text
+         * has words.
+         */
         String member() {
             return switch (word) {
                 case "published" -> "applied";
@@ -115,7 +121,10 @@ final class Tally {
         leftOut.add(what);
     }
 
-    /** Names a part of the pipeline that should have been checked and wasn't, with the reason. The run then exits with 1. */
+    /**
+     * Names a part of the pipeline that should have been checked and wasn't, with the reason. The run then exits with
+     * 1.
+     */
     void fail(String what, String why) {
         leaveOut(what);
         problems.add(why);

@@ -27,18 +27,25 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
-/** Searches the topics of an outbox for the records of a set of rows. It counts each row that it finds, and removes the row from the set. */
+/**
+ * Searches the topics of an outbox for the records of a set of rows. It counts each row that it finds, and removes the
+ * row from the set.
+ */
 final class TopicSearch {
     /**
      * Describes which records Kafka may have removed from a topic.
      *
-     * @param until the newest timestamp that a record may have had if Kafka removed it from the beginning of a partition
+     * @param until the newest timestamp that a record may have had if Kafka removed it from the beginning of a
+     *     partition
      */
     record Removals(boolean byCompaction, long until) {}
 
     /** The rows that have not been found yet, by their event ids. */
     final Map<String, OutboxEvent> sought = new LinkedHashMap<>();
-    /** The time of the oldest row found in each topic. Older rows may have gone to an earlier topic of that name, or through another relay. */
+    /**
+     * The time of the oldest row found in each topic. Older rows may have gone to an earlier topic of that name, or
+     * through another relay.
+     */
     final Map<String, Instant> oldestFound = new TreeMap<>();
 
     private final Verification run;
@@ -55,7 +62,10 @@ final class TopicSearch {
         this.tally = tally;
     }
 
-    /** Starts a new search at the time of the oldest sought row, less the tolerance of that time. Returns the topics to be searched. */
+    /**
+     * Starts a new search at the time of the oldest sought row, less the tolerance of that time. Returns the topics to
+     * be searched.
+     */
     Set<String> begin(Duration tolerance) {
         Stream.of(starts, ends, removals).forEach(Map::clear);
         topics.clear();
@@ -81,7 +91,10 @@ final class TopicSearch {
         return !sought.isEmpty();
     }
 
-    /** Also finds rows in or behind an open transaction, which count as waiting. Older records are read only if rows are still missing. */
+    /**
+     * Also finds rows in or behind an open transaction, which count as waiting. Older records are read only if rows are
+     * still missing.
+     */
     void searchLast(boolean alsoOlder) {
         searchNew();
         search(false, this::unread);
@@ -128,7 +141,10 @@ final class TopicSearch {
         return removals.computeIfAbsent(topic, this::readRemovals);
     }
 
-    /** Reads the topic's first records instead of its retention, because the retention may have been shorter, and operators can delete records. */
+    /**
+     * Reads the topic's first records instead of its retention, because the retention may have been shorter, and
+     * operators can delete records.
+     */
     private Removals readRemovals(String topic) {
         KafkaAdmin admin = run.cluster.admin(run.cluster.loginToRead(outbox.connector(), List.of(topic)));
         if (!admin.topics().contains(topic)) {

@@ -21,7 +21,10 @@ import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The rules by which the values of a column are compared between servers. All values arrive as text, and bytes as hexadecimal digits. */
+/**
+ * The rules by which the values of a column are compared between servers. All values arrive as text, and bytes as
+ * hexadecimal digits.
+ */
 enum ValueKind {
     /** Exact numbers. Booleans belong here too, because MySQL stores them as numbers. */
     NUMBER,
@@ -32,7 +35,10 @@ enum ValueKind {
     PADDED,
     UUID,
     BYTES,
-    /** Timestamps and dates. A date stands for its midnight, and a timestamp without a zone is taken as UTC, as Debezium does. */
+    /**
+     * Timestamps and dates. A date stands for its midnight, and a timestamp without a zone is taken as UTC, as Debezium
+     * does.
+     */
     TIMESTAMP,
     TIME,
     JSON,
@@ -84,7 +90,10 @@ enum ValueKind {
         return this == PADDED ? text.replaceFirst("(?<! ) +$", "") : text;
     }
 
-    /** Returns the one spelling that all texts of a value share, apart from padding; empty if the text is no value of this kind. */
+    /**
+     * Returns the one spelling that all texts of a value share, apart from padding; empty if the text is no value of
+     * this kind.
+     */
     Optional<String> canonical(String text) {
         return switch (this) {
             case NUMBER, FLOAT, DOUBLE -> number(text);
@@ -126,7 +135,9 @@ enum ValueKind {
         }
     }
 
-    /** Returns whether two texts stand for exactly the same value of this kind. A null argument stands for SQL's NULL. */
+    /**
+     * Returns whether two texts stand for exactly the same value of this kind. A null argument stands for SQL's NULL.
+     */
     boolean same(String source, String copy) {
         if (this == JSON) {
             return Objects.equals(tree(source), tree(copy)) || (copy != null && copy.equals(tree(source)));

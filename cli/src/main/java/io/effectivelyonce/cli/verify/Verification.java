@@ -25,7 +25,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 
-/** One run of {@code verify}. It chooses the check for each connector, and derives the verdict and the exit code from the results. */
+/**
+ * One run of {@code verify}. It chooses the check for each connector, and derives the verdict and the exit code from
+ * the results.
+ */
 public final class Verification {
     private static final List<String> RECORD_COUNTS =
             List.of("applied duplicate superseded filtered rejected dismissed waiting missing cannot-know".split(" "));
@@ -59,7 +62,10 @@ public final class Verification {
         this.mostExamples = mostExamples;
     }
 
-    /** Checks the outbox rows and the records of a period, first for the sources and then for the sinks. Returns whether the run has succeeded. */
+    /**
+     * Checks the outbox rows and the records of a period, first for the sources and then for the sinks. Returns whether
+     * the run has succeeded.
+     */
     public boolean checkEvents(List<String> names, Instant since) {
         List<Connector> chosen = new ArrayList<>(cluster.connectors(names));
         chosen.sort(Comparator.comparing(each -> !each.readsOutbox()));
@@ -114,7 +120,10 @@ public final class Verification {
         return parts;
     }
 
-    /** Returns whether a connector of the pipeline subscribes to the topic. A subscription that can't be resolved here doesn't count. */
+    /**
+     * Returns whether a connector of the pipeline subscribes to the topic. A subscription that can't be resolved here
+     * doesn't count.
+     */
     boolean hasReader(String topic) {
         return pipeline.stream().anyMatch(each -> CommandException.valueOr(() -> subscribes(each, topic), false));
     }
@@ -124,7 +133,10 @@ public final class Verification {
         return RawOptions.list(options, "").contains(topic) || topic.matches(RawOptions.text(options, ".regex"));
     }
 
-    /** Compares the tables or indices of the first named connector with their sources, which the other names may give. Returns whether they are equal. */
+    /**
+     * Compares the tables or indices of the first named connector with their sources, which the other names may give.
+     * Returns whether they are equal.
+     */
     public boolean checkRows(List<String> names) {
         Sink sink = cluster.sink(names.get(0));
         // All source tables are looked up first, so that a refusal doesn't come after a long comparison.
@@ -143,13 +155,19 @@ public final class Verification {
         tables.add(tally(name, table.sink().name(), tally -> RowCheck.run(this, table, keys, tally)));
     }
 
-    /** Returns false if Connect reports that the connector has failed, or is stopped or paused. A connector from a file is assumed to run. */
+    /**
+     * Returns false if Connect reports that the connector has failed, or is stopped or paused. A connector from a file
+     * is assumed to run.
+     */
     boolean mayRun(Connector connector) {
         Connector now = connector.status().isPresent() ? cluster.connect().connector(connector.name()) : connector;
         return now.failures().isEmpty() && !now.is("STOPPED") && !now.is("PAUSED");
     }
 
-    /** Runs a check. If the check fails, the failure becomes part of its tally, so that it doesn't hide the other connectors' results. */
+    /**
+     * Runs a check. If the check fails, the failure becomes part of its tally, so that it doesn't hide the other
+     * connectors' results.
+     */
     private Tally tally(String name, String connector, Consumer<Tally> check) {
         Tally tally = new Tally(name, connector, mostExamples, withValues);
         try {

@@ -12,7 +12,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Compares the answers with the truth in seeded histories. {@code -Dseed} and {@code -Dhistories} choose others and more. */
+/**
+ * Compares the answers with the truth in seeded histories. {@code -Dseed} and {@code -Dhistories} choose others and
+ * more.
+ */
 class HistoriesTest {
 
     private static final long FIRST_SEED = Long.getLong("seed", 22);

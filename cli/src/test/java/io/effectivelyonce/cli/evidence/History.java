@@ -18,7 +18,10 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.LongStream;
 
-/** Random things happen to a simulated sink, an operator follows the commands, and each answer is compared with the truth. */
+/**
+ * Random things happen to a simulated sink, an operator follows the commands, and each answer is compared with the
+ * truth.
+ */
 final class History {
 
     private static final int KEYS = 3;

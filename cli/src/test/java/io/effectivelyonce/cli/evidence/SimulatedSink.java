@@ -34,7 +34,9 @@ import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
-/** A topic of one partition, a sink with its target, its dead letters and decisions, and what has really happened there. */
+/**
+ * A topic of one partition, a sink with its target, its dead letters and decisions, and what has really happened there.
+ */
 final class SimulatedSink implements EvidenceSource, RepairSteps {
 
     static final TopicPartition PARTITION = new TopicPartition("orders", 0);
@@ -132,7 +134,10 @@ final class SimulatedSink implements EvidenceSource, RepairSteps {
     /** The events that had had their effect when a task took them for new. */
     final Set<Integer> unrecognised = new HashSet<>();
 
-    /** The events that have had an outcome other than a rejection, that a newer version has replaced, or that an operator has given up. */
+    /**
+     * The events that have had an outcome other than a rejection, that a newer version has replaced, or that an
+     * operator has given up.
+     */
     final Set<Integer> finished = new HashSet<>();
 
     /** The events that had had their effect before the target was emptied. */

@@ -5,8 +5,8 @@ import java.util.random.RandomGenerator;
 
 /**
  * Computes the pauses between attempts. The ceiling doubles with each attempt up to a limit, and each pause is random
- * between half of the ceiling and the whole ceiling, so that tasks that failed together don't retry together. This class is
- * not thread-safe.
+ * between half of the ceiling and the whole ceiling, so that tasks that failed together don't retry together. This
+ * class is not thread-safe.
  */
 public final class Backoff {
     private final Duration first;

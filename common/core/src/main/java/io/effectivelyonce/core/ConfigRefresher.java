@@ -5,8 +5,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the configuration again after a server has refused credentials or a certificate. Connect resolves config providers each time, so a
- * replaced password or certificate takes effect without a restart.
+ * Reads the configuration again after a server has refused credentials or a certificate. Connect resolves config
+ * providers each time, so a replaced password or certificate takes effect without a restart.
  */
 public final class ConfigRefresher {
     private static final Logger LOG = LoggerFactory.getLogger(ConfigRefresher.class);
@@ -16,7 +16,9 @@ public final class ConfigRefresher {
     private volatile boolean refreshed;
     private boolean readable = true;
 
-    /** This method must be called when a server has refused credentials or a certificate. This method is thread-safe. */
+    /**
+     * This method must be called when a server has refused credentials or a certificate. This method is thread-safe.
+     */
     public void refused() {
         everRefused = true;
         refused = true;

@@ -8,9 +8,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks the period from a failed attempt to the next success, and decides how long to pause, when to warn and when to give
- * up. The caller decides what counts as a success. Only one thread at a time may use an instance, but any thread may call
- * {@link #since}.
+ * Tracks the period from a failed attempt to the next success, and decides how long to pause, when to warn and when to
+ * give up. The caller decides what counts as a success. Only one thread at a time may use an instance, but any thread
+ * may call {@link #since}.
  */
 public final class Outage {
     private static final Logger LOG = LoggerFactory.getLogger(Outage.class);
@@ -43,8 +43,8 @@ public final class Outage {
     }
 
     /**
-     * Creates an outage for one of several threads that use the same server. The threads share the warning, so that only one
-     * of them logs the failure.
+     * Creates an outage for one of several threads that use the same server. The threads share the warning, so that
+     * only one of them logs the failure.
      */
     public Outage(String activity, RetryConfig retry, RepeatedWarning warning, InstantSource clock) {
         this(activity, retry, retry.newBackoff(), warning, clock);
@@ -114,8 +114,8 @@ public final class Outage {
     }
 
     /**
-     * Restarts the retry timeout at the time, this long ago, at which the server last showed that it works. The outage of
-     * the caller continues.
+     * Restarts the retry timeout at the time, this long ago, at which the server last showed that it works. The outage
+     * of the caller continues.
      */
     public void restartTimeout(Duration ago) {
         timeoutStart = Math.max(timeoutStart, clock.millis() - ago.toMillis());

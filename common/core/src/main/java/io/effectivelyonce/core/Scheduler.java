@@ -10,8 +10,8 @@ import java.util.random.RandomGenerator;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /**
- * Gives a task its clock, threads, waits and random jitter. A simulation replaces this interface, so that a seed decides the
- * order of all events.
+ * Gives a task its clock, threads, waits and random jitter. A simulation replaces this interface, so that a seed
+ * decides the order of all events.
  */
 public interface Scheduler extends InstantSource {
     /** Returns the scheduler that uses the real clock and real threads. */
@@ -23,14 +23,14 @@ public interface Scheduler extends InstantSource {
     long nanoTime();
 
     /**
-     * Waits for a condition, and returns whether it holds. The monitor guards the condition, and a thread that makes the
-     * condition true notifies the monitor. The caller must not own any monitor.
+     * Waits for a condition, and returns whether it holds. The monitor guards the condition, and a thread that makes
+     * the condition true notifies the monitor. The caller must not own any monitor.
      */
     boolean await(Object monitor, BooleanSupplier condition, Duration atMost) throws InterruptedException;
 
     /**
-     * Waits for the next element of a queue from which no other thread takes, and removes it. Returns empty if none comes in
-     * time.
+     * Waits for the next element of a queue from which no other thread takes, and removes it. Returns empty if none
+     * comes in time.
      */
     default <T> Optional<T> poll(BlockingQueue<T> queue, Duration atMost) throws InterruptedException {
         await(queue, () -> !queue.isEmpty(), atMost);

@@ -1,8 +1,8 @@
 package io.effectivelyonce.core;
 
 /**
- * Finds unpaired surrogates. Half of a surrogate pair is a {@code char} but not a character, so Java encodes it in UTF-8 as a question
- * mark.
+ * Finds unpaired surrogates. Half of a surrogate pair is a {@code char} but not a character, so Java encodes it in
+ * UTF-8 as a question mark.
  */
 public final class Surrogates {
     private Surrogates() {}

@@ -35,8 +35,8 @@ final class SystemScheduler implements Scheduler {
     }
 
     /**
-     * Uses the queue's own wait, because a queue doesn't notify its monitor, and because that wait is exact to less than a
-     * millisecond.
+     * Uses the queue's own wait, because a queue doesn't notify its monitor, and because that wait is exact to less
+     * than a millisecond.
      */
     @Override
     public <T> Optional<T> poll(BlockingQueue<T> queue, Duration atMost) throws InterruptedException {

@@ -11,8 +11,8 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 
 /**
- * A background thread of a task. Its log lines name the connector and the task, and a callback tells the task if the thread
- * ends with a failure.
+ * A background thread of a task. Its log lines name the connector and the task, and a callback tells the task if the
+ * thread ends with a failure.
  */
 public final class TaskThread {
     private static final Logger LOG = LoggerFactory.getLogger(TaskThread.class);
@@ -29,7 +29,9 @@ public final class TaskThread {
         this.thread = factory(name).newThread(() -> run(name, work, onFailure));
     }
 
-    /** Makes daemon threads with the caller's log context, for pools and for work whose failure doesn't stop the task. */
+    /**
+     * Makes daemon threads with the caller's log context, for pools and for work whose failure doesn't stop the task.
+     */
     public static ThreadFactory factory(String name) {
         Optional<Map<String, String>> logContext = Optional.ofNullable(MDC.getCopyOfContextMap());
         return work -> {

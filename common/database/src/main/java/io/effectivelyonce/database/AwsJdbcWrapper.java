@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Supports the AWS Advanced JDBC Wrapper, which handles URLs that begin with {@code jdbc:aws-wrapper:}. The wrapper logs in and then
- * delegates to the database's usual driver. The user supplies its jar.
+ * Supports the AWS Advanced JDBC Wrapper, which handles URLs that begin with {@code jdbc:aws-wrapper:}. The wrapper
+ * logs in and then delegates to the database's usual driver. The user supplies its jar.
  */
 public final class AwsJdbcWrapper {
     private static final String PREFIX = "jdbc:aws-wrapper:";
@@ -19,7 +19,8 @@ public final class AwsJdbcWrapper {
     private static final String PLUGINS = "wrapperPlugins";
 
     /**
-     * Only these login plugins are used. Other plugins may move a session to another server, where it would lack its settings and locks.
+     * Only these login plugins are used. Other plugins may move a session to another server, where it would lack its
+     * settings and locks.
      */
     private static final Set<String> LOGINS = Set.of("iam", "awsSecretsManager", "federatedAuth", "okta");
 

@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 @FunctionalInterface
 public interface ConnectionFactory {
     /**
-     * The JDBC fetch size for all statements that write, whatever the URL says. With any other value the server would suspend a statement
-     * after that number of rows, and would never process the remaining rows.
+     * The JDBC fetch size for all statements that write, whatever the URL says. With any other value the server would
+     * suspend a statement after that number of rows, and would never process the remaining rows.
      */
     int ALL_ROWS = 0;
 
@@ -21,14 +21,17 @@ public interface ConnectionFactory {
     Connection open() throws SQLException;
 
     /**
-     * Opens a connection with the driver itself, because {@link java.sql.DriverManager} doesn't find drivers in the class loaders of
-     * plugins.
+     * Opens a connection with the driver itself, because {@link java.sql.DriverManager} doesn't find drivers in the
+     * class loaders of plugins.
      */
     static Connection connect(ConnectionConfig config) throws SQLException {
         return config.database().connect(config);
     }
 
-    /** Raises the socket timeout to the time that the server may work on a statement, unless the configuration sets the timeout. */
+    /**
+     * Raises the socket timeout to the time that the server may work on a statement, unless the configuration sets the
+     * timeout.
+     */
     static void waitFor(Connection connection, Duration statement, ConnectionConfig config) throws SQLException {
         boolean isDefault = Stream.of(config.driver(), config.database().propertiesIn(config.url()))
                 .noneMatch(properties -> properties.containsKey("socketTimeout"));

@@ -11,8 +11,8 @@ import java.util.Set;
 /** The operations that differ between PostgreSQL and MySQL. The JDBC URL selects the implementation. */
 public interface Database {
     /**
-     * Returns the database that a URL names. An unsupported URL, which validation refuses, gets the first implementation, so that the
-     * other options can still be parsed.
+     * Returns the database that a URL names. An unsupported URL, which validation refuses, gets the first
+     * implementation, so that the other options can still be parsed.
      */
     static Database of(String url) {
         return Databases.named(url).orElse(Databases.FIRST);
@@ -26,7 +26,8 @@ public interface Database {
     /**
      * Returns the driver properties that a URL sets.
      *
-     * @throws IllegalArgumentException if the URL can't be parsed; the message continues a sentence whose subject is the URL
+     * @throws IllegalArgumentException if the URL can't be parsed; the message continues a sentence whose subject is
+     *     the URL
      */
     Map<String, String> propertiesIn(String url);
 
@@ -37,7 +38,9 @@ public interface Database {
      */
     Optional<String> refusal(String url, String property, String value, Set<String> all);
 
-    /** Returns the name of the database to which this user connects with this URL, or empty if the URL can't be parsed. */
+    /**
+     * Returns the name of the database to which this user connects with this URL, or empty if the URL can't be parsed.
+     */
     Optional<String> databaseName(String url, String user);
 
     Connection connect(ConnectionConfig config) throws SQLException;
@@ -45,10 +48,16 @@ public interface Database {
     /** Adapts a new connection if it goes through a connection pooler. */
     default void adaptToPooler(Connection connection, ConnectionConfig config) throws SQLException {}
 
-    /** Sets short timeouts for the current transaction, because the validation of a configuration has only a few seconds. */
+    /**
+     * Sets short timeouts for the current transaction, because the validation of a configuration has only a few
+     * seconds.
+     */
     void limitForValidation(Connection connection, Duration stepTimeout) throws SQLException;
 
-    /** Adds to a validation the problems that keep any connector from writing to this server, such as a read-only server. */
+    /**
+     * Adds to a validation the problems that keep any connector from writing to this server, such as a read-only
+     * server.
+     */
     void checkServer(Connection connection, ConnectionConfig config, DatabaseCheck check) throws SQLException;
 
     DatabaseError errorOf(SQLException thrown);
@@ -68,22 +77,35 @@ public interface Database {
     /** Runs a {@code CREATE TABLE IF NOT EXISTS} and commits. Several tasks may do so at the same time. */
     void create(Connection connection, TableName table, String definition) throws SQLException;
 
-    /** Returns the reason why the user can't create the table, as the end of a sentence, or empty if the user can create it. */
+    /**
+     * Returns the reason why the user can't create the table, as the end of a sentence, or empty if the user can create
+     * it.
+     */
     Optional<String> reasonNotCreatable(Connection connection, TableName table) throws SQLException;
 
-    /** Returns whether the user has a privilege (SELECT, INSERT, UPDATE or DELETE) on the table or on one of its columns. */
+    /**
+     * Returns whether the user has a privilege (SELECT, INSERT, UPDATE or DELETE) on the table or on one of its
+     * columns.
+     */
     boolean isGranted(Connection connection, TableName table, String privilege) throws SQLException;
 
     /** Returns the types of the table's columns, by the columns' names. */
     Map<String, String> columns(Connection connection, TableName table) throws SQLException;
 
-    /** Returns the columns of each unique key that an upsert can match. A column that is indexed by a prefix has an empty name. */
+    /**
+     * Returns the columns of each unique key that an upsert can match. A column that is indexed by a prefix has an
+     * empty name.
+     */
     List<Set<String>> uniqueKeys(Connection connection, TableName table) throws SQLException;
 
-    /** Returns why a crash or a rollback could corrupt the table, as a text that follows the table's name in a message. */
+    /**
+     * Returns why a crash or a rollback could corrupt the table, as a text that follows the table's name in a message.
+     */
     Optional<String> durabilityProblem(Connection connection, TableName table) throws SQLException;
 
-    /** Names the triggers or rules that may change written rows, in a text that follows the table's name in a message. */
+    /**
+     * Names the triggers or rules that may change written rows, in a text that follows the table's name in a message.
+     */
     Optional<String> triggerProblem(Connection connection, TableName table, List<String> writes) throws SQLException;
 
     /** Returns whether the table is divided into partitions that have their own settings and triggers. */

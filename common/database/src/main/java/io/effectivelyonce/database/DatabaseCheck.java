@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Validates a connector's configuration against its database. It checks the login, that the server accepts writes and that a connection
- * pooler is compatible, and then runs the connector's own checks.
+ * Validates a connector's configuration against its database. It checks the login, that the server accepts writes and
+ * that a connection pooler is compatible, and then runs the connector's own checks.
  */
 public final class DatabaseCheck {
     /** The checks that are specific to one connector. */
@@ -23,13 +23,19 @@ public final class DatabaseCheck {
     private final Duration stepTimeout;
     private final Map<String, String> problems = new LinkedHashMap<>();
 
-    /** @param stepTimeout how long a statement may take. The whole validation may take longer, so that the message can name the slow step. */
+    /**
+     * @param stepTimeout how long a statement may take. The whole validation may take longer, so that the message can
+     *     name the slow step.
+     */
     public DatabaseCheck(ConnectionConfig config, Duration stepTimeout) {
         this.config = config;
         this.stepTimeout = stepTimeout;
     }
 
-    /** Runs all checks within the time limit of {@link ServerCheck}, and returns each problem under the name of the option that causes it. */
+    /**
+     * Runs all checks within the time limit of {@link ServerCheck}, and returns each problem under the name of the
+     * option that causes it.
+     */
     public Map<String, String> problems(Steps steps) {
         return ServerCheck.run(DatabaseOptions.URL, stepTimeout, () -> check(steps));
     }

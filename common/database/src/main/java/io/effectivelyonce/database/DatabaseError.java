@@ -14,7 +14,10 @@ public interface DatabaseError {
 
     FailureCause cause();
 
-    /** Returns the cause if this error has a special meaning when it occurs while event ids are inserted into the claims table. */
+    /**
+     * Returns the cause if this error has a special meaning when it occurs while event ids are inserted into the claims
+     * table.
+     */
     Optional<FailureCause> causeOfClaim();
 
     /** Returns the names of the parameter, constraint, table or column that the error is about, for messages. */

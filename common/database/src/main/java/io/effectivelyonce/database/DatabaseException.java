@@ -5,20 +5,24 @@ import java.sql.SQLException;
 import java.util.Optional;
 
 /**
- * The database refused a statement, or the response to a COMMIT was lost. The exception has no cause and no suppressed exceptions, because
- * those of the driver may quote rows.
+ * The database refused a statement, or the response to a COMMIT was lost. The exception has no cause and no suppressed
+ * exceptions, because those of the driver may quote rows.
  */
 public class DatabaseException extends Exception {
     private static final long serialVersionUID = 1L;
 
     protected static final String SERIALIZATION_FAILURE = "40001";
 
-    /** Returns the failure for a session whose cached view of the database is outdated, so that a new session is needed. */
+    /**
+     * Returns the failure for a session whose cached view of the database is outdated, so that a new session is needed.
+     */
     public static DatabaseException outdated(String message) {
         return new DatabaseException(FailureCause.UNAVAILABLE, "", message);
     }
 
-    /** The party that is responsible for a failure, which decides whether the sink rejects a record, retries or fails. */
+    /**
+     * The party that is responsible for a failure, which decides whether the sink rejects a record, retries or fails.
+     */
     public enum Kind {
         RECORD,
         /** The server or the connection to it has failed. */
@@ -26,7 +30,10 @@ public class DatabaseException extends Exception {
         CONFIGURATION,
         /** Either the record or the definition of its table may be at fault. */
         UNDECIDED,
-        /** The database has changed since the transaction was planned, so the sink tries again at once in a new transaction. */
+        /**
+         * The database has changed since the transaction was planned, so the sink tries again at once in a new
+         * transaction.
+         */
         CONFLICT
     }
 
@@ -46,17 +53,24 @@ public class DatabaseException extends Exception {
         this.serverText = serverText;
     }
 
-    /** Returns the failure for a configuration that doesn't match the database, so that an operator has to change one of the two. */
+    /**
+     * Returns the failure for a configuration that doesn't match the database, so that an operator has to change one of
+     * the two.
+     */
     public static DatabaseException configuration(String message) {
         return new DatabaseException(FailureCause.MISCONFIGURED, "", message);
     }
 
-    /** Returns the failure for a transaction whose rows or tables another session has changed. The sink retries at once. */
+    /**
+     * Returns the failure for a transaction whose rows or tables another session has changed. The sink retries at once.
+     */
     public static DatabaseException conflict(String message) {
         return new DatabaseException(FailureCause.CONFLICT, SERIALIZATION_FAILURE, message);
     }
 
-    /** Returns the failure for rows that other sessions keep changing. The sink retries the transaction after a pause. */
+    /**
+     * Returns the failure for rows that other sessions keep changing. The sink retries the transaction after a pause.
+     */
     public static DatabaseException lastingConflict(String message) {
         return new DatabaseException(FailureCause.LASTING_CONFLICT, SERIALIZATION_FAILURE, message);
     }
@@ -69,12 +83,17 @@ public class DatabaseException extends Exception {
         return reason;
     }
 
-    /** Returns the SQLSTATE or MySQL's error number, if any. It is only for logs and metrics; decisions use {@link #reason}. */
+    /**
+     * Returns the SQLSTATE or MySQL's error number, if any. It is only for logs and metrics; decisions use
+     * {@link #reason}.
+     */
     public String sqlState() {
         return failure.code();
     }
 
-    /** Returns the server's original message, if there is one. That message may quote values, so it must not be logged. */
+    /**
+     * Returns the server's original message, if there is one. That message may quote values, so it must not be logged.
+     */
     public String serverText() {
         return serverText;
     }
@@ -93,7 +112,10 @@ public class DatabaseException extends Exception {
         return failure.tableName().map(TableName::sql);
     }
 
-    /** Returns a copy that also suspects the table, because the record gives no value to the column or key that has failed. */
+    /**
+     * Returns a copy that also suspects the table, because the record gives no value to the column or key that has
+     * failed.
+     */
     public DatabaseException notFromRecord() {
         return new DatabaseException(
                 FailureCause.RECORD_OR_TABLE,

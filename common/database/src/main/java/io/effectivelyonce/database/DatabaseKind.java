@@ -1,6 +1,9 @@
 package io.effectivelyonce.database;
 
-/** The supported databases. Code that differs between them switches over this enum, so that the compiler finds each such place. */
+/**
+ * The supported databases. Code that differs between them switches over this enum, so that the compiler finds each such
+ * place.
+ */
 public enum DatabaseKind {
     POSTGRES,
     /** This constant also stands for MariaDB. */

@@ -73,7 +73,8 @@ public final class DatabaseOptions {
     }
 
     /**
-     * Returns the properties for the driver. They are the keys that begin with {@code connection.} and aren't options of the connector.
+     * Returns the properties for the driver. They are the keys that begin with {@code connection.} and aren't options
+     * of the connector.
      */
     public static Map<String, String> driverProperties(Map<String, String> config, Predicate<String> isOption) {
         Map<String, String> properties = new LinkedHashMap<>();
@@ -85,7 +86,10 @@ public final class DatabaseOptions {
         return properties;
     }
 
-    /** Returns the problems of the URL and of the driver's properties, by the names of their options. No message contains a value. */
+    /**
+     * Returns the problems of the URL and of the driver's properties, by the names of their options. No message
+     * contains a value.
+     */
     public static Map<String, String> problems(Map<String, String> config, Map<String, String> driver) {
         DriverSettingsValidator settings = new DriverSettingsValidator(NAMES, driver.keySet());
         Map<String, String> problems = new LinkedHashMap<>();

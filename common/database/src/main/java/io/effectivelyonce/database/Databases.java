@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
 
-/** Finds the implementations of {@link Database}. They are loaded as services, because their packages depend on this package. */
+/**
+ * Finds the implementations of {@link Database}. They are loaded as services, because their packages depend on this
+ * package.
+ */
 final class Databases {
     static final List<Database> ALL = ServiceLoader.load(Database.class, Database.class.getClassLoader()).stream()
             .map(ServiceLoader.Provider::get)

@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Recognizes the plugins that a user adds to a JDBC driver to reach a cloud database or to log in there. Such plugins read properties that
- * the driver itself doesn't know.
+ * Recognizes the plugins that a user adds to a JDBC driver to reach a cloud database or to log in there. Such plugins
+ * read properties that the driver itself doesn't know.
  */
 public final class DriverPlugins {
     private static final List<String> CLASS_PROPERTIES =
@@ -28,8 +28,8 @@ public final class DriverPlugins {
     private DriverPlugins() {}
 
     /**
-     * Returns whether a property that the driver doesn't know may be meant for a plugin. A misspelt TLS option never counts as a plugin's
-     * property, because ignoring it would weaken the connection.
+     * Returns whether a property that the driver doesn't know may be meant for a plugin. A misspelt TLS option never
+     * counts as a plugin's property, because ignoring it would weaken the connection.
      *
      * @param all the names of all driver properties, from the URL and from the connector's options
      */

@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Finds problems in a JDBC URL or a property of the driver: credentials where the REST API shows them, and settings that would break the
- * atomicity of transactions. Messages never contain a value.
+ * Finds problems in a JDBC URL or a property of the driver: credentials where the REST API shows them, and settings
+ * that would break the atomicity of transactions. Messages never contain a value.
  */
 public final class DriverSettingsValidator {
 
@@ -70,7 +70,9 @@ public final class DriverSettingsValidator {
                 .map(why -> options.driverPrefix() + property + " is refused: " + why);
     }
 
-    /** Returns the name of the database to which this user connects with this URL, or empty if the URL can't be parsed. */
+    /**
+     * Returns the name of the database to which this user connects with this URL, or empty if the URL can't be parsed.
+     */
     public static Optional<String> database(String url, String user) {
         return Databases.named(url).flatMap(database -> database.databaseName(url, user));
     }

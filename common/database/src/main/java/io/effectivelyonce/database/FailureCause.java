@@ -39,7 +39,10 @@ public enum FailureCause {
         return kind;
     }
 
-    /** Returns whether this is a configuration error that the operator corrects in the database and not in the connector's options. */
+    /**
+     * Returns whether this is a configuration error that the operator corrects in the database and not in the
+     * connector's options.
+     */
     public boolean isMendedInDatabase() {
         return this == COLUMN_TOO_NARROW || this == UNKNOWN_SETTING;
     }

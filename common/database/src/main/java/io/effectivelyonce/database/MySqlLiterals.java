@@ -10,9 +10,9 @@ import java.util.HexFormat;
 /**
  * Writes values into statements for MySQL and MariaDB, as literals that mean the same in every {@code sql_mode}.
  *
- * <p>The drivers' own escaping isn't safe. They escape by the mode that the server last reported, and that report is wrong after a
- * procedure has changed the mode. So no literal from this class contains a backslash, which is the only character that the modes read
- * differently.
+ * <p>The drivers' own escaping isn't safe. They escape by the mode that the server last reported, and that report is
+ * wrong after a procedure has changed the mode. So no literal from this class contains a backslash, which is the only
+ * character that the modes read differently.
  */
 public final class MySqlLiterals {
     /** A text's backslashes are replaced by the first of these characters that the text doesn't contain. */
@@ -72,8 +72,9 @@ public final class MySqlLiterals {
     }
 
     /**
-     * Sends the text with a substitute for each backslash, inside a call of {@code replace} that restores the backslashes. A hexadecimal
-     * literal is only the last resort: it has twice the size, and the server may refuse to compare it with a literal of another collation.
+     * Sends the text with a substitute for each backslash, inside a call of {@code replace} that restores the
+     * backslashes. A hexadecimal literal is only the last resort: it has twice the size, and the server may refuse to
+     * compare it with a literal of another collation.
      */
     private static String withBackslashes(String text) {
         for (int i = 0; i < SUBSTITUTES.length(); i++) {

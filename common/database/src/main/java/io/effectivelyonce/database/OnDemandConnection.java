@@ -4,7 +4,10 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import org.apache.kafka.connect.errors.ConnectException;
 
-/** A connection for the CLI, which is opened at its first use. Failures aren't retried, because a person is waiting for the result. */
+/**
+ * A connection for the CLI, which is opened at its first use. Failures aren't retried, because a person is waiting for
+ * the result.
+ */
 public final class OnDemandConnection implements AutoCloseable {
     private static final int TIMEOUT_SECONDS = 30;
 

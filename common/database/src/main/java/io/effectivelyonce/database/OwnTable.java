@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A table that a plugin creates for its own state, together with any auxiliary tables. That state keeps events from being applied twice,
- * so {@link #prepare} never creates an empty table in place of one that was in use.
+ * A table that a plugin creates for its own state, together with any auxiliary tables. That state keeps events from
+ * being applied twice, so {@link #prepare} never creates an empty table in place of one that was in use.
  */
 public abstract class OwnTable {
     private static final Logger LOG = LoggerFactory.getLogger(OwnTable.class);
@@ -33,7 +33,8 @@ public abstract class OwnTable {
 
     /**
      * @param kind the words for the table in messages, such as {@code claims table}
-     * @param refusal the setting that forbids creating the table, as the end of a sentence; empty if the plugin may create it
+     * @param refusal the setting that forbids creating the table, as the end of a sentence; empty if the plugin may
+     *     create it
      */
     protected OwnTable(Database database, String kind, TableName name, Optional<String> refusal) {
         this.database = database;
@@ -52,13 +53,21 @@ public abstract class OwnTable {
         return List.of(name);
     }
 
-    /** Returns a {@code CREATE TABLE IF NOT EXISTS} for the main table and for each auxiliary table, as an administrator would type it. */
+    /**
+     * Returns a {@code CREATE TABLE IF NOT EXISTS} for the main table and for each auxiliary table, as an administrator
+     * would type it.
+     */
     protected abstract List<String> definitions();
 
-    /** Returns the reason why the existing main table can't be used, with the remedy. Auxiliary tables may still be missing. */
+    /**
+     * Returns the reason why the existing main table can't be used, with the remedy. Auxiliary tables may still be
+     * missing.
+     */
     protected abstract Optional<String> defect(Connection connection) throws SQLException;
 
-    /** Returns the text that follows the table's name in the message about a table that was in use and is now missing. */
+    /**
+     * Returns the text that follows the table's name in the message about a table that was in use and is now missing.
+     */
     protected String loss() {
         return "is missing; restore it";
     }
@@ -86,7 +95,10 @@ public abstract class OwnTable {
         return Optional.empty();
     }
 
-    /** Returns the reason why the table can't be used, or empty if it is usable or can be created. This method changes nothing. */
+    /**
+     * Returns the reason why the table can't be used, or empty if it is usable or can be created. This method changes
+     * nothing.
+     */
     public Optional<String> problem(Connection connection, Traces traces) throws SQLException {
         if (isLost(connection, traces)) {
             return Optional.of(this + " " + loss());
@@ -97,8 +109,8 @@ public abstract class OwnTable {
     }
 
     /**
-     * Looks for evidence of earlier use before it looks for the table. In the other order, a table that another task creates and uses
-     * between the two queries would seem lost.
+     * Looks for evidence of earlier use before it looks for the table. In the other order, a table that another task
+     * creates and uses between the two queries would seem lost.
      */
     private boolean isLost(Connection connection, Traces traces) throws SQLException {
         return traces.exist() && !database.exists(connection, name);
@@ -153,8 +165,8 @@ public abstract class OwnTable {
     protected void complete(Connection connection) throws SQLException {}
 
     /**
-     * Warns if a crash or a trigger could change the table's rows. {@link #defect} doesn't refuse all such tables, because existing
-     * installations use them.
+     * Warns if a crash or a trigger could change the table's rows. {@link #defect} doesn't refuse all such tables,
+     * because existing installations use them.
      */
     public void warnIfUnreliable(Connection connection) throws SQLException {
         for (TableName part : parts()) {
@@ -163,7 +175,10 @@ public abstract class OwnTable {
         }
     }
 
-    /** Returns why a table may not keep the rows that these statements write, as a text that follows its name in a message. */
+    /**
+     * Returns why a table may not keep the rows that these statements write, as a text that follows its name in a
+     * message.
+     */
     protected Optional<String> unreliability(Connection connection, TableName part, String... writes)
             throws SQLException {
         return Check.first(
@@ -172,8 +187,8 @@ public abstract class OwnTable {
     }
 
     /**
-     * Returns the problem unless the table is partitioned. Existing installations use partitioned tables with such problems, so those
-     * tables only get a {@linkplain #warnIfUnreliable warning}.
+     * Returns the problem unless the table is partitioned. Existing installations use partitioned tables with such
+     * problems, so those tables only get a {@linkplain #warnIfUnreliable warning}.
      */
     protected Optional<String> unlessPartitioned(Connection connection, Optional<String> problem) throws SQLException {
         return problem.isEmpty() || database.isPartitioned(connection, name) ? Optional.empty() : problem;

@@ -7,8 +7,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * The connection configuration of a task, whose credentials can change while it runs. The thread that connects reports a refused login. The
- * task thread then reads the configuration again, because only that thread may request it from Connect.
+ * The connection configuration of a task, whose credentials can change while it runs. The thread that connects reports
+ * a refused login. The task thread then reads the configuration again, because only that thread may request it from
+ * Connect.
  */
 public final class RefreshableConnectionConfig implements ConnectionFactory {
     private final ConfigRefresher refresher = new ConfigRefresher();
@@ -47,7 +48,10 @@ public final class RefreshableConnectionConfig implements ConnectionFactory {
         }
     }
 
-    /** Reads the configuration again if a login was refused since the last call. Only the task thread may call this method. */
+    /**
+     * Reads the configuration again if a login was refused since the last call. Only the task thread may call this
+     * method.
+     */
     public void refreshIfRefused(Supplier<ConnectionConfig> configuration) {
         refresher.refreshIfRefused(() -> current = configuration.get());
     }

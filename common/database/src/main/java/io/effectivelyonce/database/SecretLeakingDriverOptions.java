@@ -5,8 +5,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Refuses the driver options that read an environment variable, a system property, a file or a secret of the worker. An error message
- * could repeat the value, so anyone who may validate a connector could read it, whatever the config providers allow.
+ * Refuses the driver options that read an environment variable, a system property, a file or a secret of the worker. An
+ * error message could repeat the value, so anyone who may validate a connector could read it, whatever the config
+ * providers allow.
  */
 public final class SecretLeakingDriverOptions {
     private static final String PROVIDER = "take the value from a config provider instead";
@@ -47,7 +48,10 @@ public final class SecretLeakingDriverOptions {
 
     private SecretLeakingDriverOptions() {}
 
-    /** Returns the reason why the option is refused, or empty if it can't disclose anything. The reason never contains the value. */
+    /**
+     * Returns the reason why the option is refused, or empty if it can't disclose anything. The reason never contains
+     * the value.
+     */
     public static Optional<String> refusal(String name, String value) {
         return RULES.stream()
                 .filter(rule -> rule.option().matcher(name + "=" + value).matches())

@@ -56,7 +56,9 @@ public final class Sql {
         return query(connection, sql, row -> row.getString(1), arguments);
     }
 
-    /** Runs a query and returns the first column of its first row, or empty if that value is NULL or there is no row. */
+    /**
+     * Runs a query and returns the first column of its first row, or empty if that value is NULL or there is no row.
+     */
     public static Optional<String> text(Connection connection, String sql, Object... arguments) throws SQLException {
         List<String> texts = texts(connection, sql, arguments);
         return texts.isEmpty() ? Optional.empty() : Optional.ofNullable(texts.get(0));
@@ -77,7 +79,10 @@ public final class Sql {
         }
     }
 
-    /** Returns a statement with its arguments bound, which the caller closes. For MySQL the arguments become {@link MySqlLiterals}. */
+    /**
+     * Returns a statement with its arguments bound, which the caller closes. For MySQL the arguments become
+     * {@link MySqlLiterals}.
+     */
     public static PreparedStatement prepare(Connection connection, String sql, Object... arguments)
             throws SQLException {
         if (!connection.getMetaData().getDatabaseProductName().equals("PostgreSQL")) {
@@ -94,7 +99,10 @@ public final class Sql {
         }
     }
 
-    /** Binds the arguments as parameters. This is safe only on PostgreSQL, whose driver sends the values separately from the statement. */
+    /**
+     * Binds the arguments as parameters. This is safe only on PostgreSQL, whose driver sends the values separately from
+     * the statement.
+     */
     public static void bind(PreparedStatement statement, Object... arguments) throws SQLException {
         for (int i = 0; i < arguments.length; i++) {
             statement.setObject(i + 1, arguments[i]);
@@ -117,7 +125,10 @@ public final class Sql {
         }
     }
 
-    /** Closes the socket of a connection, which may be null, from any thread. The server may still finish the running statement. */
+    /**
+     * Closes the socket of a connection, which may be null, from any thread. The server may still finish the running
+     * statement.
+     */
     public static void abortQuietly(Connection connection) {
         try {
             if (connection != null) {

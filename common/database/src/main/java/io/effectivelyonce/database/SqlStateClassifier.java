@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Converts a driver's exceptions to {@link DatabaseException}. The server's own message may quote values, so the new message is built only
- * from parts that can't contain a value of a row.
+ * Converts a driver's exceptions to {@link DatabaseException}. The server's own message may quote values, so the new
+ * message is built only from parts that can't contain a value of a row.
  */
 public final class SqlStateClassifier {
     private SqlStateClassifier() {}
@@ -62,8 +62,8 @@ public final class SqlStateClassifier {
     }
 
     /**
-     * Classifies a failure to connect or to describe a statement. No value of a record has been sent yet, so no record can be the cause,
-     * and the server's message can be quoted.
+     * Classifies a failure to connect or to describe a statement. No value of a record has been sent yet, so no record
+     * can be the cause, and the server's message can be quoted.
      */
     public static DatabaseException beforeAnyRecord(DatabaseKind kind, String doing, SQLException thrown) {
         DatabaseError error = kind.database().errorOf(thrown);

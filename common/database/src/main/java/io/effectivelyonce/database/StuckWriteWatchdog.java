@@ -5,7 +5,10 @@ import java.io.IOException;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Closes a socket whose write has blocked for longer than its read timeout, which happens when the server has stopped reading. */
+/**
+ * Closes a socket whose write has blocked for longer than its read timeout, which happens when the server has stopped
+ * reading.
+ */
 final class StuckWriteWatchdog {
 
     private static final long PERIOD_MS = 500;

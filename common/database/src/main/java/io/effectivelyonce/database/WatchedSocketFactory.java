@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates the driver's sockets so that their timeout also covers writing. The driver's own timeout covers only reading, so a server that
- * has stopped reading, or that waits until its notices are read, would block the writer forever.
+ * Creates the driver's sockets so that their timeout also covers writing. The driver's own timeout covers only reading,
+ * so a server that has stopped reading, or that waits until its notices are read, would block the writer forever.
  */
 public final class WatchedSocketFactory extends SocketFactory {
     private static final Logger LOG = LoggerFactory.getLogger(WatchedSocketFactory.class);
@@ -24,7 +24,8 @@ public final class WatchedSocketFactory extends SocketFactory {
         private volatile boolean stuck;
 
         /**
-         * Closes the socket to end a blocked write. The writing thread logs the reason, because the watchdog's thread belongs to no task.
+         * Closes the socket to end a blocked write. The writing thread logs the reason, because the watchdog's thread
+         * belongs to no task.
          */
         void closeAsStuck() throws IOException {
             stuck = true;

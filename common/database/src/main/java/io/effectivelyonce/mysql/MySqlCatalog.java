@@ -15,7 +15,9 @@ import org.slf4j.LoggerFactory;
 public final class MySqlCatalog {
     private static final Logger LOG = LoggerFactory.getLogger(MySqlDatabase.class);
 
-    /** The WHERE clause that selects one table in {@code information_schema}. {@link #about} binds its two parameters. */
+    /**
+     * The WHERE clause that selects one table in {@code information_schema}. {@link #about} binds its two parameters.
+     */
     public static final String OF_TABLE = " WHERE TABLE_SCHEMA = coalesce(?, database()) AND TABLE_NAME = ?";
 
     private static final String TRIGGERS = "SELECT trigger_name FROM information_schema.triggers"
@@ -26,7 +28,10 @@ public final class MySqlCatalog {
 
     private MySqlCatalog() {}
 
-    /** Returns why the server would refuse every write, if it would. Also warns of server settings that could hide lost data. */
+    /**
+     * Returns why the server would refuse every write, if it would. Also warns of server settings that could hide lost
+     * data.
+     */
     public static Optional<String> serverProblem(Connection connection) throws SQLException {
         if (!isDurable(connection)) {
             LOG.warn("The database may lose committed transactions in a crash."
@@ -45,8 +50,8 @@ public final class MySqlCatalog {
     }
 
     /**
-     * Returns whether commits survive a crash. Crash recovery rolls back transactions that the binary log lacks, and MariaDB doesn't sync
-     * that log by default.
+     * Returns whether commits survive a crash. Crash recovery rolls back transactions that the binary log lacks, and
+     * MariaDB doesn't sync that log by default.
      */
     static boolean isDurable(Connection connection) throws SQLException {
         String durable = "@@innodb_flush_log_at_trx_commit IN (1, 3) AND (NOT @@log_bin OR @@sync_binlog = 1)";
@@ -69,7 +74,10 @@ public final class MySqlCatalog {
         return false;
     }
 
-    /** Returns a message if the table's storage engine isn't known to roll back writes. A view or a missing table has no such problem. */
+    /**
+     * Returns a message if the table's storage engine isn't known to roll back writes. A view or a missing table has no
+     * such problem.
+     */
     public static Optional<String> engineProblem(Connection connection, TableName table) throws SQLException {
         return new MySqlTableDescription(connection, table)
                 .entry()
@@ -80,12 +88,17 @@ public final class MySqlCatalog {
                         + " ENGINE=InnoDB");
     }
 
-    /** Returns the names of the table's triggers, as far as the user may see them; see {@link MySqlGrants#showsTriggers}. */
+    /**
+     * Returns the names of the table's triggers, as far as the user may see them; see
+     * {@link MySqlGrants#showsTriggers}.
+     */
     public static List<String> triggers(Connection connection, TableName table) throws SQLException {
         return about(connection, table, TRIGGERS);
     }
 
-    /** Returns the server's binary collation, under which texts that differ in case or in trailing spaces are different. */
+    /**
+     * Returns the server's binary collation, under which texts that differ in case or in trailing spaces are different.
+     */
     public static String exactCollation(Connection connection) throws SQLException {
         return MySqlSessions.isMariaDb(connection) ? "utf8mb4_nopad_bin" : "utf8mb4_0900_bin";
     }
@@ -102,8 +115,8 @@ public final class MySqlCatalog {
     }
 
     /**
-     * Returns whether the user has the privileges for a statement, by preparing the statement without running it. The catalog can't be
-     * used for this, because its lists leave out privileges that come from roles.
+     * Returns whether the user has the privileges for a statement, by preparing the statement without running it. The
+     * catalog can't be used for this, because its lists leave out privileges that come from roles.
      */
     public static boolean permits(Connection connection, String statement) throws SQLException {
         try {
@@ -132,7 +145,10 @@ public final class MySqlCatalog {
         return permits(connection, statement);
     }
 
-    /** Lets the server check a statement's syntax, tables, columns and privileges, which JDBC's {@code prepareStatement} doesn't do. */
+    /**
+     * Lets the server check a statement's syntax, tables, columns and privileges, which JDBC's {@code prepareStatement}
+     * doesn't do.
+     */
     public static void check(Connection connection, String statement) throws SQLException {
         Sql.execute(connection, "SET @effectively_once = ?", statement);
         Sql.run(connection, "PREPARE effectively_once FROM @effectively_once");
@@ -140,8 +156,8 @@ public final class MySqlCatalog {
     }
 
     /**
-     * Lets the server check that a procedure exists and that the user may call it, which MariaDB doesn't do when it prepares a CALL. The
-     * procedure doesn't run, because it gets too many arguments.
+     * Lets the server check that a procedure exists and that the user may call it, which MariaDB doesn't do when it
+     * prepares a CALL. The procedure doesn't run, because it gets too many arguments.
      */
     public static void checkProcedure(Connection connection, String name) throws SQLException {
         try {
@@ -153,7 +169,10 @@ public final class MySqlCatalog {
         }
     }
 
-    /** Returns the reason why the user can't create the table, as the end of a sentence, or empty if the user can create it. */
+    /**
+     * Returns the reason why the user can't create the table, as the end of a sentence, or empty if the user can create
+     * it.
+     */
     public static Optional<String> reasonNotCreatable(Connection connection, TableName table) throws SQLException {
         String findDatabase = "SELECT 1 FROM information_schema.schemata WHERE schema_name = ?";
         if (table.schema().isPresent()

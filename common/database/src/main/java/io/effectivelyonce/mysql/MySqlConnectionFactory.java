@@ -27,7 +27,10 @@ final class MySqlConnectionFactory implements ConnectionFactory {
     private final MySqlDriver driver;
     private final Map<String, String> options = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
-    /** Checks the options again, because options from a config provider or from another connector have not been validated. */
+    /**
+     * Checks the options again, because options from a config provider or from another connector have not been
+     * validated.
+     */
     MySqlConnectionFactory(ConnectionConfig config) throws SQLException {
         this.config = config;
         this.driver = MySqlDriver.of(config.url());
@@ -61,7 +64,10 @@ final class MySqlConnectionFactory implements ConnectionFactory {
         }
     }
 
-    /** Tries the hosts in order. If all of them fail, an error that a retry can't cure is reported in preference to an outage. */
+    /**
+     * Tries the hosts in order. If all of them fail, an error that a retry can't cure is reported in preference to an
+     * outage.
+     */
     @Override
     public Connection open() throws SQLException {
         List<SQLException> failures = new ArrayList<>();
@@ -79,8 +85,8 @@ final class MySqlConnectionFactory implements ConnectionFactory {
     }
 
     /**
-     * Connects twice. The first connection reads the server's packet limit and SQL modes, which the drivers accept only as settings of a
-     * new connection.
+     * Connects twice. The first connection reads the server's packet limit and SQL modes, which the drivers accept only
+     * as settings of a new connection.
      */
     private Connection open(String host) throws SQLException {
         TlsMode tls = TlsMode.of(options, url.forMariaDb());
@@ -115,7 +121,10 @@ final class MySqlConnectionFactory implements ConnectionFactory {
         }
     }
 
-    /** Returns whether this version of MariaDB's driver is older than 3.5.11, and so logs error messages that quote values. */
+    /**
+     * Returns whether this version of MariaDB's driver is older than 3.5.11, and so logs error messages that quote
+     * values.
+     */
     static boolean logsValues(String version) {
         return version.matches("([0-2]\\.|3\\.[0-4]\\.|3\\.5\\.(\\d|10)\\b).*");
     }

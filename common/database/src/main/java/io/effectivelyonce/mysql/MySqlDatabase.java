@@ -24,7 +24,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The implementation for MySQL and MariaDB. Both {@code jdbc:mysql:} and {@code jdbc:mariadb:} URLs work with either server. */
+/**
+ * The implementation for MySQL and MariaDB. Both {@code jdbc:mysql:} and {@code jdbc:mariadb:} URLs work with either
+ * server.
+ */
 public final class MySqlDatabase implements Database {
 
     private static final String TRIGGERS =
@@ -100,7 +103,10 @@ public final class MySqlDatabase implements Database {
         return new MySqlTableDescription(connection, table).entry().isPresent();
     }
 
-    /** No lock is needed, because the server serializes concurrent CREATE TABLE statements. The statement commits the open transaction. */
+    /**
+     * No lock is needed, because the server serializes concurrent CREATE TABLE statements. The statement commits the
+     * open transaction.
+     */
     @Override
     public void create(Connection connection, TableName table, String definition) throws SQLException {
         Sql.run(connection, definition);
@@ -128,7 +134,10 @@ public final class MySqlDatabase implements Database {
                 .columns().stream().collect(toMap(column -> lowerCase(column.name()), MySqlDatabase::comparableType));
     }
 
-    /** Returns the type in a form that both servers share. MariaDB shows integers with a width, and the clock in lower case. */
+    /**
+     * Returns the type in a form that both servers share. MariaDB shows integers with a width, and the clock in lower
+     * case.
+     */
     private static String comparableType(Column column) {
         boolean fromClock = lowerCase(column.defaultValue().orElse("")).startsWith("current_timestamp");
         return column.declared().replaceFirst("^(\\w*int)\\b.*", "$1")

@@ -11,7 +11,10 @@ import java.util.Properties;
 import java.util.ServiceConfigurationError;
 import java.util.stream.Stream;
 
-/** The JDBC drivers of MariaDB and of Oracle. They are loaded by name, so that the user can add, replace or remove their jars. */
+/**
+ * The JDBC drivers of MariaDB and of Oracle. They are loaded by name, so that the user can add, replace or remove their
+ * jars.
+ */
 enum MySqlDriver {
     MARIADB("jdbc:mariadb://", "org.mariadb.jdbc.Driver") {
         @Override
@@ -69,16 +72,23 @@ enum MySqlDriver {
     }
 
     /**
-     * Returns Oracle's driver for a {@code jdbc:mysql:} URL if the user has supplied it, and otherwise MariaDB's driver, which is shipped.
+     * Returns Oracle's driver for a {@code jdbc:mysql:} URL if the user has supplied it, and otherwise MariaDB's
+     * driver, which is shipped.
      */
     static MySqlDriver of(String url) {
         return !MySqlUrl.isForMariaDb(url) && DriverPlugins.isPresent(ORACLE.className) ? ORACLE : MARIADB;
     }
 
-    /** Adds the driver's own settings to the properties and connects to one host, so that the driver never fails over by itself. */
+    /**
+     * Adds the driver's own settings to the properties and connects to one host, so that the driver never fails over by
+     * itself.
+     */
     abstract Connection connect(Target target, TlsMode tls, Properties properties) throws SQLException;
 
-    /** Converts unchecked exceptions to {@link SQLException}, because the drivers let the exceptions of their plugins through. */
+    /**
+     * Converts unchecked exceptions to {@link SQLException}, because the drivers let the exceptions of their plugins
+     * through.
+     */
     Connection open(String host, Target target, Properties properties) throws SQLException {
         Driver driver = load();
         try {

@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Decides for each option of the MariaDB and MySQL drivers whether it is passed on, ignored or refused. An option that isn't listed here
- * is refused, unless a plugin may read it. The drivers ignore unknown options, so a misspelt TLS option would silently weaken the
- * connection.
+ * Decides for each option of the MariaDB and MySQL drivers whether it is passed on, ignored or refused. An option that
+ * isn't listed here is refused, unless a plugin may read it. The drivers ignore unknown options, so a misspelt TLS
+ * option would silently weaken the connection.
  */
 final class MySqlDriverOptions {
     private static final String RECONNECTS =
@@ -30,7 +30,10 @@ final class MySqlDriverOptions {
             "allowLoadLocalInfile", FILES,
             "allowUrlInLocalInfile", FILES);
 
-    /** These options are ignored, because the connector itself sets time zones, encodings, batching, transactions and failover. */
+    /**
+     * These options are ignored, because the connector itself sets time zones, encodings, batching, transactions and
+     * failover.
+     */
     private static final List<String> IGNORED = List.of("""
             serverTimezone connectionTimeZone forceConnectionTimeZoneToSession timezone useTimezone preserveInstants
             useLegacyDatetimeCode useJDBCCompliantTimezoneShift zeroDateTimeBehavior sendFractionalSeconds yearIsDateType
@@ -43,7 +46,8 @@ final class MySqlDriverOptions {
             failOverReadOnly maxReconnects retriesAllDown initialTimeout permitMysqlScheme""".split("\\s+"));
 
     /**
-     * An option that is passed to the driver, with its name in each of the two drivers. The name is empty if a driver lacks the option.
+     * An option that is passed to the driver, with its name in each of the two drivers. The name is empty if a driver
+     * lacks the option.
      */
     private record Passed(String inMariaDb, String inOracle) {
         Passed(String inBoth) {

@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Maps the error numbers of MySQL and MariaDB to causes. SQLSTATEs differ between the drivers and group unrelated errors, so the
- * SQLSTATE's class is used only for a number that isn't listed. The manual shows both mappings.
+ * Maps the error numbers of MySQL and MariaDB to causes. SQLSTATEs differ between the drivers and group unrelated
+ * errors, so the SQLSTATE's class is used only for a number that isn't listed. The manual shows both mappings.
  */
 final class MySqlErrorCodes {
     static final int CHANGED_MEANWHILE = 1020;
@@ -242,7 +242,10 @@ final class MySqlErrorCodes {
             new ByClass(List.of("28"), FailureCause.LOGIN_REFUSED),
             new ByClass(List.of("3D"), FailureCause.MISCONFIGURED));
 
-    /** Matches the error of an exhausted AUTO_INCREMENT column. MySQL then reuses the highest {@code int} and reports a duplicate key. */
+    /**
+     * Matches the error of an exhausted AUTO_INCREMENT column. MySQL then reuses the highest {@code int} and reports a
+     * duplicate key.
+     */
     private static final Pattern LAST_NUMBER =
             Pattern.compile("Duplicate entry '(2147483647|4294967295)' for key '[^']+\\.PRIMARY'$");
 
@@ -271,12 +274,18 @@ final class MySqlErrorCodes {
                 : Optional.empty();
     }
 
-    /** A duplicate key in the claims table means that another session has claimed the event id since this session looked for it. */
+    /**
+     * A duplicate key in the claims table means that another session has claimed the event id since this session looked
+     * for it.
+     */
     static Optional<FailureCause> causeOfClaim(int number) {
         return number == DUPLICATE ? Optional.of(FailureCause.CONFLICT) : Optional.empty();
     }
 
-    /** Returns the error number by which an exception is classified, which may differ from the number that the driver reports. */
+    /**
+     * Returns the error number by which an exception is classified, which may differ from the number that the driver
+     * reports.
+     */
     static int numberOf(SQLException thrown) {
         int number = thrown.getErrorCode();
         String state = String.valueOf(thrown.getSQLState());

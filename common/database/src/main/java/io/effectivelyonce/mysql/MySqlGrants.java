@@ -10,7 +10,10 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Parses SHOW GRANTS to find out whether the user has the TRIGGER privilege, which can't be tested by preparing a statement. */
+/**
+ * Parses SHOW GRANTS to find out whether the user has the TRIGGER privilege, which can't be tested by preparing a
+ * statement.
+ */
 public final class MySqlGrants {
     private static final String NAME = "(\\*|`(?:[^`]|``)+`|\"(?:[^\"]|\"\")+\"|[^ .]+)";
     private static final Pattern LINE =
@@ -26,7 +29,8 @@ public final class MySqlGrants {
     }
 
     /**
-     * Returns whether the user certainly sees the table's triggers. Otherwise the catalog may show no trigger although the table has some.
+     * Returns whether the user certainly sees the table's triggers. Otherwise the catalog may show no trigger although
+     * the table has some.
      */
     public boolean showsTriggers(TableName table) {
         String schema = table.schema().orElse(database);

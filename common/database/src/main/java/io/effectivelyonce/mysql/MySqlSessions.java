@@ -17,7 +17,10 @@ public final class MySqlSessions {
     /** The longest timeout that MySQL and MariaDB accept for all the settings that this class changes. */
     private static final Duration LONGEST = Duration.ofDays(24);
 
-    /** Without these SQL modes, the server stores an adjusted value or uses another storage engine, and only issues a warning. */
+    /**
+     * Without these SQL modes, the server stores an adjusted value or uses another storage engine, and only issues a
+     * warning.
+     */
     private static final List<String> STRICT_MODES = List.of(
             "STRICT_ALL_TABLES",
             "STRICT_TRANS_TABLES",
@@ -28,15 +31,18 @@ public final class MySqlSessions {
             "NO_ENGINE_SUBSTITUTION");
 
     /**
-     * These SQL modes are removed because they change values or the end of a string literal. The server's other modes stay, because the
-     * user's statements are written for them.
+     * These SQL modes are removed because they change values or the end of a string literal. The server's other modes
+     * stay, because the user's statements are written for them.
      */
     private static final Set<String> REMOVED_MODES =
             Set.of("NO_BACKSLASH_ESCAPES", "EMPTY_STRING_IS_NULL", "ALLOW_INVALID_DATES", "PAD_CHAR_TO_FULL_LENGTH");
 
     private MySqlSessions() {}
 
-    /** Returns the variables for a new session. Error messages are set to English, because {@link MySqlError} parses them. */
+    /**
+     * Returns the variables for a new session. Error messages are set to English, because {@link MySqlError} parses
+     * them.
+     */
     static String variables(Connection connection) throws SQLException {
         String modes = Stream.concat(Stream.of(value(connection, "@@sql_mode").split(",")), STRICT_MODES.stream())
                 .filter(mode -> !mode.isEmpty() && !REMOVED_MODES.contains(mode))
@@ -46,8 +52,8 @@ public final class MySqlSessions {
     }
 
     /**
-     * Sets READ COMMITTED, because the default REPEATABLE READ hides other sessions' commits and locks gaps. The time zone is set as an
-     * offset, because a zone's name needs the server's time zone tables.
+     * Sets READ COMMITTED, because the default REPEATABLE READ hides other sessions' commits and locks gaps. The time
+     * zone is set as an offset, because a zone's name needs the server's time zone tables.
      */
     static void begin(Connection connection) throws SQLException {
         connection.setAutoCommit(true);
@@ -60,8 +66,8 @@ public final class MySqlSessions {
      * Sets the session's timeouts, rounded up to seconds. Zero means no limit.
      *
      * @param lock how long a statement waits for the lock on a row or a table
-     * @param idle after how long the server ends an idle session and frees its locks; MySQL, unlike MariaDB, does so outside of
-     *     transactions too
+     * @param idle after how long the server ends an idle session and frees its locks; MySQL, unlike MariaDB, does so
+     *     outside of transactions too
      */
     public static void limit(Connection connection, Duration lock, Duration idle) throws SQLException {
         Sql.run(
@@ -80,12 +86,17 @@ public final class MySqlSessions {
         return Integer.parseInt(value(connection, "@@max_allowed_packet"));
     }
 
-    /** Runs a comment that only MariaDB executes. The version string isn't reliable, because a proxy reports its own. */
+    /**
+     * Runs a comment that only MariaDB executes. The version string isn't reliable, because a proxy reports its own.
+     */
     public static boolean isMariaDb(Connection connection) throws SQLException {
         return value(connection, "0 /*M! + 1 */").equals("1");
     }
 
-    /** Reads the server's read-only setting, because an administrator's writes would succeed even on a read-only replica. */
+    /**
+     * Reads the server's read-only setting, because an administrator's writes would succeed even on a read-only
+     * replica.
+     */
     public static boolean isReadOnly(Connection connection) throws SQLException {
         return !value(connection, "concat(@@read_only, @@innodb_read_only)").matches("(0|OFF)+");
     }

@@ -13,8 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Reads the engine, the columns and the indexes of one table or view from the catalog of MySQL or MariaDB. Each method sends one query.
- * The catalog shows only the tables and columns on which the user has some privilege, so a hidden table looks like a missing one.
+ * Reads the engine, the columns and the indexes of one table or view from the catalog of MySQL or MariaDB. Each method
+ * sends one query. The catalog shows only the tables and columns on which the user has some privilege, so a hidden
+ * table looks like a missing one.
  */
 public final class MySqlTableDescription {
     /**
@@ -111,7 +112,9 @@ public final class MySqlTableDescription {
         return MySqlCatalog.about(connection, table, COLUMNS, MySqlTableDescription::column);
     }
 
-    /** MariaDB shows a default as SQL, with quotes around a text and with the word NULL. MySQL shows the value itself. */
+    /**
+     * MariaDB shows a default as SQL, with quotes around a text and with the word NULL. MySQL shows the value itself.
+     */
     private static Column column(ResultSet row) throws SQLException {
         Optional<String> shown = Optional.ofNullable(row.getString(5));
         Optional<String> defaultValue = row.getBoolean(7)

@@ -19,7 +19,10 @@ import java.util.stream.Stream;
  * @param hosts the host names, each with its port if the URL gives one
  */
 record MySqlUrl(boolean forMariaDb, List<String> hosts, String database, Map<String, String> options) {
-    /** The drivers' failover modes in a URL are accepted and ignored, because the connector takes the first host that accepts writes. */
+    /**
+     * The drivers' failover modes in a URL are accepted and ignored, because the connector takes the first host that
+     * accepts writes.
+     */
     private static final Pattern URL =
             Pattern.compile("jdbc:(mysql|mariadb):(?:(?:aurora|aws|failover|load-?balance|replication|sequential):)?"
                     + "//([^/?]*)/([^/?;&=]+)(?:\\?(.*))?");

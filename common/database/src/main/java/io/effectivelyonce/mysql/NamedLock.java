@@ -8,7 +8,8 @@ import java.sql.SQLException;
 import java.util.UUID;
 
 /**
- * A MySQL named lock ({@code GET_LOCK}) for work on a table that only one task at a time may do. The lock is independent of transactions.
+ * A MySQL named lock ({@code GET_LOCK}) for work on a table that only one task at a time may do. The lock is
+ * independent of transactions.
  */
 public final class NamedLock {
     private static final int WAIT_SECONDS = 10;

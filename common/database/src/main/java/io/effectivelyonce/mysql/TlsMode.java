@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The TLS modes of a MySQL connection, from the weakest to the strongest. The constants have the names that Oracle's driver uses. */
+/**
+ * The TLS modes of a MySQL connection, from the weakest to the strongest. The constants have the names that Oracle's
+ * driver uses.
+ */
 enum TlsMode {
     DISABLED("disable"),
     /** The connection is encrypted if the server supports TLS. The server's certificate isn't checked. */

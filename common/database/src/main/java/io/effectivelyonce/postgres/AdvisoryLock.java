@@ -7,11 +7,13 @@ import java.sql.SQLException;
 import java.time.Duration;
 
 /**
- * A PostgreSQL advisory lock for work on a table that only one task at a time may do. The work runs in its own transaction, and the server
- * releases the lock when that transaction ends.
+ * A PostgreSQL advisory lock for work on a table that only one task at a time may do. The work runs in its own
+ * transaction, and the server releases the lock when that transaction ends.
  */
 public final class AdvisoryLock {
-    /** Optional work waits only briefly for a table lock, because other sessions queue behind a session that is waiting. */
+    /**
+     * Optional work waits only briefly for a table lock, because other sessions queue behind a session that is waiting.
+     */
     private static final Duration SHORT_WAIT = Duration.ofMillis(300);
 
     private static final Duration LONG_WAIT = Duration.ofSeconds(10);

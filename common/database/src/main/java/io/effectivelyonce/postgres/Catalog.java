@@ -53,7 +53,10 @@ public final class Catalog {
         }
     }
 
-    /** Returns the quoted name of the role whose privileges apply, which may differ from the login after {@code SET role}. */
+    /**
+     * Returns the quoted name of the role whose privileges apply, which may differ from the login after {@code SET
+     * role}.
+     */
     public static String currentRole(Connection connection) throws SQLException {
         return Sql.text(connection, "SELECT quote_ident(current_user)").orElseThrow();
     }
@@ -65,7 +68,10 @@ public final class Catalog {
         return isTrue(connection, query, table.sql());
     }
 
-    /** Runs a query over the table and its partitions (see {@link #TREE}), and returns the names that it finds, separated by commas. */
+    /**
+     * Runs a query over the table and its partitions (see {@link #TREE}), and returns the names that it finds,
+     * separated by commas.
+     */
     public static Optional<String> inTree(Connection connection, TableName table, String query) throws SQLException {
         return Sql.texts(connection, TREE + query, table.sql()).stream().reduce((first, next) -> first + ", " + next);
     }

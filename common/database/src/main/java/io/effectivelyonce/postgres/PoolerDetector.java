@@ -16,16 +16,16 @@ import org.postgresql.PGProperty;
 import org.postgresql.PGStatement;
 
 /**
- * Detects a pooler between the sink and the server. A pooler in transaction mode may use another server connection for each transaction,
- * which lacks the statements that were prepared on the previous one. So statements are not kept prepared on connections through a pooler,
- * unless the configuration says otherwise.
+ * Detects a pooler between the sink and the server. A pooler in transaction mode may use another server connection for
+ * each transaction, which lacks the statements that were prepared on the previous one. So statements are not kept
+ * prepared on connections through a pooler, unless the configuration says otherwise.
  */
 public final class PoolerDetector {
     private static final String THRESHOLD = PGProperty.PREPARE_THRESHOLD.getName();
 
     /**
-     * This query finds itself among the prepared statements only under the name that the driver gave it. A pooler that tracks prepared
-     * statements renames them.
+     * This query finds itself among the prepared statements only under the name that the driver gave it. A pooler that
+     * tracks prepared statements renames them.
      */
     private static final String OWN_NAME = "SELECT name FROM pg_prepared_statements WHERE starts_with(name, 'S_')"
             + " AND statement LIKE '%who keeps track of this%' /* who keeps track of this */";
@@ -36,7 +36,10 @@ public final class PoolerDetector {
         this.settings = settings;
     }
 
-    /** Turns off prepared statements if the connection goes through a pooler and the configuration doesn't set a threshold. */
+    /**
+     * Turns off prepared statements if the connection goes through a pooler and the configuration doesn't set a
+     * threshold.
+     */
     public void adapt(Connection connection) throws SQLException {
         if (threshold().isEmpty() && isPooled(connection)) {
             connection.unwrap(PGConnection.class).setPrepareThreshold(0);
@@ -56,8 +59,8 @@ public final class PoolerDetector {
     }
 
     /**
-     * Returns a message if the configured {@code prepareThreshold} certainly can't work through this connection's pooler. Must be called
-     * outside of a transaction, with auto-commit off.
+     * Returns a message if the configured {@code prepareThreshold} certainly can't work through this connection's
+     * pooler. Must be called outside of a transaction, with auto-commit off.
      */
     public Optional<String> problem(Connection connection) throws SQLException {
         boolean prepares = threshold().filter(value -> !value.equals("0")).isPresent();
@@ -69,7 +72,8 @@ public final class PoolerDetector {
     }
 
     /**
-     * Compares two process ids. A pooler reports an invented id when the connection is opened, while a query returns the server's real id.
+     * Compares two process ids. A pooler reports an invented id when the connection is opened, while a query returns
+     * the server's real id.
      */
     public static boolean isPooled(Connection connection) throws SQLException {
         return server(connection) != connection.unwrap(PGConnection.class).getBackendPID();
@@ -83,7 +87,10 @@ public final class PoolerDetector {
         }
     }
 
-    /** Returns whether the pooler gave two transactions different server connections, or gave two clients the same server connection. */
+    /**
+     * Returns whether the pooler gave two transactions different server connections, or gave two clients the same
+     * server connection.
+     */
     private boolean sharesServers(Connection connection) throws SQLException {
         connection.rollback();
         int one = server(connection);

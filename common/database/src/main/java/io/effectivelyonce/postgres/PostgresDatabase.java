@@ -29,8 +29,8 @@ import org.postgresql.PGProperty;
 /** The implementation for PostgreSQL. */
 public final class PostgresDatabase implements Database {
     /**
-     * A statement that waits for a table lock doesn't notice that its connection was closed. Without timeouts, its backend would keep waiting
-     * and block all later sessions long after the validation has ended.
+     * A statement that waits for a table lock doesn't notice that its connection was closed. Without timeouts, its
+     * backend would keep waiting and block all later sessions long after the validation has ended.
      */
     private static final String BOUNDS = "SET LOCAL lock_timeout = '1s'; SET LOCAL statement_timeout = ";
 
@@ -41,7 +41,10 @@ public final class PostgresDatabase implements Database {
     private static final String UNLOGGED =
             "SELECT relname FROM pg_class JOIN tree ON pg_class.oid = id WHERE relpersistence <> 'p'";
 
-    /** In {@code tgtype}, the bit 2 means BEFORE, 4 INSERT and 16 UPDATE. AFTER triggers, such as pg_repack's, can't change the row. */
+    /**
+     * In {@code tgtype}, the bit 2 means BEFORE, 4 INSERT and 16 UPDATE. AFTER triggers, such as pg_repack's, can't
+     * change the row.
+     */
     private static final String TRIGGERS = """
             SELECT DISTINCT tgname FROM pg_trigger JOIN tree ON tgrelid = id
             WHERE NOT tgisinternal AND tgenabled <> 'D' AND tgtype & 2 <> 0 AND tgtype & %d <> 0""";
@@ -133,7 +136,10 @@ public final class PostgresDatabase implements Database {
         return Catalog.exists(connection, table);
     }
 
-    /** Tasks wait for each other, because with {@code IF NOT EXISTS} alone one could fail with a conflict in the server's catalog. */
+    /**
+     * Tasks wait for each other, because with {@code IF NOT EXISTS} alone one could fail with a conflict in the
+     * server's catalog.
+     */
     @Override
     public void create(Connection connection, TableName table, String definition) throws SQLException {
         new AdvisoryLock(table).run(connection, () -> Sql.run(connection, definition));

@@ -58,8 +58,8 @@ public final class PostgresDriver {
     private PostgresDriver() {}
 
     /**
-     * Returns the properties for the driver. The user's settings take precedence, except that the detail lines of server errors are always
-     * left out, because they quote rows.
+     * Returns the properties for the driver. The user's settings take precedence, except that the detail lines of
+     * server errors are always left out, because they quote rows.
      */
     public static Properties properties(ConnectionConfig config) {
         Properties properties = new Properties();
@@ -73,7 +73,9 @@ public final class PostgresDriver {
         return properties;
     }
 
-    /** Returns the properties that a URL sets, on top of the defaults. The result is null if the URL can't be parsed. */
+    /**
+     * Returns the properties that a URL sets, on top of the defaults. The result is null if the URL can't be parsed.
+     */
     static Properties parse(String url, Properties defaults) {
         if (SERVICE.matcher(url).find()) {
             // The driver's parser would replace the property "service" by the contents of a file. Only the property
@@ -85,7 +87,10 @@ public final class PostgresDriver {
         return Driver.parseURL(AwsJdbcWrapper.unwrapped(url), defaults);
     }
 
-    /** Checks the options again, because options that come from Debezium or from a config provider have not been validated. */
+    /**
+     * Checks the options again, because options that come from Debezium or from a config provider have not been
+     * validated.
+     */
     private static void refuseDisclosure(Properties all) throws SQLException {
         for (String name : all.stringPropertyNames()) {
             Optional<String> refusal = SecretLeakingDriverOptions.refusal(name, all.getProperty(name));

@@ -10,7 +10,10 @@ import java.util.function.Predicate;
 
 /** Maps PostgreSQL's errors to causes. The manual shows this mapping as a table. */
 final class PostgresErrorCodes {
-    /** The SQLSTATE classes that PostgreSQL itself uses (72 only before release 17). Any other class comes from a user's function. */
+    /**
+     * The SQLSTATE classes that PostgreSQL itself uses (72 only before release 17). Any other class comes from a user's
+     * function.
+     */
     private static final Set<String> SERVER_CLASSES = Set.of(
             "00", "01", "02", "03", "08", "09", "0A", "0B", "0F", "0L", "0P", "0Z", "10", "20", "21", "22", "23", "24",
             "25", "26", "27", "28", "2B", "2D", "2F", "34", "38", "39", "3B", "3D", "3F", "40", "42", "44", "53", "54",
@@ -148,7 +151,10 @@ final class PostgresErrorCodes {
         };
     }
 
-    /** A record supplies only the event id of a claim, so it is at fault only if the database's encoding can't store that id. */
+    /**
+     * A record supplies only the event id of a claim, so it is at fault only if the database's encoding can't store
+     * that id.
+     */
     static Optional<FailureCause> causeOfClaim(PostgresErrorFields failure) {
         if (failure.state().equals("23514") && causeOf(failure) == FailureCause.RECORD_OR_TABLE) {
             // The claims table's partition for a day was dropped after this session had found it. A new session looks

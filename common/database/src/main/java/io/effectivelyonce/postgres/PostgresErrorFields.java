@@ -24,7 +24,8 @@ import org.postgresql.util.ServerErrorMessage;
  * @param calledFunction whether the error arose while a PL/pgSQL function ran
  * @param parameter the number of the parameter whose value could not be read
  * @param type the type that the value doesn't fit
- * @param loginRefused whether the driver or a pooler refused the login with a SQLSTATE that usually means a broken connection
+ * @param loginRefused whether the driver or a pooler refused the login with a SQLSTATE that usually means a broken
+ *     connection
  */
 record PostgresErrorFields(
         String state,
@@ -43,7 +44,10 @@ record PostgresErrorFields(
     /** The function in the server's source code that executes RAISE in PL/pgSQL. */
     static final String FUNCTION = "exec_stmt_raise";
 
-    /** Matches the error context for a parameter that can't be parsed, such as {@code unnamed portal parameter $3 = '...'}. */
+    /**
+     * Matches the error context for a parameter that can't be parsed, such as {@code unnamed portal parameter $3 =
+     * '...'}.
+     */
     private static final Pattern PARAMETER = Pattern.compile("(?m)^[^'\"=\\n]*\\$(\\d{1,5})(?: = '|$)");
 
     /** Matches the server's English messages that name a type. In other languages the type is not recognised. */
@@ -52,12 +56,17 @@ record PostgresErrorFields(
                     + "|^((?:small|big)?int(?:eger)?) out.*$|^malformed ([a-z]+) literal.*$",
             Pattern.DOTALL);
 
-    /** Matches English messages such as {@code permission denied for sequence orders_id_seq}, which never quote a value. */
+    /**
+     * Matches English messages such as {@code permission denied for sequence orders_id_seq}, which never quote a value.
+     */
     private static final Pattern DENIED = Pattern.compile("[a-z ]+ (?:denied for|owner of) ([a-z ]+ .+)");
 
     private static final Pattern NUMERIC = Pattern.compile("precision (\\d+), scale (-?\\d+)");
 
-    /** Matches PgBouncer's messages for a refused login, whose SQLSTATE 08P01 it also uses while the server is unreachable. */
+    /**
+     * Matches PgBouncer's messages for a refused login, whose SQLSTATE 08P01 it also uses while the server is
+     * unreachable.
+     */
     private static final Pattern LOGIN = Pattern.compile(
             "authentication|such user|login rejected|such database|^database .* not exist|startup parameter",
             Pattern.CASE_INSENSITIVE);
@@ -92,8 +101,8 @@ record PostgresErrorFields(
     }
 
     /**
-     * Without a message from the server, SQLSTATE 08004 comes from the driver: the server requires a password that is missing, or a login
-     * method that the driver doesn't support.
+     * Without a message from the server, SQLSTATE 08004 comes from the driver: the server requires a password that is
+     * missing, or a login method that the driver doesn't support.
      */
     private static boolean loginRefused(String state, Optional<ServerErrorMessage> error) {
         return error.map(message -> state.equals("08P01")
@@ -134,7 +143,9 @@ record PostgresErrorFields(
         return found.group(group);
     }
 
-    /** Returns the exception that the server sent. The driver wraps that exception if the statement was part of a batch. */
+    /**
+     * Returns the exception that the server sent. The driver wraps that exception if the statement was part of a batch.
+     */
     static SQLException deepest(SQLException thrown) {
         SQLException here = thrown;
         while (here.getNextException() != null && !(here instanceof PSQLException)) {

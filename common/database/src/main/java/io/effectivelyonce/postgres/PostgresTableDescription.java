@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads the name, the columns and the unique indexes of one table or view from PostgreSQL's catalog. Each method sends one query, and
- * returns an empty result if the table doesn't exist. The role needs no privilege on the table.
+ * Reads the name, the columns and the unique indexes of one table or view from PostgreSQL's catalog. Each method sends
+ * one query, and returns an empty result if the table doesn't exist. The role needs no privilege on the table.
  */
 public final class PostgresTableDescription {
     /**
@@ -24,13 +24,15 @@ public final class PostgresTableDescription {
     /**
      * The type of a column.
      *
-     * @param name the name in the catalog, such as {@code int4}; for a domain, the name of the type on which the domain is defined
+     * @param name the name in the catalog, such as {@code int4}; for a domain, the name of the type on which the domain
+     *     is defined
      * @param builtInName the name of a built-in type, {@code enum} for an enum, and empty for any other type
      * @param plain the type as SQL without its length or precision, such as {@code character varying}
      * @param declared the type as SQL with its length or precision
-     * @param forCast the quoted type to which a value can be cast without being cut. A cast to a domain with a length would cut the
-     *     value, so such a domain is replaced by its base type.
-     * @param modifier the length or precision as the catalog encodes it, which may come from a domain; -1 if there is none
+     * @param forCast the quoted type to which a value can be cast without being cut. A cast to a domain with a length
+     *     would cut the value, so such a domain is replaced by its base type.
+     * @param modifier the length or precision as the catalog encodes it, which may come from a domain; -1 if there is
+     *     none
      */
     public record Type(String name, String builtInName, String plain, String declared, String forCast, int modifier) {}
 
@@ -42,11 +44,11 @@ public final class PostgresTableDescription {
     }
 
     /**
-     * A column. The catalog has only the type for a column of a view, so the other attributes are those of the underlying column with
-     * the same name.
+     * A column. The catalog has only the type for a column of a view, so the other attributes are those of the
+     * underlying column with the same name.
      *
-     * @param defaultValue the SQL of the column's default or generation expression, or the call of {@code nextval} for an identity
-     *     column; empty if there is none
+     * @param defaultValue the SQL of the column's default or generation expression, or the call of {@code nextval} for
+     *     an identity column; empty if there is none
      * @param domainDefault the SQL of the default of the column's domain; empty if there is none
      * @param deterministic whether the column's collation, if it has one, treats only identical texts as equal
      */
@@ -84,7 +86,10 @@ public final class PostgresTableDescription {
             SELECT nspname, relname, relkind = 'p', relkind = 'r' AND EXISTS (SELECT FROM pg_inherits WHERE inhparent = c.oid)
             FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace WHERE c.oid = to_regclass(?)""";
 
-    /** {@code limited} is the first of the nested domains that has a length, and {@code own} is the column that stores the values. */
+    /**
+     * {@code limited} is the first of the nested domains that has a length, and {@code own} is the column that stores
+     * the values.
+     */
     private static final String COLUMNS = """
             SELECT a.attname AS name,
                 coalesce(base.typname, t.typname) AS type_name,

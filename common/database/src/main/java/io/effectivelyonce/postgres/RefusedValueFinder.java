@@ -25,7 +25,10 @@ final class RefusedValueFinder {
 
     private RefusedValueFinder() {}
 
-    /** Returns the name of the refused parameter or column. If the error names only a type, all values of that type are listed. */
+    /**
+     * Returns the name of the refused parameter or column. If the error names only a type, all values of that type are
+     * listed.
+     */
     static Optional<String> among(List<BoundValue> given, PostgresErrorFields failure) {
         int number = failure.parameter().orElse(0);
         if (number > 0 && number <= given.size()) {

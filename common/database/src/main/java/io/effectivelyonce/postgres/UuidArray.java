@@ -8,8 +8,8 @@ import org.postgresql.util.PGBinaryObject;
 import org.postgresql.util.PGobject;
 
 /**
- * An array of UUIDs as one parameter. If {@link #ENABLED} is among the driver's binary types, the driver sends the array in binary form,
- * which the server need not parse, and otherwise as text.
+ * An array of UUIDs as one parameter. If {@link #ENABLED} is among the driver's binary types, the driver sends the
+ * array in binary form, which the server need not parse, and otherwise as text.
  */
 public final class UuidArray extends PGobject implements PGBinaryObject {
     /** The name of this type in the driver's property {@code binaryTransferEnable}. */
@@ -40,8 +40,8 @@ public final class UuidArray extends PGobject implements PGBinaryObject {
     }
 
     /**
-     * Writes PostgreSQL's binary array format: the number of dimensions, a flag for nulls, the element type, the size and first index of
-     * each dimension, and the elements.
+     * Writes PostgreSQL's binary array format: the number of dimensions, a flag for nulls, the element type, the size
+     * and first index of each dimension, and the elements.
      */
     @Override
     public void toBytes(byte[] bytes, int offset) {

@@ -12,7 +12,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** A sequence of adjacent tokens: a statement or any part of one. The methods recognise simple forms and assume that the SQL is valid. */
+/**
+ * A sequence of adjacent tokens: a statement or any part of one. The methods recognise simple forms and assume that the
+ * SQL is valid.
+ */
 public record Expression(List<Token> tokens) {
     public static final Expression NONE = new Expression(List.of());
 
@@ -44,7 +47,10 @@ public record Expression(List<Token> tokens) {
         return tokens.get(size() - 1);
     }
 
-    /** Returns the index after a token. If the token opens parentheses, brackets or a CASE, returns the index after their end. */
+    /**
+     * Returns the index after a token. If the token opens parentheses, brackets or a CASE, returns the index after
+     * their end.
+     */
     public int after(int index) {
         Deque<String> closers = new ArrayDeque<>();
         int at = index;
@@ -59,7 +65,10 @@ public record Expression(List<Token> tokens) {
         return at;
     }
 
-    /** After a dot, a keyword is the name of a column and a star is not an operator. FROM is no keyword in IS DISTINCT FROM. */
+    /**
+     * After a dot, a keyword is the name of a column and a star is not an operator. FROM is no keyword in IS DISTINCT
+     * FROM.
+     */
     private boolean isKeyword(int index) {
         boolean qualified = has(index - 1, ".") && (tokens.get(index).isName() || has(index, "*"));
         return !qualified && !(has(index - 1, "DISTINCT") && has(index, "FROM"));
@@ -69,7 +78,10 @@ public record Expression(List<Token> tokens) {
         return has(index, words) && isKeyword(index);
     }
 
-    /** Returns the index of the first of these words outside of parentheses, brackets and CASE, or the size if there is none. */
+    /**
+     * Returns the index of the first of these words outside of parentheses, brackets and CASE, or the size if there is
+     * none.
+     */
     public int find(String... words) {
         int at = 0;
         while (at < size() && !hasKeyword(at, words)) {
@@ -83,7 +95,10 @@ public record Expression(List<Token> tokens) {
         return find(words) < size();
     }
 
-    /** Returns the parts between these words, ignoring words in parentheses, brackets and CASE. There is always at least one part. */
+    /**
+     * Returns the parts between these words, ignoring words in parentheses, brackets and CASE. There is always at least
+     * one part.
+     */
     public List<Expression> split(String... words) {
         return split(at -> has(at, words));
     }
@@ -111,7 +126,10 @@ public record Expression(List<Token> tokens) {
         return !earlier.get(earlier.size() - 1).contains("BETWEEN");
     }
 
-    /** Returns the conditions that must all hold for this condition to hold. A condition with OR is its own only conjunct. */
+    /**
+     * Returns the conditions that must all hold for this condition to hold. A condition with OR is its own only
+     * conjunct.
+     */
     public List<Expression> conjuncts() {
         return contains("OR") ? List.of(this) : split(this::joinsByAnd);
     }
@@ -128,7 +146,10 @@ public record Expression(List<Token> tokens) {
                 : Optional.empty();
     }
 
-    /** Returns the parameter or integer literal that remains when minus signs and parentheses are removed, as in {@code -(:amount)}. */
+    /**
+     * Returns the parameter or integer literal that remains when minus signs and parentheses are removed, as in
+     * {@code -(:amount)}.
+     */
     public Optional<Token> signedOperand() {
         if (has(0, "-")) {
             return from(1).signedOperand();
@@ -160,7 +181,10 @@ public record Expression(List<Token> tokens) {
                 && (tokens.get(0).isInteger() || tokens.get(0).source().startsWith("'"));
     }
 
-    /** Returns whether a string literal has a word such as 'now', which PostgreSQL may replace with the time of the transaction that parses the literal. */
+    /**
+     * Returns whether a string literal has a word such as 'now', which PostgreSQL may replace with the time of the
+     * transaction that parses the literal.
+     */
     public boolean hasRelativeTime() {
         return tokens.stream()
                 .anyMatch(token -> !token.isName()
@@ -173,12 +197,17 @@ public record Expression(List<Token> tokens) {
         return names(i -> !has(i + 1, ".") || has(i + 2, "*"));
     }
 
-    /** Returns the names that precede an opening parenthesis. They include the names of all functions that the expression calls. */
+    /**
+     * Returns the names that precede an opening parenthesis. They include the names of all functions that the
+     * expression calls.
+     */
     public Set<String> calls() {
         return names(i -> has(i + 1, "("));
     }
 
-    /** Returns the names that follow a dot. If {@code t.f} is not a column, PostgreSQL calls the function {@code f(t)}. */
+    /**
+     * Returns the names that follow a dot. If {@code t.f} is not a column, PostgreSQL calls the function {@code f(t)}.
+     */
     public Set<String> qualifiedNames() {
         return names(i -> has(i - 1, "."));
     }

@@ -6,11 +6,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Splits SQL into tokens by the rules that a database has for quotes and comments. Each character of an operator is a token of its own,
- * except in {@code ::} and {@code :=}. A named parameter such as {@code :value.price} is one token.
+ * Splits SQL into tokens by the rules that a database has for quotes and comments. Each character of an operator is a
+ * token of its own, except in {@code ::} and {@code :=}. A named parameter such as {@code :value.price} is one token.
  *
- * <p>For PostgreSQL the tokenizer assumes the default {@code standard_conforming_strings=on}, so a backslash escapes only inside {@code
- * E'..'}. For MySQL a backslash escapes in every string, because the plugins' sessions never begin with NO_BACKSLASH_ESCAPES.
+ * <p>For PostgreSQL the tokenizer assumes the default {@code standard_conforming_strings=on}, so a backslash escapes
+ * only inside {@code E'..'}. For MySQL a backslash escapes in every string, because the plugins' sessions never begin
+ * with NO_BACKSLASH_ESCAPES.
  */
 public final class SqlTokenizer {
     private static final Pattern DOLLAR_QUOTE = Pattern.compile("\\$([\\p{L}_][\\p{L}\\p{N}_]*)?\\$");
@@ -55,7 +56,9 @@ public final class SqlTokenizer {
         return tokens;
     }
 
-    /** Reads up to the next {@code ?} outside of quotes and comments, and returns its position, or -1 if there is none. */
+    /**
+     * Reads up to the next {@code ?} outside of quotes and comments, and returns its position, or -1 if there is none.
+     */
     public int readToPlaceholder() {
         while (skipGap()) {
             int start = at;

@@ -23,7 +23,9 @@ public record Token(String gap, String source, int position, int parameter) {
         return parameter >= 0;
     }
 
-    /** Returns whether the token is an integer literal of at most nine digits, which always fits the type {@code int}. */
+    /**
+     * Returns whether the token is an integer literal of at most nine digits, which always fits the type {@code int}.
+     */
     boolean isInteger() {
         return source.matches("[0-9]{1,9}");
     }
@@ -34,7 +36,10 @@ public record Token(String gap, String source, int position, int parameter) {
         return first == '"' || first == '`' || ((Character.isLetter(first) || first == '_') && !source.endsWith("'"));
     }
 
-    /** Returns the identifier as the catalog stores it. The server folds only the ASCII letters of an identifier without quotes. */
+    /**
+     * Returns the identifier as the catalog stores it. The server folds only the ASCII letters of an identifier without
+     * quotes.
+     */
     public String name() {
         String quote = source.substring(0, 1);
         if (quote.equals("\"") || quote.equals("`")) {

@@ -11,7 +11,9 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the tests of the database module with one server and one driver. The server has unsuitable defaults on purpose. */
+/**
+ * Runs the tests of the database module with one server and one driver. The server has unsuitable defaults on purpose.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class AbstractMySqlDatabaseIT {
     private static final String TABLES = """

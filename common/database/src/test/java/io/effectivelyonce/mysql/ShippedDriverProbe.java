@@ -20,7 +20,10 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.apache.kafka.common.config.types.Password;
 
-/** Inserts a duplicate in a class loader like that of a fresh archive: without Oracle's driver, and before any other use of MariaDB's. */
+/**
+ * Inserts a duplicate in a class loader like that of a fresh archive: without Oracle's driver, and before any other use
+ * of MariaDB's.
+ */
 public record ShippedDriverProbe(String url, String user, String password) implements Callable<String> {
     private static final List<String> ONE_CLASS_OF_EACH_JAR = List.of(
             ShippedDriverProbe.class.getName(),

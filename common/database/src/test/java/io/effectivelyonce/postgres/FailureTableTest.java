@@ -14,7 +14,10 @@ import org.postgresql.util.ServerErrorMessage;
 
 /** Tests each row of the table, and the page that shows it. {@code -Ddocs.write} rewrites the page. */
 class FailureTableTest {
-    /** The fields of the server's error have the protocol's names: R is the routine, n the constraint, q a function's query. */
+    /**
+     * The fields of the server's error have the protocol's names: R is the routine, n the constraint, q a function's
+     * query.
+     */
     @ParameterizedTest
     @CsvSource({
         "'',    '',                     UNAVAILABLE",

@@ -9,7 +9,10 @@ import org.apache.hc.core5.http.ContentLengthStrategy;
 import org.apache.hc.core5.http.HttpHeaders;
 import org.apache.hc.core5.http.HttpMessage;
 
-/** Finds where the body of a response ends. A length may be repeated, as some proxies do, and codings other than chunked are ignored. */
+/**
+ * Finds where the body of a response ends. A length may be repeated, as some proxies do, and codings other than chunked
+ * are ignored.
+ */
 final class BodyLength {
     static final long UNTIL_CLOSED = ContentLengthStrategy.UNDEFINED;
 
@@ -17,7 +20,10 @@ final class BodyLength {
 
     private BodyLength() {}
 
-    /** The length, or a constant of {@link ContentLengthStrategy}; empty if the headers contradict each other or can't be read. */
+    /**
+     * The length, or a constant of {@link ContentLengthStrategy}; empty if the headers contradict each other or can't
+     * be read.
+     */
     static OptionalLong of(HttpMessage response) {
         if (values(response, HttpHeaders.TRANSFER_ENCODING).contains("chunked")) {
             return OptionalLong.of(ContentLengthStrategy.CHUNKED);

@@ -22,8 +22,9 @@ import org.apache.hc.core5.util.TimeValue;
 import org.apache.hc.core5.util.Timeout;
 
 /**
- * The connections of a sender. They are made by HttpCore, the transport of Apache HttpClient 5, which neither retries nor follows redirects.
- * HttpClient itself isn't used, because it writes addresses and headers with their secrets to the log of a worker at level DEBUG.
+ * The connections of a sender. They are made by HttpCore, the transport of Apache HttpClient 5, which neither retries
+ * nor follows redirects. HttpClient itself isn't used, because it writes addresses and headers with their secrets to
+ * the log of a worker at level DEBUG.
  */
 final class ConnectionPool {
     private static final Timeout MAX_IDLE = Timeout.ofSeconds(30);
@@ -89,7 +90,10 @@ final class ConnectionPool {
         }
     }
 
-    /** A connection may be used again if this number hasn't changed since its request began. New certificates and keys change it. */
+    /**
+     * A connection may be used again if this number hasn't changed since its request began. New certificates and keys
+     * change it.
+     */
     int generation() {
         TlsContext current = config.tls();
         if (!tls.getAndSet(current).equals(current)) {

@@ -15,11 +15,14 @@ import java.util.Optional;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 
-/** Opens a connection to a server without sending a request. Uses the proxy if there is one, and TLS if the address is https. */
+/**
+ * Opens a connection to a server without sending a request. Uses the proxy if there is one, and TLS if the address is
+ * https.
+ */
 public final class ConnectionProbe {
     /**
-     * How long to wait for a refusal: a server that doesn't trust the client's certificate reports it only after the handshake, and one
-     * that does sends nothing.
+     * How long to wait for a refusal: a server that doesn't trust the client's certificate reports it only after the
+     * handshake, and one that does sends nothing.
      */
     private static final int REFUSAL_MILLIS = 250;
 

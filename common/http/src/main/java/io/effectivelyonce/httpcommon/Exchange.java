@@ -53,7 +53,9 @@ final class Exchange implements AsyncClientExchangeHandler {
         this.maxBytes = maxBytes;
     }
 
-    /** Completes with the last byte of the response, or of the request if a success precedes that, or with the failure. */
+    /**
+     * Completes with the last byte of the response, or of the request if a success precedes that, or with the failure.
+     */
     CompletableFuture<Void> ended() {
         return ended;
     }
@@ -73,7 +75,9 @@ final class Exchange implements AsyncClientExchangeHandler {
         return head != null && head.getCode() < HttpStatus.SC_REDIRECTION && !written;
     }
 
-    /** What was received of the response; empty before its status, and while it is {@linkplain #isAnsweredEarly early}. */
+    /**
+     * What was received of the response; empty before its status, and while it is {@linkplain #isAnsweredEarly early}.
+     */
     Optional<HttpResult.Response> response() {
         if (head == null || isAnsweredEarly()) {
             return Optional.empty();

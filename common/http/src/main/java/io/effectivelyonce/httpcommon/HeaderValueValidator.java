@@ -5,7 +5,10 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.types.Password;
 
-/** Accepts tokens that can be sent in a header. For any other the HTTP client would quote the secret in its error message. */
+/**
+ * Accepts tokens that can be sent in a header. For any other the HTTP client would quote the secret in its error
+ * message.
+ */
 public final class HeaderValueValidator implements ConfigDef.Validator {
     private static final Pattern SENDABLE = Pattern.compile("[!-~]*");
 

@@ -19,8 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The settings that all requests of a connector share: TLS, the proxy, and headers with credentials. Files are read again when they change,
- * and the configuration when the server has refused the credentials or the certificate. Has no {@code toString} that prints them.
+ * The settings that all requests of a connector share: TLS, the proxy, and headers with credentials. Files are read
+ * again when they change, and the configuration when the server has refused the credentials or the certificate. Has no
+ * {@code toString} that prints them.
  */
 public final class HttpClientConfig {
     private static final Logger LOG = LoggerFactory.getLogger(HttpClientConfig.class);
@@ -88,7 +89,10 @@ public final class HttpClientConfig {
         return Optional.of("Basic " + Base64.getEncoder().encodeToString(pair.getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** The current certificates and keys. If the object is not the same as before, earlier connections may have used others. */
+    /**
+     * The current certificates and keys. If the object is not the same as before, earlier connections may have used
+     * others.
+     */
     TlsContext tls() {
         if (files.haveChanged()) {
             readFilesAgain();
@@ -122,7 +126,10 @@ public final class HttpClientConfig {
         refresher.refused();
     }
 
-    /** To be called when a connection was closed without a response, which is how some servers refuse a client's certificate. */
+    /**
+     * To be called when a connection was closed without a response, which is how some servers refuse a client's
+     * certificate.
+     */
     void connectionCut() {
         if (settings.isSet(HttpSetting.PRIVATE_KEY) || settings.isSet(HttpSetting.KEY_STORE)) {
             refresher.refused();
@@ -138,8 +145,8 @@ public final class HttpClientConfig {
     }
 
     /**
-     * Reads the configuration again if the server or the proxy has refused a certificate, a key or a password since the last call. To be
-     * called by the task thread, because only that may request the configuration from Connect.
+     * Reads the configuration again if the server or the proxy has refused a certificate, a key or a password since the
+     * last call. To be called by the task thread, because only that may request the configuration from Connect.
      */
     public void refreshIfRefused(Supplier<HttpSettings> configuration) {
         refresher.refreshIfRefused(() -> {
@@ -155,7 +162,10 @@ public final class HttpClientConfig {
         return refresher.staleCredentialsCheck();
     }
 
-    /** The configured proxy, or else that of the JVM for an address. Its host name is not resolved yet, because its address may change. */
+    /**
+     * The configured proxy, or else that of the JVM for an address. Its host name is not resolved yet, because its
+     * address may change.
+     */
     Optional<InetSocketAddress> proxy(URI address) {
         return settings.isSet(HttpSetting.PROXY_HOST)
                 ? Optional.of(InetSocketAddress.createUnresolved(

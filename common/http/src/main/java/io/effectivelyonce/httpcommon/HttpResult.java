@@ -46,7 +46,8 @@ public sealed interface HttpResult {
     /**
      * There was no response. Unless nothing was sent, it is unknown whether the server has processed the request.
      *
-     * @param message what happened, for logs, and which option to check if the certificate isn't trusted. Never contains the address.
+     * @param message what happened, for logs, and which option to check if the certificate isn't trusted. Never
+     *     contains the address.
      */
     record NoResponse(Failure failure, String message) implements HttpResult {}
 

@@ -1,6 +1,9 @@
 package io.effectivelyonce.httpcommon;
 
-/** The settings for requests: credentials, TLS and a proxy. Each plugin has its own names for these options, or leaves some out. */
+/**
+ * The settings for requests: credentials, TLS and a proxy. Each plugin has its own names for these options, or leaves
+ * some out.
+ */
 public enum HttpSetting {
     USERNAME(""),
     PASSWORD(""),

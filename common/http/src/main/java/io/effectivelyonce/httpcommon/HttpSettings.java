@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The values of the {@link HttpSetting}s, and the names of their options for messages. Has no {@code toString} that prints them, because
- * some are secret.
+ * The values of the {@link HttpSetting}s, and the names of their options for messages. Has no {@code toString} that
+ * prints them, because some are secret.
  */
 public final class HttpSettings {
     private final Map<HttpSetting, String> options;

@@ -3,7 +3,10 @@ package io.effectivelyonce.httpcommon;
 import io.effectivelyonce.core.config.OptionRules;
 import java.util.List;
 
-/** Checks the rules between the options for TLS and a proxy, and reads the certificates and keys that these options name. */
+/**
+ * Checks the rules between the options for TLS and a proxy, and reads the certificates and keys that these options
+ * name.
+ */
 public final class HttpSettingsValidator {
     private static final List<HttpSetting> ONLY_FOR_TLS = List.of(
             HttpSetting.FINGERPRINT,

@@ -3,7 +3,9 @@ package io.effectivelyonce.httpcommon;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigException;
 
-/** An option that can't be used, such as the file of a key. The message contains neither file contents nor passwords. */
+/**
+ * An option that can't be used, such as the file of a key. The message contains neither file contents nor passwords.
+ */
 public final class InvalidOptionException extends ConfigException {
     private static final long serialVersionUID = 1L;
 

@@ -36,8 +36,9 @@ import org.apache.hc.core5.http.protocol.RequestUserAgent;
 import org.apache.hc.core5.util.CharArrayBuffer;
 
 /**
- * Writes the heads of one connection's requests and reads those of its responses. It reads more than HTTP allows, because a request whose
- * status is lost has an unknown outcome or is repeated for ever. Used only by the library's thread.
+ * Writes the heads of one connection's requests and reads those of its responses. It reads more than HTTP allows,
+ * because a request whose status is lost has an unknown outcome or is repeated for ever. Used only by the library's
+ * thread.
  */
 final class MessageHeads {
     private static final int MAX_HEAD_BYTES = 384 * 1024;
@@ -135,7 +136,10 @@ final class MessageHeads {
         }
     }
 
-    /** The request line and the headers. Knows its connection's buffer, because the library doesn't say when a request has left it. */
+    /**
+     * The request line and the headers. Knows its connection's buffer, because the library doesn't say when a request
+     * has left it.
+     */
     static final class RequestHead extends BasicHttpRequest {
         private static final long serialVersionUID = 1L;
 

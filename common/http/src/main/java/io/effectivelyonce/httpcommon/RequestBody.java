@@ -45,7 +45,9 @@ public record RequestBody(List<byte[]> parts, Optional<String> encoding, int pla
         return parts.stream().mapToInt(part -> part.length).sum();
     }
 
-    /** The body for the HTTP client. Its length is sent in advance, because some proxies don't support chunked requests. */
+    /**
+     * The body for the HTTP client. Its length is sent in advance, because some proxies don't support chunked requests.
+     */
     public BodyPublisher publisher() {
         return BodyPublishers.fromPublisher(BodyPublishers.ofByteArrays(parts), length());
     }

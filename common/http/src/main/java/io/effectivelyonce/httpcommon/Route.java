@@ -29,7 +29,10 @@ record Route(HttpHost server, Optional<InetSocketAddress> proxy) {
         return proxy.isPresent() && URIScheme.HTTPS.same(server.getSchemeName());
     }
 
-    /** Where to connect. Connections to a proxy are pooled under the name of their server, because a tunnel leads to only one. */
+    /**
+     * Where to connect. Connections to a proxy are pooled under the name of their server, because a tunnel leads to
+     * only one.
+     */
     HttpHost firstHop() throws UnknownHostException {
         return proxy.isEmpty()
                 ? server

@@ -7,7 +7,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.config.ConfigDef;
 
-/** Status codes and ranges of them, in the syntax of Confluent's sink: {@code 404,408,500-}; also {@code 200-299} and {@code 2xx}. */
+/**
+ * Status codes and ranges of them, in the syntax of Confluent's sink: {@code 404,408,500-}; also {@code 200-299} and
+ * {@code 2xx}.
+ */
 public final class StatusCodes {
     public static final ConfigDef.Validator VALIDATOR =
             ParsingValidator.of("status codes and ranges, as in 2xx,404,500-", StatusCodes::parse);

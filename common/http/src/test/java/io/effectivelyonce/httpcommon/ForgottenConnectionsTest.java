@@ -51,7 +51,10 @@ class ForgottenConnectionsTest {
         }
     }
 
-    /** Responds when a number of requests have arrived together. After {@link #forget} it responds only on new connections. */
+    /**
+     * Responds when a number of requests have arrived together. After {@link #forget} it responds only on new
+     * connections.
+     */
     private static final class ForgottenConnections implements AutoCloseable {
         private final ServerSocket socket = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         private final ExecutorService threads = Executors.newCachedThreadPool();

@@ -345,8 +345,8 @@ class HttpSenderTest {
     }
 
     /**
-     * Sends a request to a server that never completes its response, and checks that only the request's timeout ends it. If the machine
-     * stalls before the request is written, then the request must not have arrived.
+     * Sends a request to a server that never completes its response, and checks that only the request's timeout ends
+     * it. If the machine stalls before the request is written, then the request must not have arrived.
      */
     private void assertEndsAtItsTimeout(Handler incomplete, Duration connectTimeout, Duration timeout)
             throws Exception {

@@ -16,9 +16,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Pauses and resumes partitions, with a call to the consumer only if something changes.
  *
- * <p>A new partition always gets a call, because its state is unknown: Connect assigns it unpaused, unless this task had
- * paused it before and got it back in the same rebalance. In that case the partition is still paused, and would stay paused
- * without a call.
+ * <p>A new partition always gets a call, because its state is unknown: Connect assigns it unpaused, unless this task
+ * had paused it before and got it back in the same rebalance. In that case the partition is still paused, and would
+ * stay paused without a call.
  */
 final class Backpressure {
     private static final Logger LOG = LoggerFactory.getLogger(Backpressure.class);
@@ -34,8 +34,8 @@ final class Backpressure {
     }
 
     /**
-     * Pauses all partitions while the task is full. If held-up records, which the writer cannot write at the moment, fill
-     * half of the limits, pauses only the partitions of those records.
+     * Pauses all partitions while the task is full. If held-up records, which the writer cannot write at the moment,
+     * fill half of the limits, pauses only the partitions of those records.
      *
      * @param limits the limits within the task's share of memory
      * @param ceiling the limits without regard to other tasks
@@ -52,8 +52,8 @@ final class Backpressure {
     }
 
     /**
-     * Returns whether the task is full. Held-up records alone never make it full, because the change that they wait for may
-     * be among the records that follow.
+     * Returns whether the task is full. Held-up records alone never make it full, because the change that they wait for
+     * may be among the records that follow.
      */
     static <E> boolean isFull(OffsetTracker<E> tracker, Limits limits, SinkWriter<E> writer) {
         return tracker.isFull(limits) && tracker.isFullWithout(writer.heldUp(), limits.dividedBy(10));

@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides which offsets may be committed, and reports the task's progress to the {@link OffsetStore}, if the writer
- * has one. Only the task thread uses this class.
+ * Decides which offsets may be committed, and reports the task's progress to the {@link OffsetStore}, if the writer has
+ * one. Only the task thread uses this class.
  */
 final class CommittableOffsets<E> {
     private static final Logger LOG = LoggerFactory.getLogger(CommittableOffsets.class);

@@ -5,8 +5,9 @@ import org.apache.kafka.connect.header.Header;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Converts records of a dead letter queue under their original topic, partition and offset. Ids, versions and names that are
- * derived from these coordinates are then the same as in the first delivery, so a second delivery has no second effect.
+ * Converts records of a dead letter queue under their original topic, partition and offset. Ids, versions and names
+ * that are derived from these coordinates are then the same as in the first delivery, so a second delivery has no
+ * second effect.
  */
 public final class DeadLetterConverter<E> implements RecordConverter<E> {
     private static final String PREFIX = "__connect.errors.";
@@ -45,7 +46,9 @@ public final class DeadLetterConverter<E> implements RecordConverter<E> {
                 offset);
     }
 
-    /** Accepts any type, because a header converter may have turned a topic name that consists of digits into a number. */
+    /**
+     * Accepts any type, because a header converter may have turned a topic name that consists of digits into a number.
+     */
     private static String text(SinkRecord record, String name) {
         // Connect adds its headers at each failure, and only the first headers name the original topic
         Iterator<Header> headers = record.headers().allWithName(PREFIX + name);

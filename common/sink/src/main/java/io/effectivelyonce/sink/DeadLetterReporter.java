@@ -15,21 +15,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reports records to the dead letter queue. A record counts as rejected only when its report has completed without an error: Connect itself
- * waits only for reports that existed before {@code preCommit}, and doesn't notice one that has failed already.
+ * Reports records to the dead letter queue. A record counts as rejected only when its report has completed without an
+ * error: Connect itself waits only for reports that existed before {@code preCommit}, and doesn't notice one that has
+ * failed already.
  */
 final class DeadLetterReporter<E> {
     private static final Logger LOG = LoggerFactory.getLogger(DeadLetterReporter.class);
 
     /**
-     * A report whose future is already complete when Connect returns it may not have been sent. Such a report is sent at
-     * most this many times.
+     * A report whose future is already complete when Connect returns it may not have been sent. Such a report is sent
+     * at most this many times.
      */
     private static final int ATTEMPTS = 10;
 
     /**
-     * This pause separates the attempts to send a report, so that one short stall of the task's thread can't affect several
-     * attempts.
+     * This pause separates the attempts to send a report, so that one short stall of the task's thread can't affect
+     * several attempts.
      */
     private static final Duration PAUSE = Duration.ofMillis(200);
 
@@ -80,8 +81,8 @@ final class DeadLetterReporter<E> {
     /**
      * Sends a report. If the producer refuses a record at once, for instance because it is too large, Connect drops the
      * failed future and returns a completed one, as if the record were in the queue. A report that was really sent is
-     * usually still in progress when Connect returns. So a report that is already complete is sent again later to find out
-     * whether the producer refuses it.
+     * usually still in progress when Connect returns. So a report that is already complete is sent again later to find
+     * out whether the producer refuses it.
      */
     private Report<E> send(PendingRecord<E> entry, RecordException error, int attempt) {
         if (attempt > 1) {
@@ -103,8 +104,8 @@ final class DeadLetterReporter<E> {
     /**
      * Calls the consumer with each record whose report has completed.
      *
-     * @throws ConnectException if a report failed: the record has no outcome, so the task must not commit an offset beyond
-     *     it
+     * @throws ConnectException if a report failed: the record has no outcome, so the task must not commit an offset
+     *     beyond it
      */
     void processCompleted(BiConsumer<PendingRecord<E>, RecordException> rejected) {
         ListIterator<Report<E>> reports = inProgress.listIterator();

@@ -8,11 +8,11 @@ import org.apache.kafka.connect.sink.SinkTaskContext;
 
 /**
  * Decides whether an invalid record is rejected or stops the task. It can be rejected only if Connect tolerates errors
- * <em>and</em> it can be reported: with {@code errors.tolerance=all} alone, Connect has nowhere to report the record, and
- * the record would be lost.
+ * <em>and</em> it can be reported: with {@code errors.tolerance=all} alone, Connect has nowhere to report the record,
+ * and the record would be lost.
  *
- * <p>Writers use this class too: the records after a record that stops the task must not be written, or they would overtake
- * that record when the task is restarted.
+ * <p>Writers use this class too: the records after a record that stops the task must not be written, or they would
+ * overtake that record when the task is restarted.
  */
 public final class ErrorTolerance {
     private static final String TOLERANCE = "errors.tolerance";
@@ -45,7 +45,9 @@ public final class ErrorTolerance {
         return new ErrorTolerance(reporter, "", namesQueue(config), enablesLog(config));
     }
 
-    /** Refuses {@code errors.tolerance=all} if rejected records would go neither to a dead letter queue nor to the log. */
+    /**
+     * Refuses {@code errors.tolerance=all} if rejected records would go neither to a dead letter queue nor to the log.
+     */
     public static void check(Map<String, String> config, OptionRules rules) {
         if (tolerates(config) && !namesQueue(config) && !enablesLog(config)) {
             rules.report(

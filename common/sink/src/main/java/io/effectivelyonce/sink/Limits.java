@@ -4,14 +4,15 @@ import io.effectivelyonce.core.memory.MemoryPool;
 import java.time.Duration;
 
 /**
- * The limits of a task: how many records it holds before it pauses its partitions, and how long it may block the worker.
+ * The limits of a task: how many records it holds before it pauses its partitions, and how long it may block the
+ * worker.
  *
  * @param records the number of pending records at which the task is full
  * @param bytes the memory of pending records at which the task is full, even if its share of the pool is larger
  * @param put how long one {@code put} waits at most while the task is full; {@code put} can't see that the worker is
  *     stopping
- * @param close how long a revocation or a stop waits at most for work that was sent already; all tasks of a worker share its
- *     {@code task.shutdown.graceful.timeout.ms}, 5 seconds by default
+ * @param close how long a revocation or a stop waits at most for work that was sent already; all tasks of a worker
+ *     share its {@code task.shutdown.graceful.timeout.ms}, 5 seconds by default
  * @param pool the memory that the task shares with other tasks
  */
 public record Limits(int records, long bytes, Duration put, Duration close, MemoryPool pool) {
@@ -39,7 +40,9 @@ public record Limits(int records, long bytes, Duration put, Duration close, Memo
         return new Limits(records, Math.min(bytes, most), put, close, pool);
     }
 
-    /** Returns limits whose records and bytes are divided by this number and rounded up. The time limits stay the same. */
+    /**
+     * Returns limits whose records and bytes are divided by this number and rounded up. The time limits stay the same.
+     */
     Limits dividedBy(int shares) {
         return new Limits((records - 1) / shares + 1, (bytes - 1) / shares + 1, put, close, pool);
     }

@@ -42,7 +42,9 @@ final class MarkCheck {
         reached |= record.originalKafkaOffset() >= mark.offset();
     }
 
-    /** Counts the time since the last poll, unless Kafka has not begun to deliver or the task has paused the partition. */
+    /**
+     * Counts the time since the last poll, unless Kafka has not begun to deliver or the task has paused the partition.
+     */
     void polled(long nanoTime, boolean paused) {
         if (begun && !paused) {
             spentNanos += nanoTime - lastPoll;

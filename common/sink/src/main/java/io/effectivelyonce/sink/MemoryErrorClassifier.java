@@ -5,8 +5,8 @@ import java.util.regex.Pattern;
 /** Distinguishes a record that needs more stack or memory than the worker has from a worker whose memory is used up. */
 public final class MemoryErrorClassifier {
     /**
-     * Memory counts as used up if less than the heap size divided by this number is free. The garbage collector has just run
-     * after the error, so the memory that is free now was also available to the record.
+     * Memory counts as used up if less than the heap size divided by this number is free. The garbage collector has
+     * just run after the error, so the memory that is free now was also available to the record.
      */
     private static final int FREE_SHARE = 2;
 

@@ -14,12 +14,12 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Tracks the records without an outcome, per partition and in offset order, and so knows the watermark: the lowest offset
- * without an outcome.
+ * Tracks the records without an outcome, per partition and in offset order, and so knows the watermark: the lowest
+ * offset without an outcome.
  *
- * <p>Filtered records are not kept, since they neither hold back nor move the watermark. A completed record is removed at
- * once, even if an earlier one stays pending for long, so the records in memory are exactly those that count against the
- * limits. Only the task thread uses this class.
+ * <p>Filtered records are not kept, since they neither hold back nor move the watermark. A completed record is removed
+ * at once, even if an earlier one stays pending for long, so the records in memory are exactly those that count against
+ * the limits. Only the task thread uses this class.
  */
 final class OffsetTracker<E> {
     private static final long UNKNOWN = -1;
@@ -105,7 +105,8 @@ final class OffsetTracker<E> {
     }
 
     /**
-     * Returns whether this offset or a higher one was delivered before, which means that Connect has rewound the partition.
+     * Returns whether this offset or a higher one was delivered before, which means that Connect has rewound the
+     * partition.
      */
     boolean hasSeen(PartitionAssignment assignment, long offset) {
         return offset <= states.get(assignment.partition()).lastDelivered;
@@ -132,8 +133,8 @@ final class OffsetTracker<E> {
     }
 
     /**
-     * Advances to Connect's position, which also moves past records that a transform dropped. The position is ignored right
-     * after a rewind, until the next record shows where the log continues.
+     * Advances to Connect's position, which also moves past records that a transform dropped. The position is ignored
+     * right after a rewind, until the next record shows where the log continues.
      */
     void advanceTo(PartitionAssignment assignment, long next) {
         PartitionState<E> state = states.get(assignment.partition());
@@ -232,8 +233,8 @@ final class OffsetTracker<E> {
     }
 
     /**
-     * Returns the largest number of offsets, over all partitions, from the lowest offset without an outcome to the end of
-     * the delivered records.
+     * Returns the largest number of offsets, over all partitions, from the lowest offset without an outcome to the end
+     * of the delivered records.
      */
     long lag() {
         return states.values().stream()
@@ -271,8 +272,8 @@ final class OffsetTracker<E> {
     }
 
     /**
-     * Returns no partitions unless the given records alone reach the limits. Otherwise returns the partitions whose records
-     * among them take at least an equal share of the limits.
+     * Returns no partitions unless the given records alone reach the limits. Otherwise returns the partitions whose
+     * records among them take at least an equal share of the limits.
      */
     Set<TopicPartition> filledBy(List<PendingRecord<E>> entries, Limits limits) {
         List<PendingRecord<E>> open = entries.stream().filter(this::isPending).toList();

@@ -12,8 +12,8 @@ import java.util.OptionalLong;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * The metrics that count the records of a task by outcome, and that show the age and the offset lag of records without an
- * outcome.
+ * The metrics that count the records of a task by outcome, and that show the age and the offset lag of records without
+ * an outcome.
  */
 public final class OutcomeMetrics {
     private static final Metric RECORDS =

@@ -5,8 +5,8 @@ package io.effectivelyonce.sink;
  *
  * @param begin where the assignment began: its first delivered record, or the consumer's position before there is one
  * @param safe the offset below which every record has its outcome
- * @param held the lowest offset that waits for something other than the writer, such as the dead letter report of a record that could not
- *     be converted; {@code next} if there is none
+ * @param held the lowest offset that waits for something other than the writer, such as the dead letter report of a
+ *     record that could not be converted; {@code next} if there is none
  * @param next the offset after the last record that was delivered, or that was dropped before it reached the task
  * @param read what the task has read below {@code held}
  */

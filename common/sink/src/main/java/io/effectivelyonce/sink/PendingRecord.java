@@ -3,8 +3,8 @@ package io.effectivelyonce.sink;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * A delivered record that waits for its outcome. Instances are compared by identity, since the same record may be delivered
- * again.
+ * A delivered record that waits for its outcome. Instances are compared by identity, since the same record may be
+ * delivered again.
  *
  * @param <E> what the sink converts a record to
  */
@@ -18,8 +18,8 @@ public final class PendingRecord<E> {
     private final long since = System.nanoTime();
 
     /**
-     * These fields say whether the record is in a {@link PendingRecordList}, and link it to its neighbours there. Only the
-     * task thread uses them.
+     * These fields say whether the record is in a {@link PendingRecordList}, and link it to its neighbours there. Only
+     * the task thread uses them.
      */
     boolean open;
 

@@ -3,8 +3,8 @@ package io.effectivelyonce.sink;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /**
- * An error that concerns a single record. The record is rejected to the dead letter queue, or the task stops at it if the
- * user has chosen that. The message says what was found and what to do, and never contains a value of the record.
+ * An error that concerns a single record. The record is rejected to the dead letter queue, or the task stops at it if
+ * the user has chosen that. The message says what was found and what to do, and never contains a value of the record.
  *
  * <p>The exception has no cause, because messages of drivers and servers may quote the row.
  */
@@ -23,14 +23,14 @@ public final class RecordException extends ConnectException {
     public static final String BEFORE_DETAIL = ". The response: ";
 
     /**
-     * These words in the message of a dead letter mean that the record has probably had its effect, so sending it again may
-     * repeat the effect.
+     * These words in the message of a dead letter mean that the record has probably had its effect, so sending it again
+     * may repeat the effect.
      */
     public static final String PROBABLY_DELIVERED = "probably delivered: ";
 
     /**
-     * These words in the message of a dead letter mean that an attempt ended without a clear response, so the record may
-     * have had its effect.
+     * These words in the message of a dead letter mean that an attempt ended without a clear response, so the record
+     * may have had its effect.
      */
     public static final String MAY_BE_PROCESSED = "the receiver may have processed it anyway";
 
@@ -68,8 +68,8 @@ public final class RecordException extends ConnectException {
     }
 
     /**
-     * Returns the same error with text that the user wants in the dead letter. That text may contain values, so it is not
-     * part of the message.
+     * Returns the same error with text that the user wants in the dead letter. That text may contain values, so it is
+     * not part of the message.
      */
     public RecordException withDetail(String text) {
         return new RecordException(reaction, getMessage(), reason, text);
@@ -102,8 +102,8 @@ public final class RecordException extends ConnectException {
     }
 
     /**
-     * Returns whether the message of a dead letter says that its record may have had its effect. A server's response that is
-     * quoted in the message is not searched.
+     * Returns whether the message of a dead letter says that its record may have had its effect. A server's response
+     * that is quoted in the message is not searched.
      */
     public static boolean saysProbablyDelivered(String message) {
         int detail = message.indexOf(BEFORE_DETAIL);

@@ -29,7 +29,8 @@ public final class ResultQueue<E> {
     }
 
     /**
-     * Reports that no further work is possible. Only the first reason is kept, because later failures follow from the first.
+     * Reports that no further work is possible. Only the first reason is kept, because later failures follow from the
+     * first.
      */
     public synchronized void fail(ConnectException why) {
         if (failure == null) {

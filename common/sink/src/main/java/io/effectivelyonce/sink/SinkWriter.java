@@ -17,7 +17,8 @@ import org.apache.kafka.connect.errors.ConnectException;
 public interface SinkWriter<E> {
 
     /**
-     * Takes over records, in offset order per partition. This method never blocks, never throws, and never needs the server.
+     * Takes over records, in offset order per partition. This method never blocks, never throws, and never needs the
+     * server.
      */
     void write(List<PendingRecord<E>> entries);
 
@@ -32,13 +33,15 @@ public interface SinkWriter<E> {
         return Scheduler.system();
     }
 
-    /** Returns why no further work is possible: a configuration error, or the retry timeout. This method doesn't wait. */
+    /**
+     * Returns why no further work is possible: a configuration error, or the retry timeout. This method doesn't wait.
+     */
     Optional<ConnectException> failure();
 
     /**
-     * Returns the pending records that can't be written while other records can, for instance because their index accepts no
-     * writes. The task pauses their partitions before these records fill its memory, and continues with the other
-     * partitions.
+     * Returns the pending records that can't be written while other records can, for instance because their index
+     * accepts no writes. The task pauses their partitions before these records fill its memory, and continues with the
+     * other partitions.
      */
     default List<PendingRecord<E>> heldUp() {
         return List.of();
@@ -58,9 +61,9 @@ public interface SinkWriter<E> {
     }
 
     /**
-     * This method must be called when assignments have ended. Drops their records that were not sent, and waits up to {@code
-     * atMost} for the records that were sent. The results of these assignments are ignored from now on. If the server itself
-     * doesn't refuse late writes, nothing unfinished may be committed after this returns.
+     * This method must be called when assignments have ended. Drops their records that were not sent, and waits up to
+     * {@code atMost} for the records that were sent. The results of these assignments are ignored from now on. If the
+     * server itself doesn't refuse late writes, nothing unfinished may be committed after this returns.
      */
     void revoke(Set<PartitionAssignment> ended, Duration atMost);
 

@@ -21,16 +21,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A running sink task: converts records, passes them to the writer, processes the results and lets Connect commit offsets up
- * to the watermark.
+ * A running sink task: converts records, passes them to the writer, processes the results and lets Connect commit
+ * offsets up to the watermark.
  *
- * <p>{@link #put} returns before the server has responded. That is safe because offsets follow results and not deliveries,
- * and because only the task thread uses the task's context, the dead letter reporter and the offset tracker. The writer has
- * its own threads, and returns results through a queue.
+ * <p>{@link #put} returns before the server has responded. That is safe because offsets follow results and not
+ * deliveries, and because only the task thread uses the task's context, the dead letter reporter and the offset
+ * tracker. The writer has its own threads, and returns results through a queue.
  *
  * <p>{@link #put} never throws {@code RetriableException}, because Connect would deliver records again that are already
- * pending: the writer retries while the task keeps polling. {@link #preCommit} never throws, because Connect would rewind
- * while work is in progress.
+ * pending: the writer retries while the task keeps polling. {@link #preCommit} never throws, because Connect would
+ * rewind while work is in progress.
  *
  * @param <E> what a record is converted to
  */
@@ -38,8 +38,8 @@ public final class StartedSinkTask<E> {
     private static final Logger LOG = LoggerFactory.getLogger(StartedSinkTask.class);
 
     /**
-     * How soon {@code put} is called again while results are pending. Without new records Connect would call it only at the next offset
-     * commit.
+     * How soon {@code put} is called again while results are pending. Without new records Connect would call it only at
+     * the next offset commit.
      */
     private static final Duration POLL_WHILE_PENDING = Duration.ofMillis(100);
 
@@ -128,8 +128,8 @@ public final class StartedSinkTask<E> {
 
     /**
      * Returns the offsets that may be committed. For each partition this is the lowest offset without an outcome, or
-     * Connect's position if all records have an outcome. If the server stores offsets, the result is never higher than the
-     * stored offset.
+     * Connect's position if all records have an outcome. If the server stores offsets, the result is never higher than
+     * the stored offset.
      */
     public Map<TopicPartition, OffsetAndMetadata> preCommit(Map<TopicPartition, OffsetAndMetadata> delivered) {
         processResults();
@@ -155,8 +155,8 @@ public final class StartedSinkTask<E> {
     }
 
     /**
-     * This method must be called when the task loses partitions. Records that were not sent are dropped; records that the
-     * server confirms from now on are delivered again, as duplicates.
+     * This method must be called when the task loses partitions. Records that were not sent are dropped; records that
+     * the server confirms from now on are delivered again, as duplicates.
      */
     public void close(Collection<TopicPartition> partitions) {
         LOG.debug("Closing {}; records without an outcome will be delivered again", partitions);
@@ -252,8 +252,8 @@ public final class StartedSinkTask<E> {
     }
 
     /**
-     * Returns the assignment that a record belongs to. A record at or below an offset that was seen means that Connect has
-     * rewound the partition on its own: a new assignment begins, unless the task is about to rewind it anyway.
+     * Returns the assignment that a record belongs to. A record at or below an offset that was seen means that Connect
+     * has rewound the partition on its own: a new assignment begins, unless the task is about to rewind it anyway.
      */
     private Optional<PartitionAssignment> assignmentFor(SinkRecord record) {
         TopicPartition partition = new TopicPartition(record.originalTopic(), record.originalKafkaPartition());
@@ -338,8 +338,8 @@ public final class StartedSinkTask<E> {
     }
 
     /**
-     * Waits for the records before the record at which the task stops, for at most as long as a stop may take. If they were
-     * dropped, every restart would reach the same record and drop them again.
+     * Waits for the records before the record at which the task stops, for at most as long as a stop may take. If they
+     * were dropped, every restart would reach the same record and drop them again.
      */
     private void drainEarlierWork() {
         processResultsWhile(() -> tracker.hasMorePendingThan(stoppedAt), limits.close());
@@ -361,7 +361,8 @@ public final class StartedSinkTask<E> {
     }
 
     /**
-     * Waits briefly while the task is full, and then pauses or resumes its partitions, including new ones, which Connect assigns unpaused.
+     * Waits briefly while the task is full, and then pauses or resumes its partitions, including new ones, which
+     * Connect assigns unpaused.
      */
     private void waitForRoom() {
         processResultsWhile(

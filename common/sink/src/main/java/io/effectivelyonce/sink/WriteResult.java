@@ -1,7 +1,8 @@
 package io.effectivelyonce.sink;
 
 /**
- * The result of writing one record, reported when the server has confirmed or rejected it, or when the writer leaves it for later.
+ * The result of writing one record, reported when the server has confirmed or rejected it, or when the writer leaves it
+ * for later.
  *
  * @param <E> what a record is converted to
  */
@@ -19,8 +20,8 @@ public sealed interface WriteResult<E> {
     }
 
     /**
-     * The record is invalid. The writer reports this only after the transaction with the other records of its batch has been
-     * committed.
+     * The record is invalid. The writer reports this only after the transaction with the other records of its batch has
+     * been committed.
      */
     record Rejected<E>(PendingRecord<E> entry, RecordException error) implements WriteResult<E> {}
 
@@ -30,6 +31,9 @@ public sealed interface WriteResult<E> {
      */
     record Dropped<E>(PendingRecord<E> entry) implements WriteResult<E> {}
 
-    /** The record was not written. Its partition is delivered again from the offset that may be committed, as after a restart. */
+    /**
+     * The record was not written. Its partition is delivered again from the offset that may be committed, as after a
+     * restart.
+     */
     record ReadAgain<E>(PendingRecord<E> entry) implements WriteResult<E> {}
 }

@@ -23,8 +23,8 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Runs a task inside Connect step by step, and keeps the set of offsets that have an outcome. No commit may go beyond an offset
- * that is not in that set.
+ * Runs a task inside Connect step by step, and keeps the set of offsets that have an outcome. No commit may go beyond
+ * an offset that is not in that set.
  *
  * <p>The check is strict: results for an ended assignment don't count, so the record must be delivered again.
  */
@@ -96,7 +96,9 @@ final class Interleaving {
         }
     }
 
-    /** Completes all records, and checks that each has an outcome and that the committed offsets are the end offsets. */
+    /**
+     * Completes all records, and checks that each has an outcome and that the committed offsets are the end offsets.
+     */
     void runToTheEnd() {
         failsAwaitedReports = false;
         survive(() -> scenario.worker.setPaused(false));
@@ -237,8 +239,8 @@ final class Interleaving {
     }
 
     /**
-     * The server loses its latest commits, and the writer reports that at the next put. Everything is committed before, because until then
-     * the task rightly trusts the earlier results.
+     * The server loses its latest commits, and the writer reports that at the next put. Everything is committed before,
+     * because until then the task rightly trusts the earlier results.
      */
     private void serverForgets(TopicPartition partition, int pick) {
         scenario.worker.poll(0);

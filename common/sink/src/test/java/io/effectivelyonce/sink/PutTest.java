@@ -105,7 +105,10 @@ class PutTest {
         assertThat(requestedWait(scenario)).isLessThan(Duration.ofSeconds(5));
     }
 
-    /** How long the task has asked to wait for results so far. Unlike the time that has passed, it doesn't grow on a slow machine. */
+    /**
+     * How long the task has asked to wait for results so far. Unlike the time that has passed, it doesn't grow on a
+     * slow machine.
+     */
     private static Duration requestedWait(TaskScenario scenario) {
         return scenario.writer.waits().stream().reduce(Duration.ZERO, Duration::plus);
     }

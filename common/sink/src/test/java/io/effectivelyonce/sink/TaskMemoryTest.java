@@ -49,7 +49,8 @@ class TaskMemoryTest {
     }
 
     /**
-     * A stream of records with every outcome, completed out of order. Each hour a rebalance revokes some partitions and assigns them again.
+     * A stream of records with every outcome, completed out of order. Each hour a rebalance revokes some partitions and
+     * assigns them again.
      */
     private static final class Day {
         private final Random random;

@@ -4,7 +4,10 @@ import io.effectivelyonce.sink.event.EventId;
 import java.util.Optional;
 import java.util.Set;
 
-/** Says which event ids of a transaction were newly claimed. The caller must call {@link #isNew} once for each event, in order. */
+/**
+ * Says which event ids of a transaction were newly claimed. The caller must call {@link #isNew} once for each event, in
+ * order.
+ */
 public final class ClaimResult {
     /** This is the result for a transaction that claims nothing. */
     public static final ClaimResult NOTHING = new ClaimResult(Optional.of(Set.of()), Set.of());
@@ -27,7 +30,10 @@ public final class ClaimResult {
         return expired.contains(id);
     }
 
-    /** Returns whether the id was newly claimed for the current event. If several events have the same new id, only the first gets true. */
+    /**
+     * Returns whether the id was newly claimed for the current event. If several events have the same new id, only the
+     * first gets true.
+     */
     public boolean isNew(EventId id) {
         return fresh.isEmpty() || fresh.get().remove(id);
     }

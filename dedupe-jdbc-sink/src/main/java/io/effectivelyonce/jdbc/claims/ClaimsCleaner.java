@@ -8,8 +8,8 @@ import java.util.Optional;
 /**
  * Moves the retention cutoff, commits the cutoff, and then deletes the claims from before that day.
  *
- * <p>A claim that was made within the last day is kept, however old its event is. So an event that was applied despite its age is still
- * recognised on redelivery.
+ * <p>A claim that was made within the last day is kept, however old its event is. So an event that was applied despite
+ * its age is still recognised on redelivery.
  */
 public interface ClaimsCleaner {
     /**
@@ -19,7 +19,9 @@ public interface ClaimsCleaner {
      */
     boolean run(Connection connection) throws SQLException;
 
-    /** Returns the retention cutoff as it was last read. Claims of earlier days may be gone. The method is thread-safe. */
+    /**
+     * Returns the retention cutoff as it was last read. Claims of earlier days may be gone. The method is thread-safe.
+     */
     Optional<LocalDate> cutoff();
 
     /** Returns the day of the claims table's oldest partition as it was last read. The method is thread-safe. */

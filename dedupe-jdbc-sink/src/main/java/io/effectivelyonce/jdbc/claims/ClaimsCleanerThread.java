@@ -15,15 +15,18 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Deletes expired claims every hour on its own connection. A failure never stops the task, and only means that claims are kept longer. */
+/**
+ * Deletes expired claims every hour on its own connection. A failure never stops the task, and only means that claims
+ * are kept longer.
+ */
 public final class ClaimsCleanerThread implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClaimsCleanerThread.class);
 
     private static final Duration PERIOD = Duration.ofHours(1);
 
     /**
-     * A failed cleanup is retried soon enough to create the next day's partition, and rarely enough not to disturb a session that holds a
-     * lock for long.
+     * A failed cleanup is retried soon enough to create the next day's partition, and rarely enough not to disturb a
+     * session that holds a lock for long.
      */
     private static final Duration RETRY = Duration.ofMinutes(1);
 
@@ -53,7 +56,10 @@ public final class ClaimsCleanerThread implements AutoCloseable {
         return cleaner.cutoff();
     }
 
-    /** Returns the day of the claims table's oldest partition as it was last read, or nothing if the table has no partitions. */
+    /**
+     * Returns the day of the claims table's oldest partition as it was last read, or nothing if the table has no
+     * partitions.
+     */
     public Optional<LocalDate> oldestDay() {
         return cleaner.oldestDay();
     }

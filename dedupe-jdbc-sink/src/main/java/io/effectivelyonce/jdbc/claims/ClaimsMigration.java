@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Builds the SQL script with which an operator converts an unsuitable table into a claims table and keeps its event ids. The table is
- * either the dedupe table of a hand-written consumer, or a claims table of UUIDs whose connector now has text ids.
+ * Builds the SQL script with which an operator converts an unsuitable table into a claims table and keeps its event
+ * ids. The table is either the dedupe table of a hand-written consumer, or a claims table of UUIDs whose connector now
+ * has text ids.
  */
 public abstract class ClaimsMigration {
 
@@ -34,14 +35,17 @@ public abstract class ClaimsMigration {
     /** Returns the script. If the script stops after any statement, it must not leave an empty claims table behind. */
     protected abstract String sql(Column id, String definition);
 
-    /** Returns the SQL that turns this UUID column into text in lower case with dashes, or nothing if the column has another type. */
+    /**
+     * Returns the SQL that turns this UUID column into text in lower case with dashes, or nothing if the column has
+     * another type.
+     */
     protected abstract Optional<String> uuidAsText(Column id);
 
     protected abstract String consumerLiteral();
 
     /**
-     * Returns the advice with the script if the table can be converted. A hand-written table with several consumers is not converted,
-     * because the ids of the other consumers would make the sink skip events.
+     * Returns the advice with the script if the table can be converted. A hand-written table with several consumers is
+     * not converted, because the ids of the other consumers would make the sink skip events.
      *
      * @param definition the statements that create the sink's tables
      */
@@ -71,8 +75,8 @@ public abstract class ClaimsMigration {
     }
 
     /**
-     * The claims are copied to a new table, because other connectors may still need the table of UUIDs. Claims keep their times, because
-     * operators' decisions refer to a claim by its time.
+     * The claims are copied to a new table, because other connectors may still need the table of UUIDs. Claims keep
+     * their times, because operators' decisions refer to a claim by its time.
      */
     private String forTextIds(String ids, String definition) {
         TableName from = config.table();
@@ -99,8 +103,8 @@ public abstract class ClaimsMigration {
     }
 
     /**
-     * Returns the statement that copies the ids. With a retention the claims get today's date, so that they are kept for the whole
-     * retention period.
+     * Returns the statement that copies the ids. With a retention the claims get today's date, so that they are kept
+     * for the whole retention period.
      */
     protected String copy(TableName from, TableName to, String ids) {
         boolean hasDay = config.retention().isPresent();

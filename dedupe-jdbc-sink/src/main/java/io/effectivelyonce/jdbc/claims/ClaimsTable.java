@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The table in which the sink claims events, keyed by event id and consumer. If claims expire, a second table holds the retention cutoff. */
+/**
+ * The table in which the sink claims events, keyed by event id and consumer. If claims expire, a second table holds the
+ * retention cutoff.
+ */
 public abstract class ClaimsTable extends OwnTable {
     protected final ClaimsConfig config;
 
@@ -36,7 +39,10 @@ public abstract class ClaimsTable extends OwnTable {
         return claims.with("_horizon");
     }
 
-    /** Returns why the table might lose claims or treat two events as one. The text is worded to follow the table's name. */
+    /**
+     * Returns why the table might lose claims or treat two events as one. The text is worded to follow the table's
+     * name.
+     */
     protected abstract Optional<String> layoutProblem(Connection connection) throws SQLException;
 
     protected abstract ClaimsMigration migration();
@@ -71,8 +77,8 @@ public abstract class ClaimsTable extends OwnTable {
     }
 
     /**
-     * Returns an error message if claims of this consumer were once deleted but no retention is configured now. Without a retention a task
-     * doesn't read the cutoff, and would apply old events again.
+     * Returns an error message if claims of this consumer were once deleted but no retention is configured now. Without
+     * a retention a task doesn't read the cutoff, and would apply old events again.
      */
     public Optional<String> retentionProblem(Connection connection) throws SQLException {
         TableName cutoffTable = cutoffTableOf(config.table());

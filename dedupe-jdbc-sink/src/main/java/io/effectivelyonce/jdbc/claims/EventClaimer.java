@@ -22,15 +22,17 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Claims the events of a transaction, in one of two ways that have the same result. The careful way leaves existing claims alone and
- * returns the new ids. The optimistic way assumes that every event is new, which is much less work for the server. If one event is a
- * duplicate, the optimistic way claims nothing and the careful way follows.
+ * Claims the events of a transaction, in one of two ways that have the same result. The careful way leaves existing
+ * claims alone and returns the new ids. The optimistic way assumes that every event is new, which is much less work for
+ * the server. If one event is a duplicate, the optimistic way claims nothing and the careful way follows.
  *
- * <p>Duplicates come in series, after a start, a rebalance or a replay, so after a duplicate the next transactions are careful. A series of
- * duplicates thus costs one failed statement, which is one line of level ERROR in the server's log.
+ * <p>Duplicates come in series, after a start, a rebalance or a replay, so after a duplicate the next transactions are
+ * careful. A series of duplicates thus costs one failed statement, which is one line of level ERROR in the server's
+ * log.
  *
- * <p>Events from before the retention cutoff are looked up instead of claimed, unless the configuration says to apply them. The cutoff is
- * read after the claims. If the cutoff has meanwhile moved past one of the events, the transaction is rolled back and repeated.
+ * <p>Events from before the retention cutoff are looked up instead of claimed, unless the configuration says to apply
+ * them. The cutoff is read after the claims. If the cutoff has meanwhile moved past one of the events, the transaction
+ * is rolled back and repeated.
  */
 public final class EventClaimer {
 
@@ -41,7 +43,10 @@ public final class EventClaimer {
     private final Optional<RetentionConfig> retention;
     private final boolean claimsTooOld;
 
-    /** This many transactions still have to allow for existing claims. A task's first transaction is likely to contain duplicates. */
+    /**
+     * This many transactions still have to allow for existing claims. A task's first transaction is likely to contain
+     * duplicates.
+     */
     private int carefulFor = 1;
 
     /** This is the latest retention cutoff that this task has read. Claims of earlier days may be gone. */
@@ -59,8 +64,8 @@ public final class EventClaimer {
     }
 
     /**
-     * Returns the day under which to claim an id that two events have with different days. That is the first day, unless it is before the
-     * retention cutoff.
+     * Returns the day under which to claim an id that two events have with different days. That is the first day,
+     * unless it is before the retention cutoff.
      */
     public Optional<LocalDate> dayOfSameId(Optional<LocalDate> first, Optional<LocalDate> second) {
         return first.filter(this::isBeforeCutoff).isPresent() ? second : first;
@@ -69,8 +74,8 @@ public final class EventClaimer {
     /**
      * Begins a transaction, stores offsets if there is an offsets table, and claims these ids.
      *
-     * @param ids the ids, sorted so that all tasks lock claims in the same order, each with the day of its event if claims have a day. Ids
-     *     from before the retention cutoff are removed from the map
+     * @param ids the ids, sorted so that all tasks lock claims in the same order, each with the day of its event if
+     *     claims have a day. Ids from before the retention cutoff are removed from the map
      * @param beforeClaims the ids whose records lie before the first claim of their partition; they are removed too
      * @param events how many events the ids belong to
      * @throws DatabaseException a conflict, if the retention cutoff has moved past one of the events
@@ -144,7 +149,10 @@ public final class EventClaimer {
         return !claimsTooOld && cutoff.isAfter(day);
     }
 
-    /** Returns an explanation for the user if an event of this day is before the retention cutoff, and otherwise nothing. */
+    /**
+     * Returns an explanation for the user if an event of this day is before the retention cutoff, and otherwise
+     * nothing.
+     */
     public Optional<String> whyTooOld(LocalDate day) {
         return whyTooOld(day, cutoff);
     }
@@ -180,7 +188,10 @@ public final class EventClaimer {
         return result;
     }
 
-    /** Claims all ids on the assumption that they are new. If one is a duplicate, rolls the transaction back and returns nothing. */
+    /**
+     * Claims all ids on the assumption that they are new. If one is a duplicate, rolls the transaction back and returns
+     * nothing.
+     */
     private Optional<TransactionStarter.ClaimedIds> allNew(
             TransactionStarter begin,
             Optional<OffsetUpdates> offsets,

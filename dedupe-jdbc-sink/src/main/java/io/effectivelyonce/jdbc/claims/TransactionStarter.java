@@ -11,10 +11,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Begins the transactions of one connection. Each beginning stores offsets, claims events, and then reads the retention cutoff.
+ * Begins the transactions of one connection. Each beginning stores offsets, claims events, and then reads the retention
+ * cutoff.
  *
- * <p>In all methods, {@code offsets} is empty if there is no offsets table, and {@code alone} says that the transaction is for a single
- * event. The ids are sorted, and each has the day of its event if claims have a day.
+ * <p>In all methods, {@code offsets} is empty if there is no offsets table, and {@code alone} says that the transaction
+ * is for a single event. The ids are sorted, and each has the day of its event if claims have a day.
  */
 public interface TransactionStarter {
     /**
@@ -28,7 +29,10 @@ public interface TransactionStarter {
     /** Begins a transaction without claims. */
     void begin(Optional<OffsetUpdates> offsets, boolean alone) throws DatabaseException;
 
-    /** Begins a transaction and claims the new ids. An id that already has a claim belongs to an event that was applied before. */
+    /**
+     * Begins a transaction and claims the new ids. An id that already has a claim belongs to an event that was applied
+     * before.
+     */
     ClaimedIds claim(Optional<OffsetUpdates> offsets, Map<EventId, Optional<LocalDate>> ids, boolean alone)
             throws SQLException, DatabaseException;
 
@@ -43,7 +47,10 @@ public interface TransactionStarter {
     /** Returns the ids that already have a claim. */
     Set<EventId> findClaimed(Map<EventId, Optional<LocalDate>> ids) throws SQLException;
 
-    /** Creates the missing partitions for these days, if the claims table is partitioned. Must be called between transactions. */
+    /**
+     * Creates the missing partitions for these days, if the claims table is partitioned. Must be called between
+     * transactions.
+     */
     default void createPartitions(Collection<LocalDate> days) throws DatabaseException {}
 
     /** Returns whether this failure of the current batch means that the batch is in the way of another session. */

@@ -8,14 +8,14 @@ public enum BatchOrder {
      */
     EVENT,
     /**
-     * The first statement runs for all events, then the second, and so on. The executions of a statement are sorted if it
-     * has a sort key.
+     * The first statement runs for all events, then the second, and so on. The executions of a statement are sorted if
+     * it has a sort key.
      */
     STATEMENT;
 
     /**
-     * This text ends a log message that recommends {@link #STATEMENT}. It states the condition under which that order gives
-     * the same result.
+     * This text ends a log message that recommends {@link #STATEMENT}. It states the condition under which that order
+     * gives the same result.
      */
     public static final String ADVICE =
             "if no statement uses rows that another statement writes for a different event, set batch.order=statement.";

@@ -33,8 +33,8 @@ public final class ConnectionOptions {
     }
 
     /**
-     * Accepts only the name of a region. An offset such as GMT+2 has opposite signs in Java and in PostgreSQL, whereas a
-     * region means the same in both.
+     * Accepts only the name of a region. An offset such as GMT+2 has opposite signs in Java and in PostgreSQL, whereas
+     * a region means the same in both.
      */
     private static void validateZone(String key, Object value) {
         if (!(value instanceof String zone)

@@ -111,8 +111,8 @@ public record JdbcSinkConfig(
     }
 
     /**
-     * Returns the name that {@code pg_stat_activity} shows for the connections: the consumer name, followed by the name of
-     * the connector if that differs.
+     * Returns the name that {@code pg_stat_activity} shows for the connections: the consumer name, followed by the name
+     * of the connector if that differs.
      */
     public static String applicationName(String consumer, String connector) {
         return "dedupe-jdbc-sink " + consumer + (connector.equals(consumer) ? "" : " by " + connector);

@@ -19,7 +19,10 @@ public final class JdbcSinkOptions extends SinkOptions {
         super(JdbcSinkOptions::define);
     }
 
-    /** Returns the options of a configuration, including the repeated {@code statements.NAME.*} and {@code connection.*}. */
+    /**
+     * Returns the options of a configuration, including the repeated {@code statements.NAME.*} and
+     * {@code connection.*}.
+     */
     @Override
     public ConfigDef definitions(Map<String, String> config) {
         ConfigDef options = super.definitions(config);

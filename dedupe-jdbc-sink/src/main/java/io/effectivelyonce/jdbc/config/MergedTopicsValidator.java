@@ -7,9 +7,9 @@ import io.effectivelyonce.sink.event.EventIdOptions;
 import java.util.List;
 
 /**
- * Refuses a configuration that uses the offsets of several topics as versions of rows in one table, or as event ids while a
- * transform gives the topics the same name. Offsets of different topics can't be compared. Only validation checks this,
- * because a running connector is correct if its keys or offsets never collide.
+ * Refuses a configuration that uses the offsets of several topics as versions of rows in one table, or as event ids
+ * while a transform gives the topics the same name. Offsets of different topics can't be compared. Only validation
+ * checks this, because a running connector is correct if its keys or offsets never collide.
  */
 final class MergedTopicsValidator {
     private MergedTopicsValidator() {}

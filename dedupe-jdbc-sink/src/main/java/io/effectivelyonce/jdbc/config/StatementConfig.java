@@ -93,8 +93,8 @@ public record StatementConfig(
     }
 
     /**
-     * Returns the array elements for which the statement runs. A statement without {@code for.each} gets a single missing
-     * element, so that it runs once.
+     * Returns the array elements for which the statement runs. A statement without {@code for.each} gets a single
+     * missing element, so that it runs once.
      */
     public List<SelectedValue> items(SinkRecord record) {
         if (forEach.isEmpty()) {

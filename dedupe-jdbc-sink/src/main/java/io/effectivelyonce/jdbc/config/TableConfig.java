@@ -89,8 +89,8 @@ public record TableConfig(
     public record Guard(Selector from, String column, TableName table, boolean create) {}
 
     /**
-     * Returns whether the versions of deleted rows are stored in the guard table, which is necessary with versions and hard
-     * deletes.
+     * Returns whether the versions of deleted rows are stored in the guard table, which is necessary with versions and
+     * hard deletes.
      */
     public boolean remembersDeleted() {
         return guard.isPresent()

@@ -16,7 +16,8 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 
 /**
- * The options of table mode, which determine the row that an event changes. They have the same names as in other JDBC sinks.
+ * The options of table mode, which determine the row that an event changes. They have the same names as in other JDBC
+ * sinks.
  */
 public final class TableModeOptions {
     public static final String INSERT_MODE = "insert.mode";

@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Maps topics to tables, with a name that may contain {@code ${topic}} or {@code ${topic.table}}. Dots separate schema and table, including those in the
- * topic, unless they are inside double quotes. If a topic has more parts than that, such as Debezium's {@code
- * prefix.schema.table}, only the last ones are used.
+ * Maps topics to tables, with a name that may contain {@code ${topic}} or {@code ${topic.table}}. Dots separate schema
+ * and table, including those in the topic, unless they are inside double quotes. If a topic has more parts than that,
+ * such as Debezium's {@code prefix.schema.table}, only the last ones are used.
  */
 public final class TableNameFormat {
     private static final String TOPIC = "${topic}";
@@ -47,8 +47,8 @@ public final class TableNameFormat {
     /**
      * Returns the table for a topic.
      *
-     * @throws IllegalArgumentException if that isn't a valid name of a table, or if another topic has the same table because
-     *     only a part of each topic is used
+     * @throws IllegalArgumentException if that isn't a valid name of a table, or if another topic has the same table
+     *     because only a part of each topic is used
      */
     public synchronized TableName of(String topic) {
         TableName table = known.get(topic);
@@ -60,8 +60,8 @@ public final class TableNameFormat {
     }
 
     /**
-     * Returns the beginning of a remedy for a table that can't be created because a dot in its topic was read as a schema
-     * name. Returns an empty string for any other table.
+     * Returns the beginning of a remedy for a table that can't be created because a dot in its topic was read as a
+     * schema name. Returns an empty string for any other table.
      */
     public String remedyForDots(TableName table) {
         return table.parts().size() == SCHEMA_AND_TABLE && !constant() && !format.contains(".")
@@ -102,8 +102,8 @@ public final class TableNameFormat {
     }
 
     /**
-     * Refuses two topics that map to the same table because a name was shortened. Two source databases may have tables with
-     * the same name, whose rows must not overwrite each other.
+     * Refuses two topics that map to the same table because a name was shortened. Two source databases may have tables
+     * with the same name, whose rows must not overwrite each other.
      */
     private void requireOneTopic(String topic, TableName table, boolean isShortened) {
         String other = isShortened

@@ -17,8 +17,8 @@ final class TransformedTopicNames {
     private TransformedTopicNames() {}
 
     /**
-     * Returns the name of each topic after all transforms. Returns empty if that isn't certain, if topics are given as a
-     * pattern, or if records are read from dead letter queues.
+     * Returns the name of each topic after all transforms. Returns empty if that isn't certain, if topics are given as
+     * a pattern, or if records are read from dead letter queues.
      */
     static List<String> in(Map<String, String> config) {
         if (RedriveOptions.isEnabled(config)) {

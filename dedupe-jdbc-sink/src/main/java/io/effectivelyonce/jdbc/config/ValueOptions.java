@@ -7,7 +7,9 @@ import io.effectivelyonce.sink.json.UnavailableValue;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 
-/** The options for the conversion of values and for error messages, which apply both to statements and to table mode. */
+/**
+ * The options for the conversion of values and for error messages, which apply both to statements and to table mode.
+ */
 public final class ValueOptions {
     private static final String DECODE = "json.decode.logical.types";
 

@@ -14,9 +14,9 @@ import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * A loop on the server that commits events one by one, and waits for the disk and the standbys only once for all of them.
- * Each use begins with a transaction that only reads, and ends with {@link #commitEach}. Both steps reach the same server,
- * even behind a connection pooler.
+ * A loop on the server that commits events one by one, and waits for the disk and the standbys only once for all of
+ * them. Each use begins with a transaction that only reads, and ends with {@link #commitEach}. Both steps reach the
+ * same server, even behind a connection pooler.
  */
 public interface CommitLoop {
     /**
@@ -24,7 +24,8 @@ public interface CommitLoop {
      *
      * @param id the id to claim, if events are claimed
      * @param day the day of the event, if claims have one
-     * @param progress the change to the offsets table that shows that the event was committed, if events are not claimed
+     * @param progress the change to the offsets table that shows that the event was committed, if events are not
+     *     claimed
      */
     record Event(
             Optional<EventId> id,
@@ -37,8 +38,8 @@ public interface CommitLoop {
     record Progress(TopicPartition row, long before, long after) {}
 
     /**
-     * Begins the transaction that precedes the loop. It reads offsets and claims, and returns the ids without a claim as
-     * new, but it writes neither claims nor offsets.
+     * Begins the transaction that precedes the loop. It reads offsets and claims, and returns the ids without a claim
+     * as new, but it writes neither claims nor offsets.
      */
     TransactionStarter start();
 
@@ -49,17 +50,18 @@ public interface CommitLoop {
     void startProgress(Set<TopicPartition> rows, long value) throws DatabaseException;
 
     /**
-     * Makes the progress counters in these rows odd, which ends a loop that is still running on these rows, and returns the
-     * counters.
+     * Makes the progress counters in these rows odd, which ends a loop that is still running on these rows, and returns
+     * the counters.
      */
     Map<TopicPartition, Long> stopProgress(Set<TopicPartition> rows) throws DatabaseException;
 
     /**
      * Commits the current transaction, then the events in their order, and then the offsets. When it returns, all these
-     * commits are durable, and so is everything that the current transaction has seen. If it fails, some of the first events
-     * may be committed without being durable.
+     * commits are durable, and so is everything that the current transaction has seen. If it fails, some of the first
+     * events may be committed without being durable.
      *
-     * <p>The loop ends early when it has run for a tenth of a second, and before an event that it can't write as planned.
+     * <p>The loop ends early when it has run for a tenth of a second, and before an event that it can't write as
+     * planned.
      *
      * @return how many of the events were committed
      */

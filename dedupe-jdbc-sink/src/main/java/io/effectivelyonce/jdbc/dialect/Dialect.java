@@ -37,8 +37,8 @@ public interface Dialect {
      * Checks all tables and statements that the configuration names, and makes a new connection ready to write.
      *
      * @param others opens further connections
-     * @param connectedBefore whether this task has opened a session before; if so, missing tables aren't replaced by empty
-     *     ones
+     * @param connectedBefore whether this task has opened a session before; if so, missing tables aren't replaced by
+     *     empty ones
      */
     WriteSession open(Connection connection, RefreshableConnectionConfig others, boolean connectedBefore)
             throws SQLException, DatabaseException;
@@ -52,13 +52,14 @@ public interface Dialect {
     Statements describe(Connection connection) throws DatabaseException;
 
     /**
-     * Returns the operations of table mode, which must be configured. Tables are created and altered on other connections.
+     * Returns the operations of table mode, which must be configured. Tables are created and altered on other
+     * connections.
      */
     TableModeContext tables(Connection connection, ConnectionFactory others);
 
     /**
-     * Returns the start of transactions that only claim events, without running statements. The caller commits them on the
-     * connection.
+     * Returns the start of transactions that only claim events, without running statements. The caller commits them on
+     * the connection.
      */
     TransactionStarter claimsOnly(Connection connection) throws SQLException;
 

@@ -5,14 +5,15 @@ import io.effectivelyonce.database.DatabaseException;
 import java.util.function.BooleanSupplier;
 
 /**
- * Opens the sessions of one writer, one after the other. Other threads may end a session, and don't have to wait for the
- * server to do so.
+ * Opens the sessions of one writer, one after the other. Other threads may end a session, and don't have to wait for
+ * the server to do so.
  */
 public interface SessionSource {
     /**
      * Opens a session.
      *
-     * @param connectedBefore whether this task has opened a session before; if so, missing tables aren't replaced by empty ones
+     * @param connectedBefore whether this task has opened a session before; if so, missing tables aren't replaced by
+     *     empty ones
      */
     WriteSession open(boolean connectedBefore) throws DatabaseException;
 

@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The operations that a writer needs from a database. When a session exists, the sink's own tables exist and have the right
- * columns, and the server has accepted every statement. {@link JdbcSession} implements the operations on a connection, and
- * the simulation implements them in memory.
+ * The operations that a writer needs from a database. When a session exists, the sink's own tables exist and have the
+ * right columns, and the server has accepted every statement. {@link JdbcSession} implements the operations on a
+ * connection, and the simulation implements them in memory.
  */
 public interface WriteSession extends AutoCloseable {
     /** Returns the step that begins each transaction and claims its events. */
@@ -28,14 +28,17 @@ public interface WriteSession extends AutoCloseable {
     Optional<TableWriter> tables();
 
     /**
-     * Returns the rows of the offsets table that say at which offset the consumer began in each partition. They are accessed
-     * in the current transaction. The sink must have an offsets table.
+     * Returns the rows of the offsets table that say at which offset the consumer began in each partition. They are
+     * accessed in the current transaction. The sink must have an offsets table.
      */
     PartitionStarts.Rows starts();
 
     void commit() throws DatabaseException;
 
-    /** Commits statements that may have been combined, or fails if their tables have been altered since they were planned. */
+    /**
+     * Commits statements that may have been combined, or fails if their tables have been altered since they were
+     * planned.
+     */
     default void commitIfCurrent() throws DatabaseException {
         if (!statements().isCurrent()) {
             throw DatabaseException.outdated("a table of the statements has been altered");
@@ -49,8 +52,8 @@ public interface WriteSession extends AutoCloseable {
     boolean closed();
 
     /**
-     * Asks the server to cancel the statement of a connection that has broken, and doesn't wait. This method is never called
-     * for a COMMIT.
+     * Asks the server to cancel the statement of a connection that has broken, and doesn't wait. This method is never
+     * called for a COMMIT.
      */
     default void cancelAbandoned() {}
 
@@ -58,13 +61,14 @@ public interface WriteSession extends AutoCloseable {
     void close();
 
     /**
-     * Returns a value that changes whenever a task of the consumer writes. This method must be called between transactions.
+     * Returns a value that changes whenever a task of the consumer writes. This method must be called between
+     * transactions.
      */
     Optional<String> progress();
 
     /**
-     * Returns whether an event would have another result if it shared its transaction. The writer calls this method for each
-     * event before each transaction.
+     * Returns whether an event would have another result if it shared its transaction. The writer calls this method for
+     * each event before each transaction.
      */
     default boolean needsOwnTransaction(Optional<RowChange> row, List<StatementRun> runs) {
         return false;
@@ -97,24 +101,24 @@ public interface WriteSession extends AutoCloseable {
     }
 
     /**
-     * The changes that are known to need the change of another row, each with the reason. This method must be called between
-     * transactions.
+     * The changes that are known to need the change of another row, each with the reason. This method must be called
+     * between transactions.
      */
     default Map<RowChange, WaitReason> blocked(List<RowChange> changes) {
         return Map.of();
     }
 
     /**
-     * Deletes the outdated rows of changes that are waiting for a unique value to become free, commits, and returns those
-     * changes. This method must be called between transactions.
+     * Deletes the outdated rows of changes that are waiting for a unique value to become free, commits, and returns
+     * those changes. This method must be called between transactions.
      */
     default List<RowChange> removeOutdated(List<RowChange> changes) {
         return List.of();
     }
 
     /**
-     * Returns whether it is known that an event provides no value for the column or key whose constraint has failed. This
-     * method must be called between transactions.
+     * Returns whether it is known that an event provides no value for the column or key whose constraint has failed.
+     * This method must be called between transactions.
      */
     default boolean givesNoValue(Optional<RowChange> row, List<StatementRun> runs, DatabaseException failure)
             throws SQLException {

@@ -7,8 +7,8 @@ import java.time.ZoneOffset;
 import java.util.Optional;
 
 /**
- * Parses UTC timestamps in their usual format, such as {@code 2026-11-30T21:00:00.123Z}, much faster than the JDK's general parser does.
- * The seconds may have up to six decimals.
+ * Parses UTC timestamps in their usual format, such as {@code 2026-11-30T21:00:00.123Z}, much faster than the JDK's
+ * general parser does. The seconds may have up to six decimals.
  */
 public final class IsoTimestamp {
     /** A date has this many characters. */
@@ -22,7 +22,9 @@ public final class IsoTimestamp {
 
     private IsoTimestamp() {}
 
-    /** Returns the instant that the text represents, or empty if the text has another format and needs a general parser. */
+    /**
+     * Returns the instant that the text represents, or empty if the text has another format and needs a general parser.
+     */
     public static Optional<Instant> moment(String text) {
         if (text.length() <= SECONDS || !text.endsWith("Z")) {
             return Optional.empty();

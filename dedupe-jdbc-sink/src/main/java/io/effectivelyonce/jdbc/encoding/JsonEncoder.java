@@ -13,8 +13,8 @@ import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.data.Struct;
 
 /**
- * Converts record values to the text for a JSON column. By default, Debezium's logical types other than decimals keep their raw numbers or
- * strings.
+ * Converts record values to the text for a JSON column. By default, Debezium's logical types other than decimals keep
+ * their raw numbers or strings.
  */
 public final class JsonEncoder {
     private static final ValueFormat FORMAT = new ValueFormat(true, false, UnavailableValue.NONE);

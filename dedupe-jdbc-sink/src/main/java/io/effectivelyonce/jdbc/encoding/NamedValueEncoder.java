@@ -17,8 +17,8 @@ public final class NamedValueEncoder {
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
     /**
-     * @param decodesJson whether logical types within JSON values, such as Debezium's timestamps, are decoded as the other sinks decode
-     *     them
+     * @param decodesJson whether logical types within JSON values, such as Debezium's timestamps, are decoded as the
+     *     other sinks decode them
      */
     public NamedValueEncoder(boolean decodesJson) {
         this.decodesJson = decodesJson;

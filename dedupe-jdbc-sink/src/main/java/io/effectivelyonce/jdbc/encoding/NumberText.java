@@ -12,7 +12,9 @@ import org.slf4j.LoggerFactory;
 public final class NumberText {
     private static final Logger LOG = LoggerFactory.getLogger(NumberText.class);
 
-    /** A double keeps 15 decimal digits. If its text is longer than that and a decimal point, digits may have been lost. */
+    /**
+     * A double keeps 15 decimal digits. If its text is longer than that and a decimal point, digits may have been lost.
+     */
     private static final int SURE_LENGTH = 16;
 
     private static final AtomicBoolean WARNED = new AtomicBoolean();
@@ -45,8 +47,8 @@ public final class NumberText {
     }
 
     /**
-     * Converts a floating-point number that Java would print with an exponent to a decimal. Trailing zeros are stripped, because the zero
-     * in 5.0E-4 comes from Java and not from the producer.
+     * Converts a floating-point number that Java would print with an exponent to a decimal. Trailing zeros are
+     * stripped, because the zero in 5.0E-4 comes from Java and not from the producer.
      */
     static Number withoutExponent(Number number) {
         if (!(number instanceof Double || number instanceof Float)) {

@@ -15,8 +15,8 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 
 /**
- * Formats dates and times in ISO 8601. Years before 1 or after 9999 are in the format that PostgreSQL reads: without a sign, and
- * with BC before year 1.
+ * Formats dates and times in ISO 8601. Years before 1 or after 9999 are in the format that PostgreSQL reads: without a
+ * sign, and with BC before year 1.
  */
 public final class TimeEncoder {
     private static final long DAY = 86_400_000_000_000L;
@@ -27,7 +27,8 @@ public final class TimeEncoder {
     private TimeEncoder() {}
 
     /**
-     * Returns the text of a date, time or interval of any logical type. A {@code java.util.Date} without a schema counts as a timestamp.
+     * Returns the text of a date, time or interval of any logical type. A {@code java.util.Date} without a schema
+     * counts as a timestamp.
      */
     public static String of(Schema schema, Object value) {
         return switch (LogicalType.of(schema)) {
@@ -53,8 +54,8 @@ public final class TimeEncoder {
     }
 
     /**
-     * Formats an instant with the offset of UTC. A column without time zone ignores the offset, and a column with time zone would otherwise
-     * apply the session's zone.
+     * Formats an instant with the offset of UTC. A column without time zone ignores the offset, and a column with time
+     * zone would otherwise apply the session's zone.
      */
     public static String moment(Instant instant) {
         if (!instant.isBefore(YEAR_1) && instant.isBefore(YEAR_10000)) {

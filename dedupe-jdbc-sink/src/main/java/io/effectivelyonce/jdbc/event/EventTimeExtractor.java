@@ -24,8 +24,8 @@ import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Reads the time of an event from its content. A claim is found again only if this time is the same on every redelivery. The
- * record's timestamp doesn't qualify: a record that is produced again gets another one.
+ * Reads the time of an event from its content. A claim is found again only if this time is the same on every
+ * redelivery. The record's timestamp doesn't qualify: a record that is produced again gets another one.
  */
 public final class EventTimeExtractor {
     private static final String IN_ID = "uuidv7";

@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Detects that an AUTO_INCREMENT column has run out of numbers. MySQL then reports a duplicate key for every new row, which is not the
- * fault of the records.
+ * Detects that an AUTO_INCREMENT column has run out of numbers. MySQL then reports a duplicate key for every new row,
+ * which is not the fault of the records.
  */
 final class AutoIncrementExhaustion {
     private static final Map<String, Integer> BITS = Map.of("tinyint", 8, "smallint", 16, "mediumint", 24, "int", 32);

@@ -23,7 +23,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** A writer's connection to MySQL or MariaDB. The isolation level, strict mode and time limits were set when the connection was opened. */
+/**
+ * A writer's connection to MySQL or MariaDB. The isolation level, strict mode and time limits were set when the
+ * connection was opened.
+ */
 final class MySqlSession extends JdbcSession {
     private static final Duration IDLE = Duration.ofSeconds(1);
     private static final int PING_SECONDS = 10;
@@ -109,8 +112,8 @@ final class MySqlSession extends JdbcSession {
     }
 
     /**
-     * Pings a connection that has been idle, because MySQL's timeout for idle transactions also closes idle connections. That must not
-     * count as an outage.
+     * Pings a connection that has been idle, because MySQL's timeout for idle transactions also closes idle
+     * connections. That must not count as an outage.
      */
     @Override
     public boolean closed() {

@@ -7,13 +7,17 @@ import java.sql.SQLException;
 import java.util.Optional;
 
 /**
- * The server thread that serves a connection. After the connection has broken, the thread goes on with its statement and keeps its locks.
+ * The server thread that serves a connection. After the connection has broken, the thread goes on with its statement
+ * and keeps its locks.
  *
- * @param client the connection's address and port, which distinguish the thread from one that has the same id after a restart or on another
- *     server
+ * @param client the connection's address and port, which distinguish the thread from one that has the same id after a
+ *     restart or on another server
  */
 record ServerThread(long id, String client) {
-    /** Returns the connection's thread, or nothing if the server shows no client port by which to recognise the thread later. */
+    /**
+     * Returns the connection's thread, or nothing if the server shows no client port by which to recognise the thread
+     * later.
+     */
     static Optional<ServerThread> of(Connection connection) throws SQLException {
         long id = Long.parseLong(Sql.text(connection, "SELECT CONNECTION_ID()").orElseThrow());
         return client(connection, id).map(client -> new ServerThread(id, client));

@@ -175,8 +175,8 @@ public final class OffsetUpdates {
     }
 
     /**
-     * Notes that the server-side commit loop may stop early and store lower offsets than planned, which {@link
-     * #ensureLossWouldShow} must allow for.
+     * Notes that the server-side commit loop may stop early and store lower offsets than planned, which
+     * {@link #ensureLossWouldShow} must allow for.
      */
     public void mayStopEarly() {
         mayStopEarly = true;

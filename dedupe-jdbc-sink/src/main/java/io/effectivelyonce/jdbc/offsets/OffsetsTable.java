@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The database table that stores an offset for each consumer, topic and partition. All records below a row's {@code
- * next_offset} were applied, rejected or filtered.
+ * The database table that stores an offset for each consumer, topic and partition. All records below a row's
+ * {@code next_offset} were applied, rejected or filtered.
  */
 public abstract class OffsetsTable extends OwnTable {
     /** This regular expression matches the suffix that follows the topic's name in a counter row. */
@@ -175,9 +175,9 @@ public abstract class OffsetsTable extends OwnTable {
     }
 
     /**
-     * If an operator sets the first offset of a partition, the partition's claims begin at that offset (see {@link
-     * PartitionStarts}). A partition whose offset is removed must not look new afterwards, so its claims begin at 0
-     * unless another beginning is stored.
+     * If an operator sets the first offset of a partition, the partition's claims begin at that offset (see
+     * {@link PartitionStarts}). A partition whose offset is removed must not look new afterwards, so its claims begin
+     * at 0 unless another beginning is stored.
      */
     private void storeClaimsBegin(Connection connection, TopicPartition partition, Long offset) throws SQLException {
 

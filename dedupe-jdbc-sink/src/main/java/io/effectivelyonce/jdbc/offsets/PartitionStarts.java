@@ -21,13 +21,14 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Records where a consumer began in each partition. The offsets table has two kinds of rows for that, under names that no topic can have. They are
- * written once and survive a reset of offsets:
+ * Records where a consumer began in each partition. The offsets table has two kinds of rows for that, under names that
+ * no topic can have. They are written once and survive a reset of offsets:
  *
  * <ul>
- *   <li>{@code TOPIC (claims begin)}: the first offset that the consumer read, and when. Another sink may have applied the records below.
- *       Without this row, the claims cover the whole partition.
- *   <li>{@code TOPIC (first record)}: the offset and the timestamp of one record, by which a recreated topic is recognised.
+ *   <li>{@code TOPIC (claims begin)}: the first offset that the consumer read, and when. Another sink may have applied
+ *       the records below. Without this row, the claims cover the whole partition.
+ *   <li>{@code TOPIC (first record)}: the offset and the timestamp of one record, by which a recreated topic is
+ *       recognised.
  * </ul>
  *
  * <p>Only the first transaction with records of an assignment reads these rows. Each writer has its own instance.
@@ -36,7 +37,10 @@ public final class PartitionStarts {
     static final String CLAIMS_BEGIN = " (claims begin)";
     private static final String FIRST_RECORD = " (first record)";
 
-    /** The allowance for differing clocks is generous, because an old record that is mistaken for one of a recreated topic is applied twice. */
+    /**
+     * The allowance for differing clocks is generous, because an old record that is mistaken for one of a recreated
+     * topic is applied twice.
+     */
     private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
 
     /** Later timestamps are not stored, because Kafka accepts times that a database doesn't. */
@@ -49,7 +53,10 @@ public final class PartitionStarts {
     private Map<TopicPartition, Start> claimsBegin = Map.of();
     private Map<TopicPartition, Start> firstRecords = Map.of();
 
-    /** Reads and writes the write-once rows in a database. The argument {@code kind} is the suffix that follows the topic's name. */
+    /**
+     * Reads and writes the write-once rows in a database. The argument {@code kind} is the suffix that follows the
+     * topic's name.
+     */
     public interface Rows {
         /** Inserts a row unless it exists. */
         void store(TopicPartition partition, String kind, Start start) throws SQLException;
@@ -71,7 +78,9 @@ public final class PartitionStarts {
         return starts;
     }
 
-    /** Stores the offset at which the claims begin, for each partition whose first offset this transaction has written. */
+    /**
+     * Stores the offset at which the claims begin, for each partition whose first offset this transaction has written.
+     */
     public void storeClaimsBegin(Rows rows, OffsetUpdates offsets, long millis) throws SQLException {
         for (Map.Entry<TopicPartition, Long> begin : offsets.newPartitions().entrySet()) {
             if (begin.getValue() > 0) {
@@ -81,8 +90,8 @@ public final class PartitionStarts {
     }
 
     /**
-     * Reads the rows from the database if one of the records is the first since its partition was assigned. Returns whether the rows were
-     * read.
+     * Reads the rows from the database if one of the records is the first since its partition was assigned. Returns
+     * whether the rows were read.
      */
     public boolean refresh(Rows rows, List<? extends PendingRecord<?>> records) throws SQLException {
         uncommitted.clear();
@@ -127,19 +136,25 @@ public final class PartitionStarts {
         return addedPartitions.contains(record.assignment().partition());
     }
 
-    /** Returns the topics that the consumer has read. The result is empty unless the first record of each partition is stored. */
+    /**
+     * Returns the topics that the consumer has read. The result is empty unless the first record of each partition is
+     * stored.
+     */
     public Stream<String> topics() {
         return firstRecords.keySet().stream().map(TopicPartition::topic).distinct();
     }
 
-    /** Returns whether the claims of some partition begin after offset 0, so that earlier records may have been applied without a claim. */
+    /**
+     * Returns whether the claims of some partition begin after offset 0, so that earlier records may have been applied
+     * without a claim.
+     */
     public boolean hasLateClaims() {
         return !claimsBegin.isEmpty();
     }
 
     /**
-     * Returns the offset at which the partition's claims begin if the record lies before that offset. A record that was created after the
-     * claims began belongs to a recreated topic, and gives no result.
+     * Returns the offset at which the partition's claims begin if the record lies before that offset. A record that was
+     * created after the claims began belongs to a recreated topic, and gives no result.
      */
     public OptionalLong claimsBeginAfter(SinkRecord record) {
         Start begin = claimsBegin.get(new TopicPartition(record.originalTopic(), record.originalKafkaPartition()));

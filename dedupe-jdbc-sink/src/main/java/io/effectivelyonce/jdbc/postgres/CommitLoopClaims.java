@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Builds the statements with which each transaction of the server's commit loop begins. They claim the event, or record the loop's progress
- * if the sink has no claims.
+ * Builds the statements with which each transaction of the server's commit loop begins. They claim the event, or record
+ * the loop's progress if the sink has no claims.
  */
 final class CommitLoopClaims {
     private final Optional<ClaimsConfig> claims;
@@ -24,7 +24,8 @@ final class CommitLoopClaims {
     private final LoopStatement statement;
 
     /**
-     * Stops the loop if the event is older than the retention cutoff. As in an ordinary transaction, the cutoff is read after the claim.
+     * Stops the loop if the event is older than the retention cutoff. As in an ordinary transaction, the cutoff is read
+     * after the claim.
      */
     private final Optional<LoopStatement> cutoffCheck;
 
@@ -40,8 +41,8 @@ final class CommitLoopClaims {
     }
 
     /**
-     * Returns the INSERT of a claim. The event was new when the message was prepared, so the message fails if another task has claimed the
-     * event since.
+     * Returns the INSERT of a claim. The event was new when the message was prepared, so the message fails if another
+     * task has claimed the event since.
      */
     private static LoopStatement claim(ClaimsConfig claims) {
         boolean dated = claims.retention().isPresent();

@@ -33,23 +33,27 @@ import org.apache.kafka.common.TopicPartition;
 import org.postgresql.PGStatement;
 
 /**
- * Commits events one by one in a DO block. One message carries all the following steps, so that they reach the same server connection even
- * behind a pooler:
+ * Commits events one by one in a DO block. One message carries all the following steps, so that they reach the same
+ * server connection even behind a pooler:
  *
  * <ol>
- *   <li>The open transaction binds the block's input to a setting of the session, and commits, because a block can't commit inside a
- *       client's transaction.
+ *   <li>The open transaction binds the block's input to a setting of the session, and commits, because a block can't
+ *       commit inside a client's transaction.
  *   <li>The block reads that setting and clears it, so that a pooler's next client doesn't find the input.
- *   <li>For each event, the block applies the sink's settings, claims the event, writes it and commits with {@code synchronous_commit} off.
- *   <li>The block writes the offsets. The end of the message commits them in the usual way, which flushes the write-ahead log with all
- *       earlier commits and waits for a synchronous standby. Even an offset that doesn't rise locks its row, and that lock causes the flush
- *       too.
+ *   <li>For each event, the block applies the sink's settings, claims the event, writes it and commits with
+ *       {@code synchronous_commit} off.
+ *   <li>The block writes the offsets. The end of the message commits them in the usual way, which flushes the
+ *       write-ahead log with all earlier commits and waits for a synchronous standby. Even an offset that doesn't rise
+ *       locks its row, and that lock causes the flush too.
  * </ol>
  *
  * <p>The block catches no errors, because that would put each event into a subtransaction, which triggers could notice.
  */
 final class PostgresCommitLoop implements CommitLoop {
-    /** The input begins with the number of events, the consumer and four arrays for the offsets. The label "commit" ends an event. */
+    /**
+     * The input begins with the number of events, the consumer and four arrays for the offsets. The label "commit" ends
+     * an event.
+     */
     private static final String BLOCK = LoopStatement.DECLARATIONS + """
                 "loop total" int := "loop input"[1];
                 "loop commits" int := 0;
@@ -80,7 +84,9 @@ final class PostgresCommitLoop implements CommitLoop {
                 PERFORM set_config('effectively_once.loop', "loop commits"::text, true);
             END""";
 
-    /** Selects the offsets to store. Each partition gets the offset of its first record that the loop has not reached. */
+    /**
+     * Selects the offsets to store. Each partition gets the offset of its first record that the loop has not reached.
+     */
     private static final String OFFSETS = """
             SELECT "loop input"[2], topic, partition, min(next_offset)
             FROM unnest("loop input"[3]::text[], "loop input"[4]::int[], "loop input"[5]::bigint[], "loop input"[6]::int[])
@@ -95,8 +101,8 @@ final class PostgresCommitLoop implements CommitLoop {
     private static final String TIMEOUT = "statement_timeout";
 
     /**
-     * Limits the distinct statements in one block, because the block tries its branches one after the other. Records without a schema may
-     * each need a different statement.
+     * Limits the distinct statements in one block, because the block tries its branches one after the other. Records
+     * without a schema may each need a different statement.
      */
     private static final int MOST_BRANCHES = 100;
 
@@ -217,8 +223,8 @@ final class PostgresCommitLoop implements CommitLoop {
     }
 
     /**
-     * Returns the SQL of the message. The server reads {@code statement_timeout} only when the block begins, so a session without a timeout
-     * gets the sink's timeout until then, and the block resets it.
+     * Returns the SQL of the message. The server reads {@code statement_timeout} only when the block begins, so a
+     * session without a timeout gets the sink's timeout until then, and the block resets it.
      */
     private String sql(Map<LoopStatement, Integer> labels) {
         Map<String, String> ofOffsets = begin.settings().byName();

@@ -41,16 +41,16 @@ import org.slf4j.LoggerFactory;
 /**
  * Wraps a writer's connection to PostgreSQL, with the statements that are prepared on it.
  *
- * <p>Nothing is set on the session itself, because a transaction pooler shares the session with other clients. The isolation level and
- * timeouts are set inside each transaction, in the message of its first statement. {@link ReplicaRoleScope} is the
- * exception.
+ * <p>Nothing is set on the session itself, because a transaction pooler shares the session with other clients. The
+ * isolation level and timeouts are set inside each transaction, in the message of its first statement.
+ * {@link ReplicaRoleScope} is the exception.
  */
 final class PostgresSession extends JdbcSession {
     private static final Logger LOG = LoggerFactory.getLogger(PostgresSession.class);
 
     /**
-     * Table mode finds rows by their keys, so it turns sequential scans off. The server caches the plan of a foreign key's check, and a
-     * plan that was made while the table was empty would scan the whole table for each row.
+     * Table mode finds rows by their keys, so it turns sequential scans off. The server caches the plan of a foreign
+     * key's check, and a plan that was made while the table was empty would scan the whole table for each row.
      */
     private static final Map<String, String> BY_INDEX = Map.of("enable_seqscan", "off");
 
@@ -63,7 +63,9 @@ final class PostgresSession extends JdbcSession {
     private final Optional<PostgresTriggersAndCascades> copyRules;
     private final Optional<CommitLoop> loop;
 
-    /** The driver's executor can cancel a statement even after the socket has been closed, which the connection can't. */
+    /**
+     * The driver's executor can cancel a statement even after the socket has been closed, which the connection can't.
+     */
     private final QueryExecutor executor;
 
     PostgresSession(

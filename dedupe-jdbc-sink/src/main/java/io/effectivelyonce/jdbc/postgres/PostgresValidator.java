@@ -66,8 +66,8 @@ final class PostgresValidator {
     }
 
     /**
-     * Warns of a parameter that PostgreSQL takes for an integer only because of the arithmetic around it. That may be intended, so it is
-     * not an error, but without the warning it would be hard to find out why fractions are refused.
+     * Warns of a parameter that PostgreSQL takes for an integer only because of the arithmetic around it. That may be
+     * intended, so it is not an error, but without the warning it would be hard to find out why fractions are refused.
      */
     private static void warnOfIntegerParameters(Connection connection, StatementConfig statement) throws SQLException {
         Set<Integer> suspects = IntegerArithmeticCheck.in(statement.sql());
@@ -92,8 +92,9 @@ final class PostgresValidator {
     }
 
     /**
-     * Returns the problem that EXPLAIN finds. Describing a statement checks neither privileges nor the index of a conflict target, but
-     * EXPLAIN does. Other errors of EXPLAIN are ignored, because they may be caused by the parameters, which are all NULL.
+     * Returns the problem that EXPLAIN finds. Describing a statement checks neither privileges nor the index of a
+     * conflict target, but EXPLAIN does. Other errors of EXPLAIN are ignored, because they may be caused by the
+     * parameters, which are all NULL.
      */
     private static Optional<String> planned(Connection connection, StatementConfig statement) throws SQLException {
         if (statement.sql().verb().equals("CALL")) {

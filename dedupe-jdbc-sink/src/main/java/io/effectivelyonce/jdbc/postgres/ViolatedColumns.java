@@ -12,12 +12,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds the columns of a violated NOT NULL or unique constraint, and checks whether the event gives a value to any of them. If it gives
- * none, the table's defaults have caused the error, and the record is not at fault.
+ * Finds the columns of a violated NOT NULL or unique constraint, and checks whether the event gives a value to any of
+ * them. If it gives none, the table's defaults have caused the error, and the record is not at fault.
  */
 record ViolatedColumns(Optional<RowChange> change, List<StatementRun> runs) {
     /**
-     * Returns the columns of a unique constraint, or the column with the given name, each with its table and its position in that table.
+     * Returns the columns of a unique constraint, or the column with the given name, each with its table and its
+     * position in that table.
      */
     private static final String REFUSING = """
             SELECT coalesce((SELECT relname FROM pg_class WHERE oid = pg_partition_root(attrelid)), relname), attname,

@@ -9,8 +9,8 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
- * The change that a record makes to a row. It contains only the columns that the record has; other columns keep their value. A column also
- * keeps its value if the record has the field, but the source could not provide its value.
+ * The change that a record makes to a row. It contains only the columns that the record has; other columns keep their
+ * value. A column also keeps its value if the record has the field, but the source could not provide its value.
  */
 public final class RowChange {
     private final TableName table;
@@ -129,8 +129,8 @@ public final class RowChange {
     }
 
     /**
-     * Returns whether later changes of the row may be written before this one. Their versions then make this change stale, which is right
-     * only if each change has the whole row.
+     * Returns whether later changes of the row may be written before this one. Their versions then make this change
+     * stale, which is right only if each change has the whole row.
      */
     public boolean mayBeOvertaken() {
         return version.isPresent() && (whole || deletion);
@@ -179,8 +179,8 @@ public final class RowChange {
     }
 
     /**
-     * Returns the newer of this change and the next change of the same row. If the next change is newer, it first takes from this change
-     * the values that its source left out.
+     * Returns the newer of this change and the next change of the same row. If the next change is newer, it first takes
+     * from this change the values that its source left out.
      */
     public RowChange passOnTo(RowChange next) {
         if (next.version.orElse(0) <= version.orElse(0)) {

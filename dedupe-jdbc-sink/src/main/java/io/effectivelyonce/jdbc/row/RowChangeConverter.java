@@ -103,8 +103,8 @@ public final class RowChangeConverter {
     }
 
     /**
-     * Returns whether the record is a tombstone that only follows a delete event. Such a tombstone exists for log compaction, and lacks
-     * the key or the version that the event's value contained.
+     * Returns whether the record is a tombstone that only follows a delete event. Such a tombstone exists for log
+     * compaction, and lacks the key or the version that the event's value contained.
      */
     public boolean repeatsDeletion(SinkRecord record) {
         return record.value() == null

@@ -112,8 +112,8 @@ public final class RowKeyExtractor {
     }
 
     /**
-     * Turns the unions of Protobuf and JSON Schema into ordinary structs. Existing rows and the versions of deleted rows
-     * have the JSON of these structs as their key, so the value of the branch would address another row.
+     * Turns the unions of Protobuf and JSON Schema into ordinary structs. Existing rows and the versions of deleted
+     * rows have the JSON of these structs as their key, so the value of the branch would address another row.
      */
     private static SelectedValue withoutUnions(SelectedValue key) {
         if (!UnionStructs.isJsonStruct(key)) {

@@ -14,17 +14,25 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Warns once for each field if the records show that the source connector leaves out data which the target table needs. */
+/**
+ * Warns once for each field if the records show that the source connector leaves out data which the target table needs.
+ */
 final class SourceWarnings {
     private static final Logger LOG = LoggerFactory.getLogger(SourceWarnings.class);
     private static final int MOST_WARNINGS = 1_000;
 
-    /** The last schema is kept per partition, because one partition may still deliver an old schema after another has the new one. */
+    /**
+     * The last schema is kept per partition, because one partition may still deliver an old schema after another has
+     * the new one.
+     */
     private final Map<TopicPartition, Schema> schemas = new HashMap<>();
 
     private final Set<List<String>> warned = new HashSet<>();
 
-    /** Warns of intervals that are sent as numbers, and of fields that have disappeared. The record's value must be a struct. */
+    /**
+     * Warns of intervals that are sent as numbers, and of fields that have disappeared. The record's value must be a
+     * struct.
+     */
     void check(SinkRecord record) {
         Schema schema = ((Struct) record.value()).schema();
         Schema before = schemas.put(new TopicPartition(record.topic(), record.originalKafkaPartition()), schema);

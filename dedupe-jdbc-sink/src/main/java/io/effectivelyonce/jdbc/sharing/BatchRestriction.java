@@ -1,8 +1,8 @@
 package io.effectivelyonce.jdbc.sharing;
 
 /**
- * Restricts how events are batched, because a statement, a trigger or a constraint could behave differently if events were written
- * together.
+ * Restricts how events are batched, because a statement, a trigger or a constraint could behave differently if events
+ * were written together.
  *
  * @param reason a clause for the log that names the cause, such as a trigger and its table
  */
@@ -15,19 +15,22 @@ public record BatchRestriction(Need need, String reason) {
             + " notifications are merged, so a trigger that keeps a history can lose rows.";
 
     /**
-     * Tells how far events must be kept apart to get the same result as one by one. Each constant includes the restrictions of the later
-     * constants.
+     * Tells how far events must be kept apart to get the same result as one by one. Each constant includes the
+     * restrictions of the later constants.
      */
     public enum Need {
         /** Each event gets a transaction that the sink begins and commits, and the sink waits for the flush of each. */
         OWN_TRANSACTION,
-        /** Each event gets a transaction that a loop on the server commits, and the sink waits for one flush for many events. */
+        /**
+         * Each event gets a transaction that a loop on the server commits, and the sink waits for one flush for many
+         * events.
+         */
         OWN_COMMIT,
         /** Events share a transaction, but several executions are never combined into one SQL statement. */
         OWN_STATEMENTS,
         /**
-         * Events share a transaction, but their statements are not reordered, because a statement depends on session state that the
-         * previous statement left.
+         * Events share a transaction, but their statements are not reordered, because a statement depends on session
+         * state that the previous statement left.
          */
         EVENT_ORDER
     }

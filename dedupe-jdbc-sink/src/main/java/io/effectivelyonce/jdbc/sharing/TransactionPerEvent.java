@@ -15,7 +15,10 @@ public enum TransactionPerEvent {
 
     static final BatchRestriction CONFIGURED = new BatchRestriction(Need.OWN_TRANSACTION, "the configuration says so");
 
-    /** Returns the strictest of the restrictions found that applies under this setting, or empty if events may be batched freely. */
+    /**
+     * Returns the strictest of the restrictions found that applies under this setting, or empty if events may be
+     * batched freely.
+     */
     public Optional<BatchRestriction> forStatements(List<BatchRestriction> found) {
         return this == ALWAYS
                 ? Optional.of(CONFIGURED)

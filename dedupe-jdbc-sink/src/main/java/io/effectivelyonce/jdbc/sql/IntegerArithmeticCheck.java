@@ -5,8 +5,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Finds the parameters that are used in arithmetic with an integer literal, as in {@code :price * 2}. PostgreSQL gives such a
- * parameter the literal's type, whatever value is bound.
+ * Finds the parameters that are used in arithmetic with an integer literal, as in {@code :price * 2}. PostgreSQL gives
+ * such a parameter the literal's type, whatever value is bound.
  */
 public final class IntegerArithmeticCheck {
     private IntegerArithmeticCheck() {}

@@ -8,8 +8,8 @@ import io.effectivelyonce.sql.Token;
 import java.util.Arrays;
 
 /**
- * Says where the value of a named parameter comes from. A bare {@code :name} is a field of the record value, unless the name is the root of
- * a selector, such as {@code key} or {@code topic}.
+ * Says where the value of a named parameter comes from. A bare {@code :name} is a field of the record value, unless the
+ * name is the root of a selector, such as {@code key} or {@code topic}.
  */
 public sealed interface NamedParameter {
 

@@ -1,6 +1,9 @@
 package io.effectivelyonce.jdbc.sql;
 
-/** Thrown if several executions of a statement can't be combined into one. The message gives the reason, worded to follow "because". */
+/**
+ * Thrown if several executions of a statement can't be combined into one. The message gives the reason, worded to
+ * follow "because".
+ */
 public final class NotCombinableException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -147,7 +147,10 @@ public final class ParsedSql {
         return bareDriverText() + text.substring(all.last().end());
     }
 
-    /** Returns {@link #driverText} up to its last token. The driver would take a comment after the semicolon for a second statement. */
+    /**
+     * Returns {@link #driverText} up to its last token. The driver would take a comment after the semicolon for a
+     * second statement.
+     */
     public String bareDriverText() {
         Map<Token, String> replacements = new HashMap<>();
         for (int at = 0; at < all.size(); at++) {

@@ -33,7 +33,8 @@ public record TableStatement(
      * @param head everything before VALUES
      * @param columns the listed columns; empty if the statement lists none
      * @param onConflict everything after the values
-     * @param conflictColumns the columns after ON CONFLICT; empty if there are none, or if the list contains an expression
+     * @param conflictColumns the columns after ON CONFLICT; empty if there are none, or if the list contains an
+     *     expression
      */
     public record Insert(
             Expression head,
@@ -123,7 +124,10 @@ public record TableStatement(
                 : row.conflictColumns().contains(column);
     }
 
-    /** Returns the inserted values, the assigned values and the WHERE condition, which are all the expressions that the server evaluates. */
+    /**
+     * Returns the inserted values, the assigned values and the WHERE condition, which are all the expressions that the
+     * server evaluates.
+     */
     public List<Expression> expressions() {
         List<Expression> expressions = new ArrayList<>(assignments.values());
         insert.ifPresent(row -> expressions.addAll(row.values()));
@@ -148,7 +152,10 @@ public record TableStatement(
         return parameters;
     }
 
-    /** Returns the column's assignment as an increment if it adds or subtracts a parameter, an integer or {@code EXCLUDED.column}. */
+    /**
+     * Returns the column's assignment as an increment if it adds or subtracts a parameter, an integer or
+     * {@code EXCLUDED.column}.
+     */
     public Optional<Increment> increment(String column) {
         Expression value = assignments.get(column);
         int sign = value.find("+", "-");

@@ -9,8 +9,8 @@ public final class AffectedRows {
     private AffectedRows() {}
 
     /**
-     * Returns the number of rows in the statement's current result, which is a result set if {@code rows} is true, and an update count
-     * otherwise.
+     * Returns the number of rows in the statement's current result, which is a result set if {@code rows} is true, and
+     * an update count otherwise.
      */
     public static int of(Statement statement, boolean rows) throws SQLException {
         if (!rows) {

@@ -8,8 +8,9 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 
 /**
- * Divides rows into batches in which no key occurs twice, because one statement can't change a row twice. The n-th row with a key is in the
- * n-th batch, so the rows of a key keep their order, and no batch is larger than the one before it.
+ * Divides rows into batches in which no key occurs twice, because one statement can't change a row twice. The n-th row
+ * with a key is in the n-th batch, so the rows of a key keep their order, and no batch is larger than the one before
+ * it.
  */
 public final class DistinctKeyBatches {
     private DistinctKeyBatches() {}
@@ -34,8 +35,8 @@ public final class DistinctKeyBatches {
     }
 
     /**
-     * Divides the rows without changing their order. A batch ends before a row whose key it already has, and before a row that is not
-     * {@code alike} the batch's first row.
+     * Divides the rows without changing their order. A batch ends before a row whose key it already has, and before a
+     * row that is not {@code alike} the batch's first row.
      *
      * @param key gives the key of a row, or null if the row can't conflict with another row
      */

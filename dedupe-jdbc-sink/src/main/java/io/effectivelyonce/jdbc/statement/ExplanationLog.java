@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs how events are committed and how each statement is sent, when a task first connects and again whenever that changes. The writers of
- * a task share one instance.
+ * Logs how events are committed and how each statement is sent, when a task first connects and again whenever that
+ * changes. The writers of a task share one instance.
  */
 public final class ExplanationLog {
     private static final Logger LOG = LoggerFactory.getLogger(ExplanationLog.class);

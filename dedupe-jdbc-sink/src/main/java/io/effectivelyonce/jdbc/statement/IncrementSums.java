@@ -12,9 +12,9 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * Sums the amounts that successive executions of a statement add to one row, if the amounts have the same sign and the other arguments are
- * equal. Each skipped intermediate value then lies between the first value and the last. The dialect must have proved that nothing reads
- * the intermediate values.
+ * Sums the amounts that successive executions of a statement add to one row, if the amounts have the same sign and the
+ * other arguments are equal. Each skipped intermediate value then lies between the first value and the last. The
+ * dialect must have proved that nothing reads the intermediate values.
  */
 public final class IncrementSums {
     private static final Pattern PLAIN = Pattern.compile("-?[0-9]{1,18}([.][0-9]{1,18})?");
@@ -22,11 +22,12 @@ public final class IncrementSums {
     private IncrementSums() {}
 
     /**
-     * Returns the summed executions, or empty if an amount isn't a plain number. Each sum takes the position of the first execution that it
-     * replaces, and has the number of replaced executions as an additional argument.
+     * Returns the summed executions, or empty if an amount isn't a plain number. Each sum takes the position of the
+     * first execution that it replaces, and has the number of replaced executions as an additional argument.
      *
      * @param rows the arguments of each execution
-     * @param scales for each parameter, the decimal places that an amount may have, or -1 if the parameter is not an amount
+     * @param scales for each parameter, the decimal places that an amount may have, or -1 if the parameter is not an
+     *     amount
      * @param key gives equal texts for executions that may change the same row
      */
     public static Optional<List<List<String>>> of(
@@ -76,7 +77,10 @@ public final class IncrementSums {
             this.amounts = amounts;
         }
 
-        /** Adds an execution to the sum. Returns false instead if an amount has the opposite sign or another argument differs. */
+        /**
+         * Adds an execution to the sum. Returns false instead if an amount has the opposite sign or another argument
+         * differs.
+         */
         boolean add(List<String> row, BigDecimal[] more) {
             for (int i = 0; i < amounts.length; i++) {
                 if (amounts[i] == null

@@ -9,9 +9,9 @@ import io.effectivelyonce.jdbc.repeat.RepeatReason;
 import java.sql.SQLException;
 
 /**
- * Decides when to try a faster write that fails if an assumption is wrong, such as COPY for upserts whose rows may all be new. After a
- * failure, the transaction is repeated in the usual way. That costs time and may add an error to the server's log, so the faster write is
- * tried only during a backlog, and more rarely after each failure.
+ * Decides when to try a faster write that fails if an assumption is wrong, such as COPY for upserts whose rows may all
+ * be new. After a failure, the transaction is repeated in the usual way. That costs time and may add an error to the
+ * server's log, so the faster write is tried only during a backlog, and more rarely after each failure.
  */
 public final class OptimisticWrites {
     /** A batch of this size indicates a backlog. With smaller batches, the sink keeps up without the faster write. */
@@ -41,8 +41,8 @@ public final class OptimisticWrites {
     }
 
     /**
-     * Returns whether to try the faster write for a batch with this many rows. Each large batch that is skipped counts towards the next
-     * try.
+     * Returns whether to try the faster write for a batch with this many rows. Each large batch that is skipped counts
+     * towards the next try.
      */
     public boolean isDue(int rows) {
         if (rows >= backlog && batchesToSkip > 0) {

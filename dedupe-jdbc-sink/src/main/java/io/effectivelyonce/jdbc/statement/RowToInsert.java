@@ -6,8 +6,8 @@ import java.util.List;
 @FunctionalInterface
 public interface RowToInsert {
     /**
-     * Returns the text of each parameter. The values are encoded on each call, so that they are still in the CPU cache when the caller
-     * sends them.
+     * Returns the text of each parameter. The values are encoded on each call, so that they are still in the CPU cache
+     * when the caller sends them.
      */
     List<String> textValues();
 

@@ -14,8 +14,8 @@ public final class RunOrder {
     private RunOrder() {}
 
     /**
-     * Returns the executions in the order in which they are sent. Every sort is stable, so executions with equal keys stay in the order of
-     * their events.
+     * Returns the executions in the order in which they are sent. Every sort is stable, so executions with equal keys
+     * stay in the order of their events.
      *
      * @param sortTypes gives the types of a statement's {@code order.by}
      */

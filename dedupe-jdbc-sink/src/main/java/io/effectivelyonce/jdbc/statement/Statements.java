@@ -11,8 +11,8 @@ public interface Statements {
     /**
      * Runs executions in the current transaction.
      *
-     * @param alone whether the executions belong to a single event. Each is then sent exactly as it was configured, so that an error names
-     *     the statement that failed.
+     * @param alone whether the executions belong to a single event. Each is then sent exactly as it was configured, so
+     *     that an error names the statement that failed.
      */
     void run(List<StatementRun> inEventOrder, BatchOrder order, boolean alone) throws DatabaseException;
 
@@ -24,7 +24,10 @@ public interface Statements {
     /** Returns whether the tables are unaltered since the statements were planned. */
     boolean isCurrent() throws DatabaseException;
 
-    /** Returns whether the server now gives other types to the parameters of these executions. It must be called between transactions. */
+    /**
+     * Returns whether the server now gives other types to the parameters of these executions. It must be called between
+     * transactions.
+     */
     boolean altered(List<StatementRun> runs) throws DatabaseException;
 
     /** Returns how each statement is sent, and why it can't be sent in a faster way. */

@@ -13,9 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Warns if the target table's key ignores case, accents or trailing spaces. When a key changes from {@code Ann} to {@code ann}, the source
- * sends a delete and an insert. Kafka puts them into different partitions and keeps no order between them, so the delete may remove the
- * new row.
+ * Warns if the target table's key ignores case, accents or trailing spaces. When a key changes from {@code Ann} to
+ * {@code ann}, the source sends a delete and an insert. Kafka puts them into different partitions and keeps no order
+ * between them, so the delete may remove the new row.
  */
 final class CaseInsensitiveKeyWarning {
 

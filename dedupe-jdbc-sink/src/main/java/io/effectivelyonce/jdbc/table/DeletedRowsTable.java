@@ -15,21 +15,24 @@ import java.util.OptionalLong;
 import java.util.stream.IntStream;
 
 /**
- * The guard table, which stores the versions of deleted rows so that an older event can't restore a deleted row. All changes that are
- * passed to one call must have the same table and the same key columns.
+ * The guard table, which stores the versions of deleted rows so that an older event can't restore a deleted row. All
+ * changes that are passed to one call must have the same table and the same key columns.
  */
 public abstract class DeletedRowsTable extends OwnTable {
     protected DeletedRowsTable(Database database, TableConfig.Guard guard) {
         super(database, "guard table", guard.table(), unless(guard.create(), TableModeOptions.GUARD_CREATE));
     }
 
-    /** Returns the names and types of the columns that the guard table must have. The first two columns are its primary key. */
+    /**
+     * Returns the names and types of the columns that the guard table must have. The first two columns are its primary
+     * key.
+     */
     protected abstract List<String> columns();
 
     /**
-     * Locks the deleted versions of one target table until the transaction ends. A shared lock is enough to change existing rows, or to
-     * insert rows and check the deleted versions afterwards. Deleting a row that doesn't exist needs the exclusive lock, because there is
-     * no row to lock.
+     * Locks the deleted versions of one target table until the transaction ends. A shared lock is enough to change
+     * existing rows, or to insert rows and check the deleted versions afterwards. Deleting a row that doesn't exist
+     * needs the exclusive lock, because there is no row to lock.
      */
     public abstract void lock(TableDefinition table, boolean exclusive) throws SQLException;
 
@@ -51,7 +54,10 @@ public abstract class DeletedRowsTable extends OwnTable {
                 .toList();
     }
 
-    /** Returns whether another session has meanwhile deleted one of these newly inserted rows, with the same or a higher version. */
+    /**
+     * Returns whether another session has meanwhile deleted one of these newly inserted rows, with the same or a higher
+     * version.
+     */
     public boolean hasNewerDelete(List<EncodedChange> inserted) throws SQLException {
         List<OptionalLong> versions = versions(inserted);
         return IntStream.range(0, inserted.size())

@@ -98,7 +98,10 @@ public record EncodedChange(
         return encoder.of(column.value(), shape.type(), () -> "column " + ColumnValue.quoted(column.name()));
     }
 
-    /** Returns whether an insert would fail because of a missing value, although an update of an existing row could succeed. */
+    /**
+     * Returns whether an insert would fail because of a missing value, although an update of an existing row could
+     * succeed.
+     */
     boolean lacksRequired() {
         if (!kept.isEmpty()) {
             return true;

@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives advice when a table or column is missing but exists under its name in lower case. PostgreSQL stores an unquoted name such as
- * {@code Orders} as {@code orders}, so the table isn't found under the name of the topic {@code Orders}.
+ * Gives advice when a table or column is missing but exists under its name in lower case. PostgreSQL stores an unquoted
+ * name such as {@code Orders} as {@code orders}, so the table isn't found under the name of the topic {@code Orders}.
  */
 final class LowerCaseNameHints {
     private static final Logger LOG = LoggerFactory.getLogger(LowerCaseNameHints.class);
@@ -31,7 +31,10 @@ final class LowerCaseNameHints {
                 : Optional.empty();
     }
 
-    /** Returns the first part of a message's advice, which is to turn off quoting, or an empty text if no lower-case name exists. */
+    /**
+     * Returns the first part of a message's advice, which is to turn off quoting, or an empty text if no lower-case
+     * name exists.
+     */
     static String remedy(Optional<String> existing) {
         return existing.map(name -> "set " + TableModeOptions.QUOTE + "=never to write to " + name + ", or ")
                 .orElse("");

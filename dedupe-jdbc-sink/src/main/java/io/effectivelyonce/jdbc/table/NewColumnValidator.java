@@ -28,8 +28,8 @@ final class NewColumnValidator {
     }
 
     /**
-     * Refuses to create columns for Debezium's envelope, which contains rows but isn't a row. A table that is meant to store envelopes
-     * already has their columns.
+     * Refuses to create columns for Debezium's envelope, which contains rows but isn't a row. A table that is meant to
+     * store envelopes already has their columns.
      */
     private static void rejectEnvelope(RowChange change) throws DatabaseException {
         List<String> fields = change.others().stream().map(ColumnValue::name).toList();

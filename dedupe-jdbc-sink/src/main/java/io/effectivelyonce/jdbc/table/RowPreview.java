@@ -25,7 +25,10 @@ public final class RowPreview {
     private final TableModeContext access;
     private final TableConfig config;
 
-    /** The preview can't create or alter a table, because the connection factory that it supplies for such statements always throws. */
+    /**
+     * The preview can't create or alter a table, because the connection factory that it supplies for such statements
+     * always throws.
+     */
     public RowPreview(TableName table, Function<ConnectionFactory, TableModeContext> access) {
         this.access = access.apply(() -> {
             throw new ConnectException("the task would first create or alter table " + table);
@@ -103,7 +106,9 @@ public final class RowPreview {
         return definitions.of(change.table());
     }
 
-    /** Before a task has first started, the guard table doesn't exist, and every change counts as newer than its row. */
+    /**
+     * Before a task has first started, the guard table doesn't exist, and every change counts as newer than its row.
+     */
     private boolean isNewer(TableDefinition table, RowChange change) throws SQLException {
         return (config.remembersDeleted() && !access.deletedRows().orElseThrow().exists(access.connection()))
                 || access.outcomeIfLate(table, change).isEmpty();

@@ -33,22 +33,24 @@ public interface RowStore {
     void write(List<WritePlanner.Step> steps, boolean locked) throws SQLException, DatabaseException;
 
     /**
-     * Writes a large batch without reading its rows first and returns true, or does nothing and returns false if the batch isn't suitable.
+     * Writes a large batch without reading its rows first and returns true, or does nothing and returns false if the
+     * batch isn't suitable.
      */
     default boolean writeBacklog(List<EncodedChange> rows) throws SQLException, DatabaseException {
         return false;
     }
 
     /**
-     * Returns whether the sink checks lengths and ranges when it encodes a value, instead of leaving that to the server. Such a check must
-     * not reject a change that is too old to be written.
+     * Returns whether the sink checks lengths and ranges when it encodes a value, instead of leaving that to the
+     * server. Such a check must not reject a change that is too old to be written.
      */
     default boolean encodingChecksLimits() {
         return false;
     }
 
     /**
-     * Returns whether a batch of this size could be stored wrongly, without an error, if the cached definition of its table is outdated.
+     * Returns whether a batch of this size could be stored wrongly, without an error, if the cached definition of its
+     * table is outdated.
      */
     boolean dependsOnDefinition(int rows);
 
@@ -56,7 +58,8 @@ public interface RowStore {
     default void forgetTables() {}
 
     /**
-     * Records the columns of a write that runs in the server-side loop and not through this store, so that {@link #hasNamed} knows them.
+     * Records the columns of a write that runs in the server-side loop and not through this store, so that
+     * {@link #hasNamed} knows them.
      */
     default void planned(RowWrite write) {}
 

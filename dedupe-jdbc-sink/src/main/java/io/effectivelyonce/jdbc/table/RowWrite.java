@@ -48,7 +48,10 @@ public record RowWrite(
         return false;
     }
 
-    /** Returns whether this write would set the column in an existing row. Keys and GENERATED ALWAYS identities are never set. */
+    /**
+     * Returns whether this write would set the column in an existing row. Keys and GENERATED ALWAYS identities are
+     * never set.
+     */
     public boolean sets(int column) {
         return column >= keyColumns && !definition.column(columns.get(column)).identity();
     }

@@ -13,7 +13,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Detects altered tables by a digest of each definition, so that no batch commits whose statements were built from an outdated definition.
+ * Detects altered tables by a digest of each definition, so that no batch commits whose statements were built from an
+ * outdated definition.
  */
 final class SchemaChangeDetector {
 
@@ -32,7 +33,10 @@ final class SchemaChangeDetector {
         return digests.keySet().containsAll(tables(changes));
     }
 
-    /** Reads the digests of the changes' tables, and rereads each definition whose digest is new. Must be called between transactions. */
+    /**
+     * Reads the digests of the changes' tables, and rereads each definition whose digest is new. Must be called between
+     * transactions.
+     */
     void read(List<RowChange> changes) throws SQLException, DatabaseException {
         Map<TableName, String> current =
                 access.readAndRollBack(() -> access.catalog().digests(tables(changes)));

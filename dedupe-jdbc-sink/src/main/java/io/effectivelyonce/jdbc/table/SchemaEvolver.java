@@ -21,13 +21,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates tables, and adds and widens columns. Each statement runs on a separate connection, because MySQL would otherwise commit the
- * writer's open transaction, and because the statement should last even if that transaction fails.
+ * Creates tables, and adds and widens columns. Each statement runs on a separate connection, because MySQL would
+ * otherwise commit the writer's open transaction, and because the statement should last even if that transaction fails.
  */
 public abstract class SchemaEvolver {
     private static final Logger LOG = LoggerFactory.getLogger(SchemaEvolver.class);
 
-    /** The wait for a table lock is short, because other sessions queue behind it. The batch is retried after a timeout. */
+    /**
+     * The wait for a table lock is short, because other sessions queue behind it. The batch is retried after a timeout.
+     */
     protected static final Duration LOCK_TIMEOUT = Duration.ofSeconds(2);
 
     private final ConnectionFactory connections;
@@ -57,7 +59,10 @@ public abstract class SchemaEvolver {
     /** Returns the ALTER TABLE statement that changes the type of a column and keeps its other attributes. */
     protected abstract String widenColumnSql(TableDefinition table, String column, String type);
 
-    /** Returns the SQL with which an operator widens a column, which also recreates views or foreign keys that block the change. */
+    /**
+     * Returns the SQL with which an operator widens a column, which also recreates views or foreign keys that block the
+     * change.
+     */
     protected String manualWideningSql(Connection connection, TableDefinition table, String column, String type)
             throws SQLException {
         return widenColumnSql(table, column, type);
@@ -90,8 +95,8 @@ public abstract class SchemaEvolver {
     }
 
     /**
-     * Returns the ALTER TABLE statement that adds the missing columns, including the version column and the soft-delete flag. It is empty
-     * if no column is missing.
+     * Returns the ALTER TABLE statement that adds the missing columns, including the version column and the soft-delete
+     * flag. It is empty if no column is missing.
      */
     Optional<String> addColumnsSql(TableDefinition table, List<ColumnValue> columns) {
         return Stream.concat(
@@ -131,7 +136,10 @@ public abstract class SchemaEvolver {
         return own;
     }
 
-    /** Runs the ALTER TABLE unless the column has changed since it was read, because another task may have made it even wider. */
+    /**
+     * Runs the ALTER TABLE unless the column has changed since it was read, because another task may have made it even
+     * wider.
+     */
     void alterColumn(TableName table, String column, ColumnShape before, String statement) throws SQLException {
         try (Connection connection = connections.open()) {
             exclusively(connection, table, () -> {

@@ -15,7 +15,10 @@ public interface TableCatalog {
     /** Returns the current definition of the table, or empty if the table doesn't exist. */
     Optional<TableDefinition> read(TableName table) throws SQLException;
 
-    /** Returns the definition with these columns as a further unique key, if it describes a view whose underlying table has that key. */
+    /**
+     * Returns the definition with these columns as a further unique key, if it describes a view whose underlying table
+     * has that key.
+     */
     default TableDefinition withKey(TableDefinition definition, Set<String> key) throws SQLException {
         return definition;
     }
@@ -30,12 +33,15 @@ public interface TableCatalog {
     boolean isGranted(String privilege, TableName table) throws SQLException;
 
     /**
-     * Returns the features of the table, such as triggers, that could make a batch end differently than one transaction per event. Must be
-     * called between transactions; the caller rolls back.
+     * Returns the features of the table, such as triggers, that could make a batch end differently than one transaction
+     * per event. Must be called between transactions; the caller rolls back.
      */
     List<BatchRestriction> batchRestriction(TableName table, TableConfig config, WrittenColumns columns)
             throws SQLException;
 
-    /** Returns the ALTER TABLE that makes the column compare texts exactly, including their case, or empty if it does so already. */
+    /**
+     * Returns the ALTER TABLE that makes the column compare texts exactly, including their case, or empty if it does so
+     * already.
+     */
     Optional<String> exactComparisonSql(TableDefinition table, String column) throws SQLException;
 }

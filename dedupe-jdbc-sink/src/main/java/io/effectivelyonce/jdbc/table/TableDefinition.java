@@ -17,7 +17,8 @@ import java.util.Set;
  * @param keys the columns of each unique key that can identify a row, in the order of its index
  * @param countsRows whether no trigger, rule or row security can change the number of rows that a write reports
  * @param hasForeignKeys whether the table has foreign keys or is referenced by one
- * @param numbered the columns whose default depends on the order in which rows are inserted, such as those with a sequence
+ * @param numbered the columns whose default depends on the order in which rows are inserted, such as those with a
+ *     sequence
  * @param view whether the table is a view, whose unique keys aren't in the catalog
  * @param partitioned whether the table has partitions, so that one statement may write its rows out of order
  * @param decoded whether change data capture may read the table, and would see the order of the writes
@@ -41,13 +42,13 @@ public record TableDefinition(
     /**
      * The type and attributes of a column.
      *
-     * @param sqlType the type as the database's statements need it: for PostgreSQL a cast that doesn't cut values, for MySQL the column's
-     *     full definition
+     * @param sqlType the type as the database's statements need it: for PostgreSQL a cast that doesn't cut values, for
+     *     MySQL the column's full definition
      * @param type the type for which values are encoded; for a domain its base type
      * @param identity whether the column is GENERATED ALWAYS AS IDENTITY
      * @param generated whether the server computes the values, so that none can be written
-     * @param deterministic false if the column has one of PostgreSQL's nondeterministic collations, under which different texts can be
-     *     equal
+     * @param deterministic false if the column has one of PostgreSQL's nondeterministic collations, under which
+     *     different texts can be equal
      * @param modifier the length or precision, as the catalog encodes it; -1 if there is none
      */
     public record ColumnShape(

@@ -21,8 +21,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Caches the definitions of the target tables, and creates missing tables and columns. A table is read again when a record has a field for
- * which the cached definition has no column.
+ * Caches the definitions of the target tables, and creates missing tables and columns. A table is read again when a
+ * record has a field for which the cached definition has no column.
  */
 public final class TableDefinitions {
     private final TableModeContext access;
@@ -51,7 +51,9 @@ public final class TableDefinitions {
         return known.get(table);
     }
 
-    /** Returns whether the cached definitions fit these changes, so that no table has to be read, created or altered. */
+    /**
+     * Returns whether the cached definitions fit these changes, so that no table has to be read, created or altered.
+     */
     boolean isPrepared(List<RowChange> changes) {
         return RowChange.withNewColumns(changes).stream().allMatch(this::hasColumns)
                 && changes.stream().allMatch(this::fitsValues);
@@ -206,8 +208,8 @@ public final class TableDefinitions {
     }
 
     /**
-     * Returns whether a table can be created from this change. A deletion contains only the key, so it is enough only if columns may be
-     * added later.
+     * Returns whether a table can be created from this change. A deletion contains only the key, so it is enough only
+     * if columns may be added later.
      */
     private boolean describesTable(RowChange change) {
         return change.deletion()

@@ -54,7 +54,10 @@ public record TableModeContext(
         return WritePlanner.outcomeIfLate(key, states(List.of(key), false).get(0));
     }
 
-    /** Returns the reason why writes to the table can't share a transaction or a statement, if any. Must be called between transactions. */
+    /**
+     * Returns the reason why writes to the table can't share a transaction or a statement, if any. Must be called
+     * between transactions.
+     */
     Optional<BatchRestriction> batchRestriction(TableName table, WrittenColumns written) throws SQLException {
         return config.transactionPerEvent()
                 .forStatements(readAndRollBack(() -> catalog.batchRestriction(table, config, written)));

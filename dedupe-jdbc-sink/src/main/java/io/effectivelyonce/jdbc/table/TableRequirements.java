@@ -11,7 +11,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Checks that a table has the unique key, the version column and the soft-delete flag that the configuration requires. */
+/**
+ * Checks that a table has the unique key, the version column and the soft-delete flag that the configuration requires.
+ */
 final class TableRequirements {
     private final TableConfig config;
     private final ColumnTypeRules rules;
@@ -31,7 +33,10 @@ final class TableRequirements {
      */
     record Problem(String key, String message, Optional<String> sql) {}
 
-    /** Returns the first problem with the table for rows with these key columns. The key isn't checked if no columns are given. */
+    /**
+     * Returns the first problem with the table for rows with these key columns. The key isn't checked if no columns are
+     * given.
+     */
     Optional<Problem> problem(TableName table, TableDefinition definition, Set<String> key) {
         return definition
                 .problem()

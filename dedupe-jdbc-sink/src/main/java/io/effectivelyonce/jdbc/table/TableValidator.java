@@ -34,7 +34,10 @@ public final class TableValidator {
         this.catalog = access.catalog();
     }
 
-    /** Returns the target tables that the configuration names. Those of topics from a pattern or a transform aren't known yet. */
+    /**
+     * Returns the target tables that the configuration names. Those of topics from a pattern or a transform aren't
+     * known yet.
+     */
     public static List<TableName> tables(TableConfig config) {
         List<String> topics = config.tables().constant() ? List.of("topic") : config.topics();
         return topics.stream().map(config.tables()::of).distinct().toList();

@@ -27,7 +27,10 @@ import java.util.stream.Collectors;
 
 /** Writes rows on one connection, inside the transaction that also claims their events. */
 public final class TableWriter {
-    /** After a missing row had to be deleted, this many transactions take the guard table's exclusive lock from their start. */
+    /**
+     * After a missing row had to be deleted, this many transactions take the guard table's exclusive lock from their
+     * start.
+     */
     private static final int EXCLUSIVE_TRANSACTIONS = 20;
 
     /** After this many consecutive conflicts, the writer reads its tables again. */
@@ -56,7 +59,10 @@ public final class TableWriter {
         this.versions = new SchemaChangeDetector(access, definitions, restrictions);
     }
 
-    /** Checks or creates the guard table, if one is needed; see {@link OwnTable#prepare}. Must be called before the first transaction. */
+    /**
+     * Checks or creates the guard table, if one is needed; see {@link OwnTable#prepare}. Must be called before the
+     * first transaction.
+     */
     public void prepareGuardTable(Connection connection, boolean existed, OwnTable.Traces traces)
             throws DatabaseException {
         if (deletedRows.isPresent()) {
@@ -71,7 +77,8 @@ public final class TableWriter {
     }
 
     /**
-     * Creates missing tables and columns that the changes need, if that is configured. Must be called between transactions.
+     * Creates missing tables and columns that the changes need, if that is configured. Must be called between
+     * transactions.
      *
      * @throws DatabaseException if the database doesn't fit the configuration
      * @throws RecordException if a record doesn't fit its table
@@ -87,7 +94,9 @@ public final class TableWriter {
         }
     }
 
-    /** Returns the reason that {@link #prepare} has found, if any, why the change can't be batched with other changes. */
+    /**
+     * Returns the reason that {@link #prepare} has found, if any, why the change can't be batched with other changes.
+     */
     public Optional<BatchRestriction> batchRestriction(RowChange change) {
         return restrictions.of(change.table());
     }
@@ -177,8 +186,8 @@ public final class TableWriter {
     }
 
     /**
-     * Refuses a batch whose records use different key columns for one table. Such keys may name the same row without the planner noticing.
-     * The failure makes the writer split the batch.
+     * Refuses a batch whose records use different key columns for one table. Such keys may name the same row without
+     * the planner noticing. The failure makes the writer split the batch.
      */
     private static void refuseMixedKeys(List<EncodedChange> rows) {
         Map<String, List<String>> keys = new HashMap<>();
@@ -229,8 +238,8 @@ public final class TableWriter {
     }
 
     /**
-     * Plans each change for a transaction of its own, as if the previous changes had been written. This method
-     * writes and locks nothing, because each of those transactions locks its row and checks the planned state.
+     * Plans each change for a transaction of its own, as if the previous changes had been written. This method writes
+     * and locks nothing, because each of those transactions locks its row and checks the planned state.
      *
      * @return the plans for the changes that precede the first invalid change
      */

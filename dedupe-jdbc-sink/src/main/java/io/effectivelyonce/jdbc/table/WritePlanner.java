@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Decides which write each change needs and which outcome it has, as if the previous changes had already been written. One planner handles
- * the changes that have the same table and the same key columns.
+ * Decides which write each change needs and which outcome it has, as if the previous changes had already been written.
+ * One planner handles the changes that have the same table and the same key columns.
  */
 public final class WritePlanner {
     /** A planned write, with the change that it comes from and a key that identifies its row. */
@@ -34,7 +34,8 @@ public final class WritePlanner {
     private boolean deletesMissingRow;
 
     /**
-     * @param steps the list that collects the writes; the planners of several tables share it, so that it keeps the order of the events
+     * @param steps the list that collects the writes; the planners of several tables share it, so that it keeps the
+     *     order of the events
      */
     public WritePlanner(TableConfig config, List<Step> steps) {
         this.config = config;
@@ -42,8 +43,8 @@ public final class WritePlanner {
     }
 
     /**
-     * Returns the first change of each row that didn't exist. Such a row couldn't be locked, so another session may have inserted and
-     * deleted it meanwhile.
+     * Returns the first change of each row that didn't exist. Such a row couldn't be locked, so another session may
+     * have inserted and deleted it meanwhile.
      */
     List<EncodedChange> inserted() {
         return List.copyOf(inserted.values());
@@ -108,9 +109,9 @@ public final class WritePlanner {
     }
 
     /**
-     * Returns duplicate or stale if the change comes too late for the row's state. An update that lacks values is also stale if the row is
-     * deleted, whatever its version: a row is only inserted again with all its values, unless its key has changed, so the source has
-     * resent an old update.
+     * Returns duplicate or stale if the change comes too late for the row's state. An update that lacks values is also
+     * stale if the row is deleted, whatever its version: a row is only inserted again with all its values, unless its
+     * key has changed, so the source has resent an old update.
      */
     static Optional<Outcome> outcomeIfLate(EncodedChange row, RowState state) {
         if (!row.kept().isEmpty()
@@ -156,7 +157,10 @@ public final class WritePlanner {
         return state.gone(row.version());
     }
 
-    /** Plans a soft delete, which sets the row's flag. A missing row is inserted as deleted only if there is a version to store. */
+    /**
+     * Plans a soft delete, which sets the row's flag. A missing row is inserted as deleted only if there is a version
+     * to store.
+     */
     private RowState flag(EncodedChange row, RowState state) {
         if (!state.exists() && row.version().isEmpty()) {
             return state;

@@ -1,2 +1,5 @@
-/** Prepares the target tables and plans the write of each row for table mode, in which the sink writes without configured SQL. */
+/**
+ * Prepares the target tables and plans the write of each row for table mode, in which the sink writes without
+ * configured SQL.
+ */
 package io.effectivelyonce.jdbc.table;

@@ -3,8 +3,9 @@ package io.effectivelyonce.jdbc.writer;
 import java.time.Duration;
 
 /**
- * Detects whether the task has a backlog, because Connect doesn't tell a task its lag. In a backlog, full polls follow each other without a
- * pause. A task that keeps up gets small polls, or large ones with pauses between them. Times are nanoseconds of a monotonic clock.
+ * Detects whether the task has a backlog, because Connect doesn't tell a task its lag. In a backlog, full polls follow
+ * each other without a pause. A task that keeps up gets small polls, or large ones with pauses between them. Times are
+ * nanoseconds of a monotonic clock.
  */
 final class BacklogDetector {
     /** A poll counts as full if it has most of the 500 records that a consumer returns by default. */
@@ -24,7 +25,10 @@ final class BacklogDetector {
     private long latest;
     private boolean latestWasFull;
 
-    /** Records a poll. The last records of a fetch make a small poll even in a backlog, so only a second small poll ends the backlog. */
+    /**
+     * Records a poll. The last records of a fetch make a small poll even in a backlog, so only a second small poll ends
+     * the backlog.
+     */
     void polled(int size, long now) {
         boolean full = size >= FULL_POLL;
         if (polls == 0 || now - latest > LONGEST_PAUSE || !(full || latestWasFull)) {

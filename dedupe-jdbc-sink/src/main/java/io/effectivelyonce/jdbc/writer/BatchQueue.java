@@ -12,9 +12,10 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Holds the records that wait for one writer, in the order of delivery. The writer takes all waiting records at once, up to the size of a
- * batch, so the longer the database is busy, the larger the next batch is. During a backlog the writer also waits for the batch to fill,
- * because large batches cost the server less, and the last record of the backlog is then written sooner.
+ * Holds the records that wait for one writer, in the order of delivery. The writer takes all waiting records at once,
+ * up to the size of a batch, so the longer the database is busy, the larger the next batch is. During a backlog the
+ * writer also waits for the batch to fill, because large batches cost the server less, and the last record of the
+ * backlog is then written sooner.
  */
 final class BatchQueue {
     private final int batchSize;
@@ -40,9 +41,11 @@ final class BatchQueue {
     }
 
     /**
-     * Waits for the next batch. Returns an empty batch if the writer has other work first, or if the queue has been closed.
+     * Waits for the next batch. Returns an empty batch if the writer has other work first, or if the queue has been
+     * closed.
      *
-     * @param nextWrite gives the time until the writer has work that needs no new records; it is called again after each {@link #wakeUp()}
+     * @param nextWrite gives the time until the writer has work that needs no new records; it is called again after
+     *     each {@link #wakeUp()}
      */
     List<PendingRecord<JdbcEvent>> take(Supplier<Duration> nextWrite) throws InterruptedException {
         while (scheduler.await(this, () -> closed || woken || !waiting.isEmpty(), nextWrite.get())) {

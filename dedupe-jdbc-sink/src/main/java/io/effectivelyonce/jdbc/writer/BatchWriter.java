@@ -30,7 +30,8 @@ import java.util.stream.Stream;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /**
- * Runs the main loop of a writer's thread. It writes each batch until every record has a result or waits for the change of another row:
+ * Runs the main loop of a writer's thread. It writes each batch until every record has a result or waits for the change
+ * of another row:
  *
  * <ol>
  *   <li>{@link #run} takes the next work: a new batch, offsets without records, or a retry of the waiting records.
@@ -55,7 +56,9 @@ final class BatchWriter {
     private final Outage outage;
     private volatile WaitCause waitCause = WaitCause.OTHER;
 
-    /** Holds the records of the batch that are not yet written. Records of different parts never share a transaction. */
+    /**
+     * Holds the records of the batch that are not yet written. Records of different parts never share a transaction.
+     */
     private final Deque<List<PendingRecord<JdbcEvent>>> parts = new ArrayDeque<>();
 
     /** Holds the reason for each repeat since the writer last made progress or took another action. */
@@ -64,7 +67,10 @@ final class BatchWriter {
     private boolean hasWritten;
     private int pauses;
 
-    /** This record has failed, and the records after it don't show that the table is at fault. If it fails again, it is rejected. */
+    /**
+     * This record has failed, and the records after it don't show that the table is at fault. If it fails again, it is
+     * rejected.
+     */
     private PendingRecord<JdbcEvent> suspect;
 
     /** @param index the writer's number in its task; writer 0 stores the offsets */
@@ -163,7 +169,10 @@ final class BatchWriter {
         references.publish();
     }
 
-    /** Drops the records of partitions that were revoked or are about to be read again, because they will be redelivered. */
+    /**
+     * Drops the records of partitions that were revoked or are about to be read again, because they will be
+     * redelivered.
+     */
     private List<PendingRecord<JdbcEvent>> stillAssigned(List<PendingRecord<JdbcEvent>> part) {
         List<PendingRecord<JdbcEvent>> assigned = new ArrayList<>(part);
         assigned.removeIf(
@@ -213,7 +222,10 @@ final class BatchWriter {
         }
     }
 
-    /** Writes the records, and reports success or a timeout to the in-flight limit, which adapts the batch size to the server's speed. */
+    /**
+     * Writes the records, and reports success or a timeout to the in-flight limit, which adapts the batch size to the
+     * server's speed.
+     */
     private TransactionResult write(
             WriteSession session,
             List<PendingRecord<JdbcEvent>> records,

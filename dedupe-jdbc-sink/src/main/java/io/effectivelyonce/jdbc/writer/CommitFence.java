@@ -11,11 +11,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Prevents a COMMIT with records of partitions that were revoked from this task. A rebalance can wait for a COMMIT that had already
- * started.
+ * Prevents a COMMIT with records of partitions that were revoked from this task. A rebalance can wait for a COMMIT that
+ * had already started.
  *
- * <p>The task's thread marks a partition as revoked before it calls this class, so a transaction that enters afterwards sees the
- * revocation.
+ * <p>The task's thread marks a partition as revoked before it calls this class, so a transaction that enters afterwards
+ * sees the revocation.
  */
 final class CommitFence {
     private final Scheduler scheduler;
@@ -30,7 +30,10 @@ final class CommitFence {
         this.sessions = sessions;
     }
 
-    /** Returns whether the transaction with these records may be committed. If it may, the caller must call {@link #exit()} afterwards. */
+    /**
+     * Returns whether the transaction with these records may be committed. If it may, the caller must call
+     * {@link #exit()} afterwards.
+     */
     synchronized boolean tryEnter(List<PendingRecord<JdbcEvent>> records) {
         if (closed || !records.stream().allMatch(record -> record.assignment().isActive())) {
             return false;
@@ -41,8 +44,8 @@ final class CommitFence {
     }
 
     /**
-     * Marks the end of a COMMIT, whether it succeeded or failed. Returns false if the COMMIT was cancelled, because its result is then
-     * unreliable.
+     * Marks the end of a COMMIT, whether it succeeded or failed. Returns false if the COMMIT was cancelled, because its
+     * result is then unreliable.
      */
     synchronized boolean exit() {
         boolean reliable = !cancelled;
@@ -76,8 +79,8 @@ final class CommitFence {
     }
 
     /**
-     * Marks a running COMMIT as cancelled. If a COMMIT is cancelled while it waits for a standby, the server reports success, although a
-     * failover would lose the transaction.
+     * Marks a running COMMIT as cancelled. If a COMMIT is cancelled while it waits for a standby, the server reports
+     * success, although a failover would lose the transaction.
      */
     private synchronized boolean markCancelled(Set<PartitionAssignment> revoked) {
         boolean cancels = !Collections.disjoint(committing, revoked);
@@ -86,8 +89,8 @@ final class CommitFence {
     }
 
     /**
-     * Ends the current transaction, and prevents any further COMMIT. A COMMIT that has started may still succeed, and its records are then
-     * redelivered.
+     * Ends the current transaction, and prevents any further COMMIT. A COMMIT that has started may still succeed, and
+     * its records are then redelivered.
      */
     void close() {
         boolean commits;

@@ -13,15 +13,15 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Tracks which events the server's commit loop has committed, for a sink without claims. Each writer has a progress row for each partition
- * in the offsets table. Each message sets its rows to a random number, and each event increments the row of its partition in the event's
- * own transaction. An event commits only if it finds the number that the previous event left, so a loop that is still running after a lost
- * connection can't overtake a later loop.
+ * Tracks which events the server's commit loop has committed, for a sink without claims. Each writer has a progress row
+ * for each partition in the offsets table. Each message sets its rows to a random number, and each event increments the
+ * row of its partition in the event's own transaction. An event commits only if it finds the number that the previous
+ * event left, so a loop that is still running after a lost connection can't overtake a later loop.
  */
 final class CommitLoopProgress {
     /**
-     * The progress numbers of one message differ only in this many low bits. They rise by two, because an odd number tells the loop to
-     * stop.
+     * The progress numbers of one message differ only in this many low bits. They rise by two, because an odd number
+     * tells the loop to stop.
      */
     private static final int BITS = 12;
 
@@ -34,7 +34,9 @@ final class CommitLoopProgress {
         this.random = random;
     }
 
-    /** Assigns progress numbers to the records of a new message, and stores the starting number in the progress rows. */
+    /**
+     * Assigns progress numbers to the records of a new message, and stores the starting number in the progress rows.
+     */
     void start(CommitLoop loop, List<PendingRecord<JdbcEvent>> records) throws DatabaseException {
         long first = random.nextLong(1, Long.MAX_VALUE >> BITS) << BITS;
         Map<TopicPartition, Long> values = new HashMap<>();
@@ -52,7 +54,10 @@ final class CommitLoopProgress {
         return steps.get(record);
     }
 
-    /** Stops the previous message if the server is still running it, and returns the records that the message has committed. */
+    /**
+     * Stops the previous message if the server is still running it, and returns the records that the message has
+     * committed.
+     */
     List<PendingRecord<JdbcEvent>> stop(CommitLoop loop, List<PendingRecord<JdbcEvent>> records)
             throws DatabaseException {
         List<PendingRecord<JdbcEvent>> sent =

@@ -23,12 +23,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Writes records that may not share a transaction through the server's {@link CommitLoop}. Each message confirms as many of the leading
- * records as the loop has reached, and the remaining records go into the next message.
+ * Writes records that may not share a transaction through the server's {@link CommitLoop}. Each message confirms as
+ * many of the leading records as the loop has reached, and the remaining records go into the next message.
  *
- * <p>A failure of the loop never rejects a record. After a failed message, the next message has no events: it only finds out which records
- * were committed, and makes those commits durable. The first uncommitted record is then written alone by the {@link TransactionWriter},
- * which shows whether the record is invalid.
+ * <p>A failure of the loop never rejects a record. After a failed message, the next message has no events: it only
+ * finds out which records were committed, and makes those commits durable. The first uncommitted record is then written
+ * alone by the {@link TransactionWriter}, which shows whether the record is invalid.
  */
 final class CommitLoopWriter {
     private static final int MOST_RECORDS = 2_000;
@@ -38,14 +38,20 @@ final class CommitLoopWriter {
     private final LockContention contention;
     private final Optional<CommitLoopProgress> progress;
 
-    /** Holds the records of a failed message, each with the result that applies if the server committed the record before the failure. */
+    /**
+     * Holds the records of a failed message, each with the result that applies if the server committed the record
+     * before the failure.
+     */
     private final IdentityHashMap<PendingRecord<JdbcEvent>, WriteResult<JdbcEvent>> unconfirmed =
             new IdentityHashMap<>();
 
     /** The server's loop has stopped at this record, so the record is next written in an ordinary transaction. */
     private PendingRecord<JdbcEvent> alone;
 
-    /** A message has a few more records than the loop reached in the previous message, so that few records have to be sent twice. */
+    /**
+     * A message has a few more records than the loop reached in the previous message, so that few records have to be
+     * sent twice.
+     */
     private int messageSize = MOST_RECORDS;
 
     /** @param writer the writer's number in its task */
@@ -62,7 +68,10 @@ final class CommitLoopWriter {
         return record == alone;
     }
 
-    /** Returns how many of the leading records go into the next message, or 0 if the records need an ordinary transaction. */
+    /**
+     * Returns how many of the leading records go into the next message, or 0 if the records need an ordinary
+     * transaction.
+     */
     int recordsForNextMessage(WriteSession session, List<PendingRecord<JdbcEvent>> records) {
         if (records.isEmpty() || needsOrdinaryTransaction(records.get(0))) {
             return 0;
@@ -82,8 +91,8 @@ final class CommitLoopWriter {
     }
 
     /**
-     * Sends one message. If it succeeds, the result covers only the records that the loop has reached, and the offsets are lowered to match
-     * those records.
+     * Sends one message. If it succeeds, the result covers only the records that the loop has reached, and the offsets
+     * are lowered to match those records.
      */
     TransactionResult write(WriteSession session, List<PendingRecord<JdbcEvent>> records, OffsetUpdates offsets) {
         transactions.startTiming(records);
@@ -173,8 +182,8 @@ final class CommitLoopWriter {
     }
 
     /**
-     * Finds the records that the failed message has committed, and gives them their original results, so that they aren't counted as
-     * duplicates.
+     * Finds the records that the failed message has committed, and gives them their original results, so that they
+     * aren't counted as duplicates.
      */
     private void findCommitted(CommitLoop loop, Message message) throws DatabaseException {
         if (progress.isPresent()) {
@@ -239,7 +248,10 @@ final class CommitLoopWriter {
         return new Committed(results, (int) ties);
     }
 
-    /** Returns, for each record, how many events the loop must commit before that record and all earlier records have their results. */
+    /**
+     * Returns, for each record, how many events the loop must commit before that record and all earlier records have
+     * their results.
+     */
     private static int[] commitsNeeded(List<PendingRecord<JdbcEvent>> records, List<PendingRecord<JdbcEvent>> fresh) {
         int[] needed = new int[records.size()];
         int commits = 0;

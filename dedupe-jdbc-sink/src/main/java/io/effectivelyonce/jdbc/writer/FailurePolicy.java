@@ -19,14 +19,14 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Decides what a writer does after a failure. Each database has a table that maps error codes to a {@link FailureCause}. {@link #classify}
- * then decides whether a record, the configuration or the server is at fault, and {@link #after} chooses the action of {@link BatchWriter}.
- * Both methods are pure functions.
+ * Decides what a writer does after a failure. Each database has a table that maps error codes to a
+ * {@link FailureCause}. {@link #classify} then decides whether a record, the configuration or the server is at fault,
+ * and {@link #after} chooses the action of {@link BatchWriter}. Both methods are pure functions.
  */
 final class FailurePolicy {
     /**
-     * After this many pauses in a row, the batch is split, because the batch itself may be the cause: it may keep meeting a deadlock or a
-     * locked row.
+     * After this many pauses in a row, the batch is split, because the batch itself may be the cause: it may keep
+     * meeting a deadlock or a locked row.
      */
     private static final int PAUSES_BEFORE_SPLIT = 3;
 
@@ -42,8 +42,8 @@ final class FailurePolicy {
         /** Write the same records again at once. */
         REPEAT,
         /**
-         * Write each half of the records in its own transaction, the earlier half first. This isolates an invalid record and keeps the
-         * order.
+         * Write each half of the records in its own transaction, the earlier half first. This isolates an invalid
+         * record and keeps the order.
          */
         SPLIT,
         /** Write the same records again at once, with fewer locks at a time; see {@link LockContention}. */
@@ -51,12 +51,13 @@ final class FailurePolicy {
         /** Report the single record as invalid. Its event is not claimed, so it can be sent again. */
         REJECT,
         /**
-         * Set aside the records that wait for another row, and write the remaining records. If no record may wait, choose another action.
+         * Set aside the records that wait for another row, and write the remaining records. If no record may wait,
+         * choose another action.
          */
         KEEP,
         /**
-         * Try the next records in transactions that are rolled back, and then choose an action with that result. {@link #triesOthers} says
-         * which records are tried.
+         * Try the next records in transactions that are rolled back, and then choose an action with that result.
+         * {@link #triesOthers} says which records are tried.
          */
         PROBE_NEXT_RECORDS,
         /** Wait, and write the same records again. */
@@ -66,14 +67,18 @@ final class FailurePolicy {
         FAIL
     }
 
-    /** Tells whether the database accepts the records that follow the failed record and use the same table or statements. */
+    /**
+     * Tells whether the database accepts the records that follow the failed record and use the same table or
+     * statements.
+     */
     enum NextRecords {
         NOT_TRIED,
         /** The next records could be written after this failure. */
         WRITTEN,
         /**
-         * No further records have arrived, and the task doesn't wait for any because it re-drives. The CLI sends one record at a time,
-         * and a queue ends with its last dead letter. A rejection only leaves the record a dead letter.
+         * No further records have arrived, and the task doesn't wait for any because it re-drives. The CLI sends one
+         * record at a time, and a queue ends with its last dead letter. A rejection only leaves the record a dead
+         * letter.
          */
         NOT_AWAITED,
         /** The failed record has failed again since the result was {@link #WRITTEN} or {@link #NOT_AWAITED}. */
@@ -109,8 +114,8 @@ final class FailurePolicy {
      * Decides whether an error was caused by a record, the configuration or the server.
      *
      * @param sentRecords whether the transaction had records; otherwise no record can be the cause
-     * @param replacesRows whether records update existing rows. A duplicate key is then a unique value of another row, and a later record
-     *     may change that row.
+     * @param replacesRows whether records update existing rows. A duplicate key is then a unique value of another row,
+     *     and a later record may change that row.
      */
     static Failure classify(DatabaseException error, boolean sentRecords, boolean replacesRows) {
         if (!sentRecords && (error.kind() == Kind.RECORD || error.kind() == Kind.UNDECIDED)) {
@@ -175,8 +180,8 @@ final class FailurePolicy {
     }
 
     /**
-     * Lowers the limit of records in flight after a timeout, so that a slow server gets less work. A lost connection may be a timeout too,
-     * of a proxy or of the driver.
+     * Lowers the limit of records in flight after a timeout, so that a slow server gets less work. A lost connection
+     * may be a timeout too, of a proxy or of the driver.
      */
     static void lowerLimit(Unavailable failure, InFlightLimit.Work work) {
         if (failure.error().reason() == FailureCause.STATEMENT_TIMEOUT) {
@@ -199,15 +204,17 @@ final class FailurePolicy {
     }
 
     /**
-     * Returns whether records of other tables or statements are tried when no record of the same table or statements has arrived. They
-     * prove less, but without them one invalid record of a rare kind could block its partition forever. If a rejection would stop the task,
-     * the writer keeps waiting instead.
+     * Returns whether records of other tables or statements are tried when no record of the same table or statements
+     * has arrived. They prove less, but without them one invalid record of a rare kind could block its partition
+     * forever. If a rejection would stop the task, the writer keeps waiting instead.
      */
     static boolean triesOthers(Duration waited, boolean toleratesErrors) {
         return toleratesErrors && waited.compareTo(WAIT_FOR_SIMILAR_RECORDS) >= 0;
     }
 
-    /** Returns whether the configuration may be correct after all, so that the error can go away while the writer waits. */
+    /**
+     * Returns whether the configuration may be correct after all, so that the error can go away while the writer waits.
+     */
     private static boolean mayBeTemporary(DatabaseException error, History history) {
         return history.worked() || error.reason().isMendedInDatabase() || error.reason() == FailureCause.UNKNOWN;
     }

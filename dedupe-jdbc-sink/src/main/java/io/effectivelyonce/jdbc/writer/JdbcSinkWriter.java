@@ -31,9 +31,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
- * Passes records to the threads that write them. Each thread has its own queue and connection and writes one transaction at a time, while
- * the task's thread converts the records for the next transaction. A record's key determines its thread, so events with the same key keep
- * their order.
+ * Passes records to the threads that write them. Each thread has its own queue and connection and writes one
+ * transaction at a time, while the task's thread converts the records for the next transaction. A record's key
+ * determines its thread, so events with the same key keep their order.
  */
 public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
     /** A task pauses its partitions when its records take this much memory, even if its share is larger. */
@@ -161,10 +161,11 @@ public final class JdbcSinkWriter extends QueuedSinkWriter<JdbcEvent> {
     }
 
     /**
-     * Drops the queued records of these partitions, and waits for a COMMIT that has started. If the sink has neither claims nor versions, a
-     * COMMIT that takes too long is cancelled, because its events could be written after those of the partition's next owner. Otherwise a
-     * COMMIT is never cancelled: a transaction that waits for a standby would become visible without being replicated, and the next owner
-     * would skip events that a failover can still lose.
+     * Drops the queued records of these partitions, and waits for a COMMIT that has started. If the sink has neither
+     * claims nor versions, a COMMIT that takes too long is cancelled, because its events could be written after those
+     * of the partition's next owner. Otherwise a COMMIT is never cancelled: a transaction that waits for a standby
+     * would become visible without being replicated, and the next owner would skip events that a failover can still
+     * lose.
      */
     @Override
     public void revoke(Set<PartitionAssignment> revoked, Duration atMost) {

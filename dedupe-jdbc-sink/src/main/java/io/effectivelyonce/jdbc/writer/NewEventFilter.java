@@ -32,8 +32,8 @@ final class NewEventFilter {
     private final TooOldRecordHandler tooOld;
 
     /**
-     * Holds the records of this transaction that are too old, each with the reason. They are reported only after the commit, because the
-     * transaction may be repeated.
+     * Holds the records of this transaction that are too old, each with the reason. They are reported only after the
+     * commit, because the transaction may be repeated.
      */
     private final Map<PendingRecord<JdbcEvent>, String> unreported = new LinkedHashMap<>();
 
@@ -128,7 +128,8 @@ final class NewEventFilter {
     }
 
     /**
-     * Returns the result of a record that is too old. The rest of the batch is still written, unless the task has to stop at this record.
+     * Returns the result of a record that is too old. The rest of the batch is still written, unless the task has to
+     * stop at this record.
      */
     private WriteResult<JdbcEvent> notApplied(PendingRecord<JdbcEvent> record, String reason) {
         unreported.put(record, reason);

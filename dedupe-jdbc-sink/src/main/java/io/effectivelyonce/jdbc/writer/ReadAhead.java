@@ -19,12 +19,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads further in a partition that was paused because too many of its records wait for other rows. The changes that they wait for may come
- * later in the same partition. The waiting records are dropped from memory, and the partition is read again afterwards, which versions make
- * harmless. The first waiting record stays pending, so the committed offset doesn't pass it.
+ * Reads further in a partition that was paused because too many of its records wait for other rows. The changes that
+ * they wait for may come later in the same partition. The waiting records are dropped from memory, and the partition is
+ * read again afterwards, which versions make harmless. The first waiting record stays pending, so the committed offset
+ * doesn't pass it.
  *
- * <p>The task alternates between waiting and scanning ahead, each for the same interval. The interval doubles after a scan without
- * progress, so that it eventually exceeds the timeout of the waiting records.
+ * <p>The task alternates between waiting and scanning ahead, each for the same interval. The interval doubles after a
+ * scan without progress, so that it eventually exceeds the timeout of the waiting records.
  */
 final class ReadAhead {
     private static final Logger LOG = LoggerFactory.getLogger(ReadAhead.class);
@@ -66,7 +67,9 @@ final class ReadAhead {
         this.clock = task.scheduler();
     }
 
-    /** Returns the first waiting record of each partition that is being read ahead. These records hold back the offsets. */
+    /**
+     * Returns the first waiting record of each partition that is being read ahead. These records hold back the offsets.
+     */
     Stream<PendingRecord<JdbcEvent>> held() {
         return scans.values().stream().map(scan -> scan.first);
     }
@@ -76,8 +79,8 @@ final class ReadAhead {
     }
 
     /**
-     * Returns the new records that may overtake dropped records, because they replace a whole row. Any other record could need the values
-     * of a dropped record, so it is dropped too.
+     * Returns the new records that may overtake dropped records, because they replace a whole row. Any other record
+     * could need the values of a dropped record, so it is dropped too.
      */
     List<PendingRecord<JdbcEvent>> admit(List<PendingRecord<JdbcEvent>> batch) {
         if (scans.isEmpty()) {
@@ -99,8 +102,8 @@ final class ReadAhead {
     }
 
     /**
-     * Begins, continues and ends the scans of the paused partitions, after a retry has written no waiting record. Returns whether records
-     * were dropped, which makes room for new ones.
+     * Begins, continues and ends the scans of the paused partitions, after a retry has written no waiting record.
+     * Returns whether records were dropped, which makes room for new ones.
      */
     boolean advance() {
         scans.keySet().removeIf(assignment -> !assignment.isActive());
@@ -163,8 +166,8 @@ final class ReadAhead {
     }
 
     /**
-     * Ends a scan and asks the task to rewind the partition. The scan stays registered until the rewind, because more records may arrive
-     * before it.
+     * Ends a scan and asks the task to rewind the partition. The scan stays registered until the rewind, because more
+     * records may arrive before it.
      */
     private void end(Scan scan) {
         scan.ended = true;

@@ -28,28 +28,31 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides how long a record that violates a constraint waits for the change of another row. The other row may be a missing parent, a child
- * that still refers to the record's row, or a row that still has the record's unique value. Kafka keeps no order between different keys, so
- * the record that changes the other row may still arrive.
+ * Decides how long a record that violates a constraint waits for the change of another row. The other row may be a
+ * missing parent, a child that still refers to the record's row, or a row that still has the record's unique value.
+ * Kafka keeps no order between different keys, so the record that changes the other row may still arrive.
  *
- * <p>The timeout starts again whenever there is progress. If later records may overtake the waiting record, any write by a task of the
- * connector is progress. If the waiting record blocks its partition, only writes from this task's backlog count, so that steady traffic
- * doesn't prolong the block.
+ * <p>The timeout starts again whenever there is progress. If later records may overtake the waiting record, any write
+ * by a task of the connector is progress. If the waiting record blocks its partition, only writes from this task's
+ * backlog count, so that steady traffic doesn't prolong the block.
  *
- * <p>If the tables are a copy of another database, a long wait must not block the change that it waits for. So the outdated row is removed,
- * which frees its unique values, and the partition is {@linkplain ReadAhead read ahead}.
+ * <p>If the tables are a copy of another database, a long wait must not block the change that it waits for. So the
+ * outdated row is removed, which frees its unique values, and the partition is {@linkplain ReadAhead read ahead}.
  */
 final class RowDependencyWait {
     private static final Logger LOG = LoggerFactory.getLogger(RowDependencyWait.class);
     private static final Duration LONGEST_PAUSE = Duration.ofMillis(500);
 
     /**
-     * Even with progress, a wait ends after this multiple of the timeout, because the waiting record holds back the offset of its
-     * partition.
+     * Even with progress, a wait ends after this multiple of the timeout, because the waiting record holds back the
+     * offset of its partition.
      */
     private static final int LONGEST_WAIT = 60;
 
-    /** A wait counts as long after the timeout divided by this number. Most waits end sooner, when the other row's partition catches up. */
+    /**
+     * A wait counts as long after the timeout divided by this number. Most waits end sooner, when the other row's
+     * partition catches up.
+     */
     private static final int LONG_WAIT_DIVISOR = 10;
 
     private final JdbcSinkConfig config;
@@ -92,14 +95,17 @@ final class RowDependencyWait {
     }
 
     /**
-     * Returns when the oldest waiting record began to wait, in milliseconds since 1970, or 0 if no record waits. Any thread may call this
-     * method.
+     * Returns when the oldest waiting record began to wait, in milliseconds since 1970, or 0 if no record waits. Any
+     * thread may call this method.
      */
     long since() {
         return since;
     }
 
-    /** Begins a batch, and returns the records to write now. Records of a partition that is being read ahead may be left out. */
+    /**
+     * Begins a batch, and returns the records to write now. Records of a partition that is being read ahead may be left
+     * out.
+     */
     List<PendingRecord<JdbcEvent>> beginBatch(List<PendingRecord<JdbcEvent>> batch) {
         records.beginBatch(batch);
         return readAhead.admit(batch);
@@ -110,7 +116,10 @@ final class RowDependencyWait {
         return records.admit(part);
     }
 
-    /** Makes the current waiting records visible to other threads. The writer calls this method after each batch and each retry. */
+    /**
+     * Makes the current waiting records visible to other threads. The writer calls this method after each batch and
+     * each retry.
+     */
     void publish() {
         records.endBatch();
         heldUp = Stream.concat(records.all().stream(), readAhead.held()).toList();
@@ -149,13 +158,17 @@ final class RowDependencyWait {
     }
 
     /**
-     * Restarts the timeouts of all waiting records during an outage of the database, because the other rows can't be written then either.
+     * Restarts the timeouts of all waiting records during an outage of the database, because the other rows can't be
+     * written then either.
      */
     void restart() {
         lastOutage = clock.instant();
     }
 
-    /** Sets aside those records of a failed transaction that are known to wait for another row, and returns the remaining records. */
+    /**
+     * Sets aside those records of a failed transaction that are known to wait for another row, and returns the
+     * remaining records.
+     */
     List<PendingRecord<JdbcEvent>> keepWaiting(List<PendingRecord<JdbcEvent>> part, DatabaseException error) {
         if (part.size() == 1 && mayWait(part.get(0))) {
             keep(part.get(0), new WaitReason(error.getMessage(), error.reason() == FailureCause.DUPLICATE_KEY));
@@ -217,14 +230,17 @@ final class RowDependencyWait {
         }
     }
 
-    /** Returns the time until the waiting records are retried, which is negative if the retry is overdue, or empty if no record waits. */
+    /**
+     * Returns the time until the waiting records are retried, which is negative if the retry is overdue, or empty if no
+     * record waits.
+     */
     Optional<Duration> untilRetry() {
         return heldUp.isEmpty() ? Optional.empty() : Optional.of(Duration.between(clock.instant(), nextRetry));
     }
 
     /**
-     * Returns the waiting records, divided into the transactions of a retry. The first record of each partition gets a transaction of its
-     * own, because it is the most likely to fail.
+     * Returns the waiting records, divided into the transactions of a retry. The first record of each partition gets a
+     * transaction of its own, because it is the most likely to fail.
      */
     List<List<PendingRecord<JdbcEvent>>> beginRetry() {
         Optional<String> stored = sessions.current().flatMap(WriteSession::progress);
@@ -245,8 +261,8 @@ final class RowDependencyWait {
     }
 
     /**
-     * @param took the duration of the retry. After a retry without success, the writer pauses for longer than that, so that new records get
-     *     most of its time.
+     * @param took the duration of the retry. After a retry without success, the writer pauses for longer than that, so
+     *     that new records get most of its time.
      */
     void endRetry(Duration took) {
         if (records.endRetry() || (isCopy() && (removeOutdatedRows() || readAhead.advance()))) {
@@ -259,8 +275,8 @@ final class RowDependencyWait {
     }
 
     /**
-     * Returns whether the configuration declares the tables a copy of another database, in which only a record's version decides whether
-     * the record is written.
+     * Returns whether the configuration declares the tables a copy of another database, in which only a record's
+     * version decides whether the record is written.
      */
     private boolean isCopy() {
         return config.claims().isEmpty()

@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens a writer's database session when it is first needed, and again after the session has failed. Only the writer's thread uses this
- * class.
+ * Opens a writer's database session when it is first needed, and again after the session has failed. Only the writer's
+ * thread uses this class.
  */
 final class SessionProvider {
     private static final Logger LOG = LoggerFactory.getLogger(SessionProvider.class);

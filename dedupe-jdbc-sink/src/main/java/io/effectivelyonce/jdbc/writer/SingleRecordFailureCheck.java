@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Checks whether a record that failed in a transaction of its own really caused the server's data error. The record is not at fault if a
- * migration has altered the table or the statement's parameter types in the meantime, or if the error concerns a column to which the record
- * gives no value.
+ * Checks whether a record that failed in a transaction of its own really caused the server's data error. The record is
+ * not at fault if a migration has altered the table or the statement's parameter types in the meantime, or if the error
+ * concerns a column to which the record gives no value.
  */
 final class SingleRecordFailureCheck {
 
@@ -49,8 +49,8 @@ final class SingleRecordFailureCheck {
     }
 
     /**
-     * Returns whether the row lacks a value for the column of the error, although other records had one. If no record had one, a migration
-     * has probably added the column, and the table refuses every record.
+     * Returns whether the row lacks a value for the column of the error, although other records had one. If no record
+     * had one, a migration has probably added the column, and the table refuses every record.
      */
     private boolean omitsColumnThatOthersFilled(WriteSession session, JdbcEvent event, DatabaseException failure) {
         return event.row().isPresent()
@@ -66,8 +66,8 @@ final class SingleRecordFailureCheck {
     }
 
     /**
-     * Returns an error if the event's statements or table have been altered, or if the check itself fails. It must be called between
-     * transactions.
+     * Returns an error if the event's statements or table have been altered, or if the check itself fails. It must be
+     * called between transactions.
      */
     static Optional<DatabaseException> altered(WriteSession session, JdbcEvent event) {
         try {

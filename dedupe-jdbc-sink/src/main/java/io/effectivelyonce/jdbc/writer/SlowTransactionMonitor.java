@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs a warning when the database takes very long for a transaction. The writer's thread is blocked during that time, so it only reports
- * when a transaction begins and ends, and the task's thread checks the duration.
+ * Logs a warning when the database takes very long for a transaction. The writer's thread is blocked during that time,
+ * so it only reports when a transaction begins and ends, and the task's thread checks the duration.
  */
 final class SlowTransactionMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(SlowTransactionMonitor.class);
@@ -38,7 +38,10 @@ final class SlowTransactionMonitor {
         inProgress = null;
     }
 
-    /** Returns when the current transaction began, in milliseconds since 1970, or 0 if no transaction is taking too long. */
+    /**
+     * Returns when the current transaction began, in milliseconds since 1970, or 0 if no transaction is taking too
+     * long.
+     */
     long slowSince() {
         InProgress now = inProgress;
         return now == null || clock.millis() - now.since() < SLOW.toMillis() ? 0 : now.since();

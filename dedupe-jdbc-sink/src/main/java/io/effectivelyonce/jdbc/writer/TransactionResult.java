@@ -20,7 +20,9 @@ sealed interface TransactionResult {
     /** The transaction was rolled back, or the result of its COMMIT is unknown. */
     sealed interface Failure extends TransactionResult {}
 
-    /** The transaction was based on outdated information, such as an old table definition, and only has to be repeated. */
+    /**
+     * The transaction was based on outdated information, such as an old table definition, and only has to be repeated.
+     */
     record Repeat(RepeatReason reason, String subject) implements Failure {
         static Repeat of(DatabaseException conflict) {
             return conflict instanceof RepeatException requested
@@ -41,7 +43,10 @@ sealed interface TransactionResult {
         DatabaseException error();
     }
 
-    /** A constraint refuses one of the records until another row is changed, and the record with that change may still arrive. */
+    /**
+     * A constraint refuses one of the records until another row is changed, and the record with that change may still
+     * arrive.
+     */
     record WaitsForRow(DatabaseException error) implements Refusal {}
 
     /** Either one of the records is invalid, or the table refuses all records. */

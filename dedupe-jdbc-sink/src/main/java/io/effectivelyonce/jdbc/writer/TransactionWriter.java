@@ -166,8 +166,8 @@ final class TransactionWriter {
     }
 
     /**
-     * Returns the row changes of these new events. If a table first has to be read, created or altered, this method does that and throws a
-     * conflict, so that the transaction is repeated.
+     * Returns the row changes of these new events. If a table first has to be read, created or altered, this method
+     * does that and throws a conflict, so that the transaction is repeated.
      */
     static List<RowChange> preparedChanges(WriteSession session, List<PendingRecord<JdbcEvent>> fresh)
             throws DatabaseException {
@@ -253,7 +253,9 @@ final class TransactionWriter {
         monitor.begun(records);
     }
 
-    /** Ends the transaction. It is rolled back unless it was committed, and the session is closed if the rollback fails. */
+    /**
+     * Ends the transaction. It is rolled back unless it was committed, and the session is closed if the rollback fails.
+     */
     void end(WriteSession session, boolean committing, boolean committed) {
         if (!committed && !session.rollback()) {
             if (!committing) {
@@ -301,8 +303,8 @@ final class TransactionWriter {
     }
 
     /**
-     * Blames the record only if its table is unchanged, because the row may have been encoded for column types that a migration has
-     * replaced.
+     * Blames the record only if its table is unchanged, because the row may have been encoded for column types that a
+     * migration has replaced.
      */
     private Failure unlessAltered(WriteSession session, JdbcEvent event, RecordException error) {
         Optional<DatabaseException> altered = event.row().isPresent() && session.rollback()

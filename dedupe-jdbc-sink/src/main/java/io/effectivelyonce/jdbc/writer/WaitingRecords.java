@@ -16,9 +16,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Holds the records that wait for the change of another row. Later records may overtake a record that has a whole row and a version,
- * because the awaited change may come later in the same partition. Any other record keeps its order, so the rest of its partition waits
- * behind it.
+ * Holds the records that wait for the change of another row. Later records may overtake a record that has a whole row
+ * and a version, because the awaited change may come later in the same partition. Any other record keeps its order, so
+ * the rest of its partition waits behind it.
  */
 final class WaitingRecords {
     private final InstantSource clock;
@@ -30,8 +30,8 @@ final class WaitingRecords {
     private final Set<PartitionAssignment> blocked = new HashSet<>();
 
     /**
-     * Holds the newest change of each waiting row. If the next change of that row omits a column, it takes the value from here, because the
-     * table may not have the value yet.
+     * Holds the newest change of each waiting row. If the next change of that row omits a column, it takes the value
+     * from here, because the table may not have the value yet.
      */
     private final Map<List<Object>, PendingRecord<JdbcEvent>> newest = new HashMap<>();
 

@@ -15,9 +15,11 @@ import java.util.stream.Stream;
  *
  * <ul>
  *   <li>{@code given}, {@code later}: SQL that runs first, and between the two batches.
- *   <li>{@code all}, {@code A}, {@code B}: a statement for all events, or for one kind. {@code rows}: the rows that each must change.
+ *   <li>{@code all}, {@code A}, {@code B}: a statement for all events, or for one kind. {@code rows}: the rows that
+ *       each must change.
  *   <li>{@code table}: table mode writes {@code stock}, with this field of the events as the key.
- *   <li>{@code set}: an option. {@code batch}: the number of events in a batch. {@code keys}: one of {@link Events.Keys}.
+ *   <li>{@code set}: an option. {@code batch}: the number of events in a batch. {@code keys}: one of
+ *       {@link Events.Keys}.
  *   <li>{@code ways}: a pattern for the names of the {@link Way}s with which {@link RandomCases} may combine the case.
  *   <li>{@code listen}: a channel whose notifications are compared.
  *   <li>{@code read}: a query whose rows are compared, in place of those of the usual tables.

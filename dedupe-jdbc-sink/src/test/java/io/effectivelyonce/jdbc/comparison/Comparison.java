@@ -20,13 +20,19 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.postgresql.PGConnection;
 import org.postgresql.PGNotification;
 
-/** Applies the same events in two large batches, and with a transaction for each, and compares the rows and the dead letters. */
+/**
+ * Applies the same events in two large batches, and with a transaction for each, and compares the rows and the dead
+ * letters.
+ */
 public final class Comparison {
 
     /** More than a COPY or a combined message needs. */
     public static final int BATCH = 80;
 
-    /** A batch of this size has each key several times. That is enough where the sink's way to write doesn't depend on the size. */
+    /**
+     * A batch of this size has each key several times. That is enough where the sink's way to write doesn't depend on
+     * the size.
+     */
     static final int SMALL_BATCH = 30;
 
     private static final Duration LIMIT = Duration.ofMinutes(10);

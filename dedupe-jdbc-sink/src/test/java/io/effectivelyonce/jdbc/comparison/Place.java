@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Where the SQL of an effect stands. All but the first two belong to the table {@code stock}, so table mode has them too. */
+/**
+ * Where the SQL of an effect stands. All but the first two belong to the table {@code stock}, so table mode has them
+ * too.
+ */
 enum Place {
     STATEMENTS,
     ROUTINE,

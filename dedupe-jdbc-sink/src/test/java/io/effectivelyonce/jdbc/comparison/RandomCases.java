@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Seeded combinations of a type of key, a way to write, an effect in some place, and something that watches the writes. With each seed,
- * every type, way and place occurs, and every effect both in table mode and with statements.
+ * Seeded combinations of a type of key, a way to write, an effect in some place, and something that watches the writes.
+ * With each seed, every type, way and place occurs, and every effect both in table mode and with statements.
  */
 public final class RandomCases {
 

@@ -20,7 +20,10 @@ import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
 import org.junit.jupiter.api.Test;
 
-/** A producer may give any schema the name of a logical type. Its record may be invalid then, but the task must not fail. */
+/**
+ * A producer may give any schema the name of a logical type. Its record may be invalid then, but the task must not
+ * fail.
+ */
 class MalformedValuesTest {
     private static final List<String> NAMES = List.of("""
             time.Date time.IsoDate time.Time time.MicroTime time.NanoTime time.ZonedTime time.Timestamp time.NanoTimestamp

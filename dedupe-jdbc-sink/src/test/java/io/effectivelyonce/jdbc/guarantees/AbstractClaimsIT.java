@@ -183,7 +183,10 @@ abstract class AbstractClaimsIT extends SuitePart {
         assertThat(balance()).isEqualTo("16");
     }
 
-    /** Each has a partition of its own, so only the claims make them wait for each other. Invalid events cause rollbacks. */
+    /**
+     * Each has a partition of its own, so only the claims make them wait for each other. Invalid events cause
+     * rollbacks.
+     */
     @Test
     void fourTasksThatRaceForTheSameIdsApplyEachOnce() {
         db.run("CREATE TABLE effects (n int CHECK (n % 200 > 0))");

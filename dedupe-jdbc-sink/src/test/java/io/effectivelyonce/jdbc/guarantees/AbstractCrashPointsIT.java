@@ -38,9 +38,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The sink dies between any two calls to the database: before and after it claims, writes and commits. Another one continues
- * from the committed offset, and then receives everything again, as if no offset had been committed. In the end, the tables contain the
- * same as after a run without crashes, at every point and for every kind of statement.
+ * The sink dies between any two calls to the database: before and after it claims, writes and commits. Another one
+ * continues from the committed offset, and then receives everything again, as if no offset had been committed. In the
+ * end, the tables contain the same as after a run without crashes, at every point and for every kind of statement.
  *
  * <p>Each run has its own partition, ids and rows, so that all of them share a database and several run in parallel.
  */
@@ -91,8 +91,8 @@ abstract class AbstractCrashPointsIT extends SuitePart {
     }
 
     /**
-     * A kind of statement or row that the sink handles in its own way, with its events in two batches. Of the usual six, the third one can't be applied,
-     * and the fifth is a duplicate of the second.
+     * A kind of statement or row that the sink handles in its own way, with its events in two batches. Of the usual
+     * six, the third one can't be applied, and the fifth is a duplicate of the second.
      */
     interface Kind {
         default int events() {
@@ -325,7 +325,8 @@ abstract class AbstractCrashPointsIT extends SuitePart {
     /**
      * Upserts with versions, as arrays and then as COPY.
      *
-     * @param rows if the second batch has the rows of the first, its COPY fails, and it is written without locking them first
+     * @param rows if the second batch has the rows of the first, its COPY fails, and it is written without locking them
+     *     first
      */
     record BacklogOfRows(int rows) implements Backlog {
         @Override

@@ -18,15 +18,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The order in which a batch locks rows. Another session holds the second of three rows, and the events come in reverse.
- * While the batch waits, it must hold the first row and not the third.
+ * The order in which a batch locks rows. Another session holds the second of three rows, and the events come in
+ * reverse. While the batch waits, it must hold the first row and not the third.
  */
 abstract class AbstractLockOrderIT extends TableModePart {
     AbstractLockOrderIT(ServerUnderTest server) {
         super(server);
     }
 
-    /** All keys arrive as text. The key's second column falls from row to row, and its name comes first in the alphabet. */
+    /**
+     * All keys arrive as text. The key's second column falls from row to row, and its name comes first in the alphabet.
+     */
     @ParameterizedTest(name = "{0} by {1}")
     @CsvSource(delimiter = '|', textBlock = """
             sum      | int           | 9 10 100

@@ -25,7 +25,9 @@ abstract class AbstractMySqlParametersIT extends SuitePart {
             CREATE TABLE calls (n int);
             CREATE FUNCTION twice(v int) RETURNS int DETERMINISTIC RETURN 2 * v""";
 
-    /** Row {@code :id} is updated; an INSERT adds row {@code -:id}. An expected error begins with an exclamation mark. */
+    /**
+     * Row {@code :id} is updated; an INSERT adds row {@code -:id}. An expected error begins with an exclamation mark.
+     */
     private static final String NUMBERS = """
             CALL whole(:id, :v)                                                  | 1.5   | n    | !fraction
             CALL whole(:id, round(:v))                                           | 1.5   | n    | 2
@@ -72,7 +74,10 @@ abstract class AbstractMySqlParametersIT extends SuitePart {
             INSERT INTO t (id, n) WITH s AS (SELECT :v amount) SELECT -:id, amount FROM s | 1.5 | n | !fraction
             INSERT INTO t (id) VALUES (:id) ON DUPLICATE KEY UPDATE n = greatest(n, :v) | 1.5 | n | !fraction""";
 
-    /** Forms in which no column gives a type. The column ids holds {@code {"text": "007", "big": 9007199254740993, "n": 10, "d": 1.50}}. */
+    /**
+     * Forms in which no column gives a type. The column ids holds {@code {"text": "007", "big": 9007199254740993, "n":
+     * 10, "d": 1.50}}.
+     */
     private static final String UNTYPED = """
             SET n = json_value(ids, '$.text') = :v                               | 7     | n | 0
             SET n = json_value(ids, '$.text') = :v                               | "007" | n | 1
@@ -138,7 +143,10 @@ abstract class AbstractMySqlParametersIT extends SuitePart {
             INSERT INTO t (id, n) WITH s (a, b) AS (SELECT -:id, :v) SELECT a, b FROM s | 1.5 | n | !cast(:name as decimal(30, 10))
             INSERT INTO t (id, d) WITH s (a, b) AS (SELECT -:id, cast(:v AS decimal(30, 10))) SELECT a, b FROM s | 1.5 | d | 1.50""";
 
-    /** Forms in which a parameter passes through a column of a subquery. The function audited adds a row to the table calls. */
+    /**
+     * Forms in which a parameter passes through a column of a subquery. The function audited adds a row to the table
+     * calls.
+     */
     private static final String DERIVED = """
             INSERT INTO t (id, d) WITH s (a, b) AS (SELECT -:id, :v) SELECT a, b FROM s | 1.5 | d | 1.50
             INSERT INTO t (id, n, d) WITH s (a, b) AS (SELECT :id, :v FROM dual) SELECT -a, a, b FROM s | 1.5 | d | 1.50
@@ -176,7 +184,10 @@ abstract class AbstractMySqlParametersIT extends SuitePart {
             UPDATE t NATURAL JOIN (SELECT :id id, :v sku) s SET n = 5 | "007" | n | 5
             UPDATE t NATURAL LEFT JOIN (SELECT :id id, :v x) s SET n = x WHERE x > 0 | 1.5 | n | !fraction""";
 
-    /** The manual warns that the server converts the results of functions, and that a range of numbers reads a text as a number. */
+    /**
+     * The manual warns that the server converts the results of functions, and that a range of numbers reads a text as a
+     * number.
+     */
     private static final String CONVERTED = """
             SET n = json_unquote(json_extract(:v, '$.a'))      | "{"a": 1.5}" | n | 2
             SET n = json_value(ids, '$.text') BETWEEN 6 AND :v | 8           | n | 1""";

@@ -164,8 +164,8 @@ abstract class AbstractMySqlTransactionsIT extends SuitePart {
     }
 
     /**
-     * The catalog shows this user no trigger, so only the check before each commit can find it. With GTIDs the server refuses the write,
-     * and a task that has written before waits for the repair, as after any such error.
+     * The catalog shows this user no trigger, so only the check before each commit can find it. With GTIDs the server
+     * refuses the write, and a task that has written before waits for the repair, as after any such error.
      */
     @Test
     void stopsAtLaterNonTransactionalTrigger() {
@@ -257,7 +257,10 @@ abstract class AbstractMySqlTransactionsIT extends SuitePart {
         assertThat(db.count("processed_events")).isEqualTo(6);
     }
 
-    /** Without CALL there is no XA transaction, so this relies on the server, which lets neither of them handle a deadlock. */
+    /**
+     * Without CALL there is no XA transaction, so this relies on the server, which lets neither of them handle a
+     * deadlock.
+     */
     @ParameterizedTest
     @ValueSource(strings = {"SELECT pay(:account)", "INSERT INTO t VALUES (:account)"})
     void commitsNothingAfterIgnoredDeadlock(String sql) throws SQLException {

@@ -27,7 +27,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The offsets table: it is written with the events, and if its offsets are lower than before, events are written again. */
+/**
+ * The offsets table: it is written with the events, and if its offsets are lower than before, events are written again.
+ */
 abstract class AbstractOffsetsIT extends SuitePart {
     AbstractOffsetsIT(ServerUnderTest server) {
         super(server);

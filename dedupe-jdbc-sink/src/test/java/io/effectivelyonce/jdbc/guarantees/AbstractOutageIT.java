@@ -149,7 +149,10 @@ abstract class AbstractOutageIT extends SuitePart {
         }
     }
 
-    /** The server never responds and the driver waits for an hour, so a task that waited for the response would never stop. */
+    /**
+     * The server never responds and the driver waits for an hour, so a task that waited for the response would never
+     * stop.
+     */
     @Test
     @Timeout(600)
     void aTaskWhoseServerHangsStopsWithoutItsResponse() {

@@ -20,7 +20,10 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Random logs, cut into random polls, with crashes at random places, against a model that applies each event once in order. */
+/**
+ * Random logs, cut into random polls, with crashes at random places, against a model that applies each event once in
+ * order.
+ */
 abstract class AbstractRandomEventsIT extends SuitePart {
     private static final int HOPELESS = 5_000;
 

@@ -23,7 +23,9 @@ import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
 
-/** Random tables, records, batches and crashes against a model that applies each event once, in offset order, to a map. */
+/**
+ * Random tables, records, batches and crashes against a model that applies each event once, in offset order, to a map.
+ */
 abstract class AbstractRandomRowsIT extends TableModePart {
     /** The columns that every table has; the others are random. */
     private static final List<String> COLUMNS = List.of("a", "b", "c");
@@ -286,8 +288,8 @@ abstract class AbstractRandomRowsIT extends TableModePart {
     }
 
     /**
-     * Delivers events in random polls, sometimes to another task from the committed offset. A rejected event might be accepted when it is
-     * redelivered out of order, so if there are such events, a task finishes before it is stopped.
+     * Delivers events in random polls, sometimes to another task from the committed offset. A rejected event might be
+     * accepted when it is redelivered out of order, so if there are such events, a task finishes before it is stopped.
      */
     private int deliver(Setup setup, List<Event> log, Random random, boolean rejects) {
         int letters = 0;

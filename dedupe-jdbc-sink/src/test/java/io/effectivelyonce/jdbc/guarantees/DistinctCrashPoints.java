@@ -4,8 +4,8 @@ import io.effectivelyonce.localstack.proxy.CrashPointProxy;
 import java.util.regex.Pattern;
 
 /**
- * Leaves out the points at which a crash has the same result in the database as a crash before the sink's next request. That later crash is
- * the harder case, because the sink may have confirmed more records by then.
+ * Leaves out the points at which a crash has the same result in the database as a crash before the sink's next request.
+ * That later crash is the harder case, because the sink may have confirmed more records by then.
  */
 final class DistinctCrashPoints implements CrashPointProxy.Selection {
     private static final Pattern CATALOG = Pattern.compile(

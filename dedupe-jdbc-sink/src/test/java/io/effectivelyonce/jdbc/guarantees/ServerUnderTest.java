@@ -15,7 +15,8 @@ import java.util.stream.IntStream;
 /**
  * A server and a driver on which the suite runs, and the SQL in which servers differ.
  *
- * @param scheme what follows {@code jdbc:} in URLs; with {@code mysql} the sink takes Oracle's driver, which the tests have
+ * @param scheme what follows {@code jdbc:} in URLs; with {@code mysql} the sink takes Oracle's driver, which the tests
+ *     have
  */
 record ServerUnderTest(DatabaseExtension db, String scheme) {
     <T> T pick(T forPostgres, T forMySql) {

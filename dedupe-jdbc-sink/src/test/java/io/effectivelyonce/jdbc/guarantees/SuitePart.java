@@ -17,7 +17,10 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
-/** The tests of one subject in {@link AbstractGuaranteesIT}. Each begins with a new database that has payments and accounts. */
+/**
+ * The tests of one subject in {@link AbstractGuaranteesIT}. Each begins with a new database that has payments and
+ * accounts.
+ */
 abstract class SuitePart {
     final ServerUnderTest server;
     final DatabaseExtension db;

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * All features of the sink together: guarded rows, claims in daily partitions with a cutoff, offsets in the database, a dead
- * letter queue, a replay, a re-drive and lost commits.
+ * All features of the sink together: guarded rows, claims in daily partitions with a cutoff, offsets in the database, a
+ * dead letter queue, a replay, a re-drive and lost commits.
  */
 class AllFeaturesTogetherIT {
     @RegisterExtension

@@ -11,7 +11,10 @@ import org.mariadb.jdbc.plugin.CredentialPlugin;
 import org.postgresql.plugin.AuthenticationPlugin;
 import org.postgresql.plugin.AuthenticationRequestType;
 
-/** Plugins for both drivers that get a password at each login, as those of the clouds do. A property of their own says from where. */
+/**
+ * Plugins for both drivers that get a password at each login, as those of the clouds do. A property of their own says
+ * from where.
+ */
 public final class ExpiringPasswords {
     public static final String PROPERTY = "tokens.issuer";
     public static final String TYPE = "EXPIRING";

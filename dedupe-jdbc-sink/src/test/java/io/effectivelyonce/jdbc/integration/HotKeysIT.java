@@ -31,8 +31,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Four tasks reduce the stock of 200 hot articles in random order, and a fifth of the events is delivered to another task too.
- * {@code -Dhot.events} is the number of events for each task.
+ * Four tasks reduce the stock of 200 hot articles in random order, and a fifth of the events is delivered to another
+ * task too. {@code -Dhot.events} is the number of events for each task.
  */
 class HotKeysIT {
     private static final int TASKS = 4;

@@ -62,7 +62,10 @@ public final class JdbcSinkProperties {
                 .set("statements.balance.when.in", "Paid");
     }
 
-    /** Has a single statement for every record instead of the payments' statements. Its {@code statements.one.sql} is not yet set. */
+    /**
+     * Has a single statement for every record instead of the payments' statements. Its {@code statements.one.sql} is
+     * not yet set.
+     */
     public static JdbcSinkProperties oneStatement(DatabaseExtension database) {
         JdbcSinkProperties setup = payments(database);
         setup.config.keySet().removeIf(key -> key.startsWith("statements"));

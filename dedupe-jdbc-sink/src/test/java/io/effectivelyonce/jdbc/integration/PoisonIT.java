@@ -55,7 +55,10 @@ class PoisonIT {
         assertThat(postgres.count("orders")).isEqualTo(2);
     }
 
-    /** The first event references a row that only the second one inserts. Alone it fails at COMMIT, so it fails in a batch too. */
+    /**
+     * The first event references a row that only the second one inserts. Alone it fails at COMMIT, so it fails in a
+     * batch too.
+     */
     @Test
     void aDeferredConstraintIsCheckedForEachEventSeparately() {
         postgres.run("ALTER TABLE orders ALTER CONSTRAINT orders_customer_fkey DEFERRABLE INITIALLY DEFERRED");

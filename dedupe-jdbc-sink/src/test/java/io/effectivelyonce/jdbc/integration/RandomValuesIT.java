@@ -29,8 +29,8 @@ import org.apache.kafka.connect.json.JsonConverter;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Sends random values of every source type, also as text, through a converter and the sink. In the database, they must equal the same values
- * written in SQL. The seed is printed with a failure.
+ * Sends random values of every source type, also as text, through a converter and the sink. In the database, they must
+ * equal the same values written in SQL. The seed is printed with a failure.
  */
 class RandomValuesIT {
     /** Fifty or more rows are written with COPY. */

@@ -21,8 +21,8 @@ class RepeatsIT {
             new PostgresExtension("CREATE TABLE orders (id int PRIMARY KEY, version bigint)");
 
     /**
-     * The trigger adds chunks as TimescaleDB does for a hypertable. That extension needs no trigger, so its events share
-     * a transaction without the option.
+     * The trigger adds chunks as TimescaleDB does for a hypertable. That extension needs no trigger, so its events
+     * share a transaction without the option.
      */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})

@@ -78,8 +78,8 @@ class RetentionIT {
     }
 
     /**
-     * When a task stops, its cleaner thread may still be running. Until it ends, it may drop a partition that the test has just added and
-     * not yet filled, and the cleaner of the next task waits a minute for its lock.
+     * When a task stops, its cleaner thread may still be running. Until it ends, it may drop a partition that the test
+     * has just added and not yet filled, and the cleaner of the next task waits a minute for its lock.
      */
     private static void awaitEndOfUpkeep() {
         await().until(() -> Thread.getAllStackTraces().keySet().stream()

@@ -22,7 +22,9 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A server that runs out of disk space or reaches a timeout: the task keeps running and waits, and nothing is rejected. */
+/**
+ * A server that runs out of disk space or reaches a timeout: the task keeps running and waits, and nothing is rejected.
+ */
 class ServerLimitsIT {
     private static final int EVENTS = 1_000;
 

@@ -35,7 +35,10 @@ final class SourceTimes {
         return Date.from(Instant.ofEpochMilli(millis));
     }
 
-    /** A date is the number of days since 1970, or infinity, for which Debezium sends the server's value after an overflow. */
+    /**
+     * A date is the number of days since 1970, or infinity, for which Debezium sends the server's value after an
+     * overflow.
+     */
     static List<SourceType> days() {
         Function<Random, Long> any = random -> (long) random.nextInt(3_000_000) - 700_000;
         Function<Long, String> spell = day -> {

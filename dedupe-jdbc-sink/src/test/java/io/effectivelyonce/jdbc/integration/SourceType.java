@@ -164,7 +164,10 @@ record SourceType(String column, Schema schema, Function<Random, SourceType.Valu
                         }));
     }
 
-    /** Debezium sends the bytes up to the highest bit that is set. Without a column length, only that bit shows the length. */
+    /**
+     * Debezium sends the bytes up to the highest bit that is set. Without a column length, only that bit shows the
+     * length.
+     */
     private static SourceType bits(String column, int length) {
         Schema schema = SchemaBuilder.bytes()
                 .name(DATA + "Bits")

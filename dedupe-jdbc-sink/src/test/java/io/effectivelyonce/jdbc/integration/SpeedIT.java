@@ -15,7 +15,10 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Counts what makes the sink fast with its default options. {@code bin/bench} measures the time, which depends on the machine. */
+/**
+ * Counts what makes the sink fast with its default options. {@code bin/bench} measures the time, which depends on the
+ * machine.
+ */
 class SpeedIT {
     private static final int EVENTS = 20_000;
 

@@ -27,7 +27,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Values are stored exactly as sent. If a value is ambiguous, the record is rejected with parameter, type and remedy. */
+/**
+ * Values are stored exactly as sent. If a value is ambiguous, the record is rejected with parameter, type and remedy.
+ */
 class ValuesIT {
     private static PostgresExtension postgres;
 

@@ -18,7 +18,10 @@ import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import org.apache.kafka.common.TopicPartition;
 
-/** The guarantees. They are checked at each commit, dead letter and failure of a task, and what remains when the run ends. */
+/**
+ * The guarantees. They are checked at each commit, dead letter and failure of a task, and what remains when the run
+ * ends.
+ */
 final class Checks {
     private final Run run;
     private final Setup setup;
@@ -100,8 +103,8 @@ final class Checks {
     }
 
     /**
-     * Without claims or versions, a task writes records again that the offsets table has passed. If a failover loses some of that, only this
-     * task can notice it, and only while it keeps the partition. The runbook says so.
+     * Without claims or versions, a task writes records again that the offsets table has passed. If a failover loses
+     * some of that, only this task can notice it, and only while it keeps the partition. The runbook says so.
      */
     void begunAnew(int number) {
         if (setup.mode() == Setup.Mode.OVERWRITES
@@ -122,7 +125,10 @@ final class Checks {
                 error.getMessage());
     }
 
-    /** Without claims, the next owner of a partition can't tell such a commit from its own, so that an old value could win. */
+    /**
+     * Without claims, the next owner of a partition can't tell such a commit from its own, so that an old value could
+     * win.
+     */
     void sendingCommit(Map<Object, Object> writes, IntPredicate hasPartition) {
         if (setup.mode().claims()) {
             return;

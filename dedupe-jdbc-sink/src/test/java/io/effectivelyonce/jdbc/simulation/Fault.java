@@ -28,7 +28,10 @@ record Fault(int after, Kind kind, int choice) {
         /** The connection breaks after the next COMMIT has been sent. */
         LOST_COMMIT_ANSWER,
         SLOW_COMMIT,
-        /** The synchronous standby falls behind, so that each COMMIT waits. One that is cancelled succeeds without the standby. */
+        /**
+         * The synchronous standby falls behind, so that each COMMIT waits. One that is cancelled succeeds without the
+         * standby.
+         */
         SLOW_STANDBY,
         OUTAGE,
         /** The last commits are lost. Behind a pooler, idle connections stay open. */
@@ -48,7 +51,10 @@ record Fault(int after, Kind kind, int choice) {
         PARENT_ARRIVES,
         /** The retention cutoff moves, and old claims are deleted. */
         CLEANUP,
-        /** A migration after which events may not share a transaction. Then an outage is a crash, which loses what isn't flushed. */
+        /**
+         * A migration after which events may not share a transaction. Then an outage is a crash, which loses what isn't
+         * flushed.
+         */
         TRIGGER
     }
 }

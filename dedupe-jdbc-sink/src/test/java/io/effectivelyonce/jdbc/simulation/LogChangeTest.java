@@ -180,7 +180,9 @@ class LogChangeTest {
         });
     }
 
-    /** With offsets as versions, the record is either stale or further ahead than the sink allows before applying it. */
+    /**
+     * With offsets as versions, the record is either stale or further ahead than the sink allows before applying it.
+     */
     @ParameterizedTest
     @EnumSource
     void readsAheadPastUnseenRecords(Protection protection) {

@@ -99,7 +99,10 @@ final class LogHistory implements SimulatedSink {
         }
     }
 
-    /** Offsets as versions drop a record only if its row exists. Otherwise each event has its own row, which shows a loss. */
+    /**
+     * Offsets as versions drop a record only if its row exists. Otherwise each event has its own row, which shows a
+     * loss.
+     */
     private Event event(int n) {
         return Event.valid(n, protection == Protection.OFFSET_VERSIONS ? n % 3 : n);
     }
@@ -256,7 +259,10 @@ final class LogHistory implements SimulatedSink {
         return run.database.get(new MemoryTable.Row(event(n).key())) instanceof Integer version && version >= n;
     }
 
-    /** Requires that nothing is lost, and that a further start reads nothing again. {@link Checks} refuses a second effect. */
+    /**
+     * Requires that nothing is lost, and that a further start reads nothing again. {@link Checks} refuses a second
+     * effect.
+     */
     void assertComplete() {
         assertThat(failures).isEmpty();
         assertThat(IntStream.range(FIRST, FIRST + sent.size()).filter(n -> !isApplied(n)))

@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * A database of keys and values that behaves like PostgreSQL at READ COMMITTED: with row locks, deadlocks, time limits, and a log whose end a
- * failover loses. {@link SessionContract} holds it and the real servers to the same behaviour.
+ * A database of keys and values that behaves like PostgreSQL at READ COMMITTED: with row locks, deadlocks, time limits,
+ * and a log whose end a failover loses. {@link SessionContract} holds it and the real servers to the same behaviour.
  */
 final class MemoryDatabase {
     static final long SECOND = SimulatedScheduler.SECOND;
@@ -106,7 +106,8 @@ final class MemoryDatabase {
     }
 
     /**
-     * Returns the keys that the lost commits had written. With a synchronous standby, exactly those are lost that it lacks.
+     * Returns the keys that the lost commits had written. With a synchronous standby, exactly those are lost that it
+     * lacks.
      *
      * @param pooled whether connections without a transaction stay open
      */
@@ -224,7 +225,9 @@ final class MemoryDatabase {
             }
         }
 
-        /** Commits without a flush, and lets the server run the block. It finishes that even if this client has gone. */
+        /**
+         * Commits without a flush, and lets the server run the block. It finishes that even if this client has gone.
+         */
         int sendBlock(Block block) throws SQLException {
             return send("runs a loop", "", () -> {
                 commitWithoutFlush();

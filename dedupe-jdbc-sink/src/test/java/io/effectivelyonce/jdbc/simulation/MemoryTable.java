@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
 /**
- * The table {@code orders (id primary key, n, amount check (amount < 1000), parent references orders, version)}, with a trigger that appends
- * the n of each write to the row's trail.
+ * The table {@code orders (id primary key, n, amount check (amount < 1000), parent references orders, version)}, with a
+ * trigger that appends the n of each write to the row's trail.
  */
 final class MemoryTable {
     static final int TOO_MUCH = 1_000;

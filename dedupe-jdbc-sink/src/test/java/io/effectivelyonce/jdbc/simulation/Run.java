@@ -19,7 +19,10 @@ import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
 
-/** One run of the real sink through a {@link Scenario}: the faults come one after the other, then they stop, and the sink must finish. */
+/**
+ * One run of the real sink through a {@link Scenario}: the faults come one after the other, then they stop, and the
+ * sink must finish.
+ */
 final class Run {
     static final LocalDate TODAY = LocalDate.ofInstant(SimulatedScheduler.BEGIN, ZoneOffset.UTC);
     static final LocalDate FIRST_CUTOFF = TODAY.minusDays(Setup.RETENTION_DAYS);
@@ -276,7 +279,9 @@ final class Run {
         client.commit();
     }
 
-    /** As through Connect's REST API: the connector is stopped, and the offset is set in the table and then in Kafka. */
+    /**
+     * As through Connect's REST API: the connector is stopped, and the offset is set in the table and then in Kafka.
+     */
     private void replay(TopicPartition partition, int quarters) {
         connect.stop();
         long committed = cluster.committed(partition);

@@ -108,7 +108,10 @@ record Scenario(long schedule, Setup setup, List<Event> events, List<Fault> faul
         return faults;
     }
 
-    /** Some runs begin with faults that matter only together and in few setups, because chance alone would seldom combine them. */
+    /**
+     * Some runs begin with faults that matter only together and in few setups, because chance alone would seldom
+     * combine them.
+     */
     private static List<Fault> opening(SplittableRandom random, Setup setup, boolean handover, int events) {
         if (handover || setup.standby()) {
             Fault.Kind lasting = setup.standby() ? Fault.Kind.SLOW_STANDBY : Fault.Kind.SLOW_SERVER;

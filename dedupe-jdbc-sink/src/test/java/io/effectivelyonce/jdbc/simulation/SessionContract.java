@@ -47,7 +47,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the writer relies on. It holds for the simulation's database and for each real server, so that they can't drift apart. */
+/**
+ * What the writer relies on. It holds for the simulation's database and for each real server, so that they can't drift
+ * apart.
+ */
 public abstract class SessionContract {
     /** The table of {@link MemoryTable}, without its trail. */
     protected static final String TABLE = """
@@ -228,7 +231,10 @@ public abstract class SessionContract {
         assertThat(cutoff.plusDays(Setup.RETENTION_DAYS)).isBetween(today.minusDays(1), today);
     }
 
-    /** Begins the transaction of a new task that has read from one offset to another. Returns where it has to go back to. */
+    /**
+     * Begins the transaction of a new task that has read from one offset to another. Returns where it has to go back
+     * to.
+     */
     private List<Long> storeOffset(WriteSession session, long begin, long next) throws DatabaseException, SQLException {
         PendingRecords<String> records = new PendingRecords<>("event");
         records.assign(PARTITION);

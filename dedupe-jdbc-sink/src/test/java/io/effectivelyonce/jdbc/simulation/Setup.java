@@ -10,8 +10,10 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * How the sink of a run is configured and run.
  *
- * @param offsets whether offsets are stored in the database; if not, a failover loses no commit that the sink may rely on
- * @param tolerant whether there is a dead letter queue; if not, an invalid record stops the task until the table takes it
+ * @param offsets whether offsets are stored in the database; if not, a failover loses no commit that the sink may rely
+ *     on
+ * @param tolerant whether there is a dead letter queue; if not, an invalid record stops the task until the table takes
+ *     it
  * @param slow whether the database is always too slow for a full batch
  * @param begin how many events of partition 0 another sink has applied
  * @param first the offset at which each partition begins
@@ -57,7 +59,10 @@ record Setup(
         return new Setup(mode, 1, 1, 5_000, 0, true, false, true, false, 0, 0, false, false);
     }
 
-    /** Two tasks without claims, whose transactions mostly have rows of several partitions. Only there a rebalance can split one. */
+    /**
+     * Two tasks without claims, whose transactions mostly have rows of several partitions. Only there a rebalance can
+     * split one.
+     */
     static Setup forHandover(SplittableRandom random) {
         Mode mode = random.nextInt(4) == 0 ? Mode.VERSIONS : Mode.OVERWRITES;
         boolean standby = random.nextBoolean();

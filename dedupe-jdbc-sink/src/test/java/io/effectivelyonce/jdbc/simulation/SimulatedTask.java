@@ -18,8 +18,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /**
- * The sink's task on the simulated database. All that Connect calls is the final code of {@link AbstractSinkTask}. Only the wiring of
- * {@code DedupeJdbcSinkTask} is replaced, because parsing and checking the JDBC options at each start would take longer than a run.
+ * The sink's task on the simulated database. All that Connect calls is the final code of {@link AbstractSinkTask}. Only
+ * the wiring of {@code DedupeJdbcSinkTask} is replaced, because parsing and checking the JDBC options at each start
+ * would take longer than a run.
  */
 final class SimulatedTask extends AbstractSinkTask<JdbcEvent> {
     private static final SinkOptions OF_EVERY_SINK = new SinkOptions(own -> {}) {

@@ -37,7 +37,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * What the writer does after each kind of failure, as the database sees it. The task gets the records a, b, c and d.
  *
- * <p>In a history, {@code ab} is a committed transaction, {@code ab!} one that failed, and {@code (c)} a trial that was rolled back.
+ * <p>In a history, {@code ab} is a committed transaction, {@code ab!} one that failed, and {@code (c)} a trial that was
+ * rolled back.
  */
 class VerdictsTest {
     private static final int LONGEST = 18;

@@ -23,13 +23,14 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /**
- * One attempt to send a batch: as one request, or in parts if the whole fails. Afterwards each operation is completed, rejected, refused by
- * its index, or left to retry.
+ * One attempt to send a batch: as one request, or in parts if the whole fails. Afterwards each operation is completed,
+ * rejected, refused by its index, or left to retry.
  *
- * <p>Records must not go to the dead letter queue because a server or proxy rejects every request. So when a whole request fails, a
- * {@link NoOpBulkRequest} is sent to the node where it failed, and the request is split only if the node accepts the probe. A single operation is
- * sent twice in a row before the probe. If requests and probes alternated, a load balancer with one broken server could send all requests
- * there and all probes to another server. If the operation fails again, {@link PoisonPillDetector} decides about the record.
+ * <p>Records must not go to the dead letter queue because a server or proxy rejects every request. So when a whole
+ * request fails, a {@link NoOpBulkRequest} is sent to the node where it failed, and the request is split only if the
+ * node accepts the probe. A single operation is sent twice in a row before the probe. If requests and probes
+ * alternated, a load balancer with one broken server could send all requests there and all probes to another server. If
+ * the operation fails again, {@link PoisonPillDetector} decides about the record.
  */
 final class BulkAttempt {
     private final BulkClient client;
@@ -55,7 +56,10 @@ final class BulkAttempt {
     private Optional<NotReady> misconfiguredIndex = Optional.empty();
     private Optional<ConnectException> failure = Optional.empty();
 
-    /** @param searchesServerErrors whether to search for the record that causes a server error; otherwise the error counts as an outage */
+    /**
+     * @param searchesServerErrors whether to search for the record that causes a server error; otherwise the error
+     *     counts as an outage
+     */
     BulkAttempt(
             BulkClient client,
             BulkResultHandler resultHandler,
@@ -226,7 +230,10 @@ final class BulkAttempt {
         toRetry.addAll(poisonPills.checkItems(items.serverErrors(), accepted.node()));
     }
 
-    /** Finds the operation that makes the request fail, if there is one, by splitting the request until that operation is alone. */
+    /**
+     * Finds the operation that makes the request fail, if there is one, by splitting the request until that operation
+     * is alone.
+     */
     private void findCause(List<QueuedOperation> part, BulkReply.Failed failed, boolean repeated)
             throws InterruptedException {
         if (failed.cause() == Cause.SERVER_ERROR) {
@@ -282,7 +289,10 @@ final class BulkAttempt {
         stopped = true;
     }
 
-    /** Once a write has succeeded, the configuration is right and the problem is an outage, so the operations are retried instead. */
+    /**
+     * Once a write has succeeded, the configuration is right and the problem is an outage, so the operations are
+     * retried instead.
+     */
     private void failIfNeverSucceeded(String message, Duration failsAfter) {
         if (!progress.hasEverSucceeded()
                 && !staleCredentials.getAsBoolean()

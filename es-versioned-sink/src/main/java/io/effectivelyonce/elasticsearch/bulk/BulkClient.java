@@ -150,7 +150,10 @@ final class BulkClient {
         }
     }
 
-    /** Sends a {@link NoOpBulkRequest} to the node where a request failed. Another node's response would say nothing about this one. */
+    /**
+     * Sends a {@link NoOpBulkRequest} to the node where a request failed. Another node's response would say nothing
+     * about this one.
+     */
     BulkReply probe(URI node, String index) throws InterruptedException {
         return reply(transport.postTo(node, path, RequestBody.plain(List.of(NoOpBulkRequest.body(index)))), 1, 0);
     }

@@ -11,11 +11,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Classifies the server's result for one operation, first by its status, because error types differ between server versions.
+ * Classifies the server's result for one operation, first by its status, because error types differ between server
+ * versions.
  *
- * <p>A version conflict counts as success. If the versions are equal, the document may not be on disk or on the replicas yet, because the
- * server waits for both only when an operation succeeds. {@link ShardSync} makes sure of it. A newer version belongs to another record, which
- * has its own result. Not every status 409 is a version conflict: a pipeline whose model isn't deployed also causes it.
+ * <p>A version conflict counts as success. If the versions are equal, the document may not be on disk or on the
+ * replicas yet, because the server waits for both only when an operation succeeds. {@link ShardSync} makes sure of it.
+ * A newer version belongs to another record, which has its own result. Not every status 409 is a version conflict: a
+ * pipeline whose model isn't deployed also causes it.
  */
 final class BulkItemClassifier {
     /** Finds the last match, because the message contains the id before it, and the id may contain anything. */
@@ -58,8 +60,8 @@ final class BulkItemClassifier {
     }
 
     /**
-     * A missing shard is an outage. Any other error may be caused by the document, most often in a processor of an ingest pipeline, unless its
-     * type indicates an infrastructure problem.
+     * A missing shard is an outage. Any other error may be caused by the document, most often in a processor of an
+     * ingest pipeline, unless its type indicates an infrastructure problem.
      */
     private static ItemResult serverError(Item item, String error) {
         boolean shardMissing = item.status() >= 502 && item.status() <= 504;

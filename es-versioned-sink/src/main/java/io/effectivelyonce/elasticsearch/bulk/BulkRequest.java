@@ -7,7 +7,10 @@ import java.util.List;
 
 /** The body of a bulk request. */
 final class BulkRequest {
-    /** Limits the response to the status of each item, and for refused items to the fields that {@link BulkItemClassifier} needs. */
+    /**
+     * Limits the response to the status of each item, and for refused items to the fields that
+     * {@link BulkItemClassifier} needs.
+     */
     private static final String ANSWER =
             "errors,items.*.status,items.*.error.type,items.*.error.reason,items.*.error.shard";
 
@@ -23,8 +26,8 @@ final class BulkRequest {
     private BulkRequest() {}
 
     /**
-     * The path of bulk requests. The server doesn't respond before all operations are done, and one may wait for a missing shard or a mapping
-     * update. So the server's timeout has to be well below the client's.
+     * The path of bulk requests. The server doesn't respond before all operations are done, and one may wait for a
+     * missing shard or a mapping update. So the server's timeout has to be well below the client's.
      *
      * @param readTimeout how long the client waits for an answer
      * @param rollsOver whether a conflict has to name its index, because a name may refer to several

@@ -11,7 +11,9 @@ import java.util.List;
 
 /** Parses the response to a bulk request as a stream, and skips the fields that aren't needed. */
 final class BulkResponse {
-    /** No limit for strings, because a reason may quote a whole document. The transport limits the size of the response. */
+    /**
+     * No limit for strings, because a reason may quote a whole document. The transport limits the size of the response.
+     */
     private static final JsonFactory JSON = JsonFactory.builder()
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxStringLength(Integer.MAX_VALUE)
@@ -49,7 +51,8 @@ final class BulkResponse {
     private BulkResponse() {}
 
     /**
-     * The items in the order of the request. If the response starts with {@code "errors": false}, they are only counted.
+     * The items in the order of the request. If the response starts with {@code "errors": false}, they are only
+     * counted.
      *
      * @throws IOException if this isn't a bulk response
      */

@@ -11,7 +11,10 @@ import io.effectivelyonce.sink.Rewind;
 import io.effectivelyonce.sink.WriteResult;
 import java.util.List;
 
-/** Applies the results of bulk requests: completes operations in the queue, updates metrics and reports results to the task. */
+/**
+ * Applies the results of bulk requests: completes operations in the queue, updates metrics and reports results to the
+ * task.
+ */
 final class BulkResultHandler {
     private final ResultQueue<BulkOperation> results;
     private final OperationQueue queue;

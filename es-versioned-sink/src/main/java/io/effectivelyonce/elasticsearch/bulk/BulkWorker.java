@@ -9,12 +9,15 @@ import java.util.List;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /**
- * Takes batches from the queue and sends each until all of its operations have a result. Several workers run in parallel, each on its own
- * thread; the queue never gives two of them operations on the same document.
+ * Takes batches from the queue and sends each until all of its operations have a result. Several workers run in
+ * parallel, each on its own thread; the queue never gives two of them operations on the same document.
  */
 final class BulkWorker {
 
-    /** Fewer server errors in a row count as an outage. From then on, a single record may be the cause, and the worker searches for it. */
+    /**
+     * Fewer server errors in a row count as an outage. From then on, a single record may be the cause, and the worker
+     * searches for it.
+     */
     private static final int SERVER_ERRORS_BEFORE_SEARCH = 3;
 
     private final BulkClient client;
@@ -66,8 +69,9 @@ final class BulkWorker {
     }
 
     /**
-     * Sends the batch until no operation is left to retry: each is completed, rejected, superseded by a newer one, returned to the queue
-     * because its index takes no writes, or obsolete because its partition was revoked. Also ends when the queue is closed.
+     * Sends the batch until no operation is left to retry: each is completed, rejected, superseded by a newer one,
+     * returned to the queue because its index takes no writes, or obsolete because its partition was revoked. Also ends
+     * when the queue is closed.
      */
     private void sendUntilComplete(List<QueuedOperation> batch) throws InterruptedException {
         // An outage outlasts a batch whose operations were superseded, unless another worker has succeeded since.

@@ -28,11 +28,11 @@ import java.util.stream.IntStream;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /**
- * Writes operations to the server with several {@link BulkWorker}s in parallel. That is safe because each write has a version, and the queue
- * never has two operations on the same document in flight.
+ * Writes operations to the server with several {@link BulkWorker}s in parallel. That is safe because each write has a
+ * version, and the queue never has two operations on the same document in flight.
  *
- * <p>When the task stops at an invalid record, later records may already have been sent, but no more are sent. That is harmless: after a
- * restart they are sent again, and the server refuses them as duplicates because of their versions.
+ * <p>When the task stops at an invalid record, later records may already have been sent, but no more are sent. That is
+ * harmless: after a restart they are sent again, and the server refuses them as duplicates because of their versions.
  */
 public final class ElasticsearchSinkWriter extends QueuedSinkWriter<BulkOperation> {
     private final HttpTransport transport;
@@ -118,8 +118,8 @@ public final class ElasticsearchSinkWriter extends QueuedSinkWriter<BulkOperatio
     }
 
     /**
-     * The server may still process requests that are in flight after {@code atMost}. That is harmless, because the partition's new task
-     * writes the same or a newer version.
+     * The server may still process requests that are in flight after {@code atMost}. That is harmless, because the
+     * partition's new task writes the same or a newer version.
      */
     @Override
     public void revoke(Set<PartitionAssignment> revoked, Duration atMost) {

@@ -9,7 +9,8 @@ sealed interface ItemResult {
     /**
      * The operation is done.
      *
-     * @param existingVersion the version that the index has instead; empty if there is none or the response doesn't contain it
+     * @param existingVersion the version that the index has instead; empty if there is none or the response doesn't
+     *     contain it
      */
     record Completed(Outcome outcome, String existingVersion) implements ItemResult {}
 
@@ -34,6 +35,9 @@ sealed interface ItemResult {
      */
     record Unavailable(String reason, boolean wholeIndex) implements ItemResult {}
 
-    /** The configuration of the index or the connector is wrong. If writes have succeeded before, the index is unavailable instead. */
+    /**
+     * The configuration of the index or the connector is wrong. If writes have succeeded before, the index is
+     * unavailable instead.
+     */
     record Misconfigured(String message) implements ItemResult {}
 }

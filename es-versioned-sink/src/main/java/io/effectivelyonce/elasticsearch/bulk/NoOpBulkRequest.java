@@ -4,12 +4,15 @@ import io.effectivelyonce.sink.json.JsonObjects;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A bulk request that shows whether a node accepts bulk requests, without changing anything. Its only operation indexes a document in the
- * given index, so it is processed like any other, including the ingest pipeline. The operation itself always fails:
+ * A bulk request that shows whether a node accepts bulk requests, without changing anything. Its only operation indexes
+ * a document in the given index, so it is processed like any other, including the ingest pipeline. The operation itself
+ * always fails:
+ *
  * <ul>
  *   <li>It requires an alias, so a missing index isn't created.
  *   <li>If there is an alias, the operation requires a sequence number that no shard reaches, which causes a conflict.
- *   <li>Its document is empty but valid JSON, because Elasticsearch 8 refuses the whole request if its pipeline can't parse a document.
+ *   <li>Its document is empty but valid JSON, because Elasticsearch 8 refuses the whole request if its pipeline can't
+ *       parse a document.
  * </ul>
  */
 final class NoOpBulkRequest {

@@ -12,16 +12,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Decides whether a record makes the server fail. It is rejected only after several attempts with pauses in between, and only if the node
- * where it failed accepts a {@link NoOpBulkRequest}.
+ * Decides whether a record makes the server fail. It is rejected only after several attempts with pauses in between,
+ * and only if the node where it failed accepts a {@link NoOpBulkRequest}.
  */
 final class PoisonPillDetector {
     /** How often the request with this record alone has to fail. */
     private static final int REQUEST_FAILURES = 3;
 
     /**
-     * How often a record has to cause a server error in a request that was otherwise processed. The cause is more often an outage than the
-     * record, and only time shows which: with the default pauses this takes about ten seconds.
+     * How often a record has to cause a server error in a request that was otherwise processed. The cause is more often
+     * an outage than the record, and only time shows which: with the default pauses this takes about ten seconds.
      */
     private static final int ITEM_FAILURES = 8;
 
@@ -64,7 +64,10 @@ final class PoisonPillDetector {
         return toRetry;
     }
 
-    /** Checks an operation that was alone in a failed request, when the node accepts the probe. Returns true if it is rejected. */
+    /**
+     * Checks an operation that was alone in a failed request, when the node accepts the probe. Returns true if it is
+     * rejected.
+     */
     boolean checkSingle(QueuedOperation queued, Failed failed) {
         if (failed.cause() == Cause.TOO_LARGE) {
             reject(

@@ -89,8 +89,8 @@ final class ShardClient {
     }
 
     /**
-     * The global checkpoints of the shards of an index: each copy that may become the primary has all operations up to its checkpoint on disk.
-     * Empty if they aren't available.
+     * The global checkpoints of the shards of an index: each copy that may become the primary has all operations up to
+     * its checkpoint on disk. Empty if they aren't available.
      */
     Map<Shard, Long> globalCheckpoints(String index) throws InterruptedException {
         if (!hasStatistics(index)) {

@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * After a version conflict, makes sure that the existing document can't be lost if a node fails. The request that wrote it, perhaps from a
- * task that no longer runs, may still be in progress: then the primary may not have the document on disk yet, and the replicas may not have
- * it at all.
+ * After a version conflict, makes sure that the existing document can't be lost if a node fails. The request that wrote
+ * it, perhaps from a task that no longer runs, may still be in progress: then the primary may not have the document on
+ * disk yet, and the replicas may not have it at all.
  *
  * <ol>
  *   <li>One operation per shard makes the primary sync its translog to disk, including all earlier operations.
@@ -24,11 +24,12 @@ import java.util.Set;
  *   <li>The primary must be the same from before the conflict until the end, because a new one may lack the document.
  * </ol>
  *
- * <p>If this can't be confirmed, the operation is sent again and overwrites the equal version; its success means that all copies have it. The
- * same applies to an operation that this task sent before without getting a response. Each {@link BulkWorker} has its own instance.
+ * <p>If this can't be confirmed, the operation is sent again and overwrites the equal version; its success means that
+ * all copies have it. The same applies to an operation that this task sent before without getting a response. Each
+ * {@link BulkWorker} has its own instance.
  *
- * <p>A document that is written once can't be overwritten. Its conflict waits for replicas that are behind, and counts unconfirmed only if the
- * server refuses these requests.
+ * <p>A document that is written once can't be overwritten. Its conflict waits for replicas that are behind, and counts
+ * unconfirmed only if the server refuses these requests.
  */
 final class ShardSync {
     private final IndexRegistry indices;
@@ -92,7 +93,10 @@ final class ShardSync {
         toRepeat.addAll(operations);
     }
 
-    /** Syncs shards with conflicts. Returns those whose primary has the documents on disk; operations of the others are retried. */
+    /**
+     * Syncs shards with conflicts. Returns those whose primary has the documents on disk; operations of the others are
+     * retried.
+     */
     private Map<Shard, Synced> sync(
             Map<Shard, List<QueuedOperation>> conflicts, ItemResults results, List<QueuedOperation> toRepeat)
             throws InterruptedException {

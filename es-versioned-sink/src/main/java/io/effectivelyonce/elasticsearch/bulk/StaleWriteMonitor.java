@@ -10,11 +10,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs when many writes are stale. A version conflict counts as success, which can hide a mistake: if new versions are lower than the existing
- * ones, existing documents are no longer updated. New documents are still written, so the monitor looks at the share of stale writes.
+ * Logs when many writes are stale. A version conflict counts as success, which can hide a mistake: if new versions are
+ * lower than the existing ones, existing documents are no longer updated. New documents are still written, so the
+ * monitor looks at the share of stale writes.
  *
- * <p>Records older than this task may be replayed, so their stale writes are expected and logged at INFO. Stale writes of newer records are
- * logged as a warning. Thread-safe.
+ * <p>Records older than this task may be replayed, so their stale writes are expected and logged at INFO. Stale writes
+ * of newer records are logged as a warning. Thread-safe.
  */
 final class StaleWriteMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(StaleWriteMonitor.class);
@@ -62,7 +63,10 @@ final class StaleWriteMonitor {
         private int stale;
         private final List<String> examples = new ArrayList<>(EXAMPLES);
 
-        /** How many windows in a row had at least half of their writes stale. The first, the tenth, the hundredth... is logged. */
+        /**
+         * How many windows in a row had at least half of their writes stale. The first, the tenth, the hundredth... is
+         * logged.
+         */
         private long staleWindows;
 
         private long nextLogged = 1;

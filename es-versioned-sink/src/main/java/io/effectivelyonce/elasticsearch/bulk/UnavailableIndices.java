@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Indices that take no writes at the moment because they are blocked or closed, lack a shard, or can't be created. Operations for such an
- * index wait and are retried separately, so that they don't hold up others. Thread-safe.
+ * Indices that take no writes at the moment because they are blocked or closed, lack a shard, or can't be created.
+ * Operations for such an index wait and are retried separately, so that they don't hold up others. Thread-safe.
  */
 final class UnavailableIndices {
 
@@ -28,9 +28,7 @@ final class UnavailableIndices {
     private final Optional<Duration> indexTimeout;
     private final Map<String, Outage> indices = new HashMap<>();
 
-    /**
-     * @param indexTimeout how long records wait for such an index before they are rejected; empty to wait forever
-     */
+    /** @param indexTimeout how long records wait for such an index before they are rejected; empty to wait forever */
     UnavailableIndices(
             OperationQueue queue,
             BulkResultHandler resultHandler,
@@ -47,8 +45,8 @@ final class UnavailableIndices {
     }
 
     /**
-     * Handles operations that an index refused: rejects them if the index has been unavailable for too long, and otherwise returns them to
-     * the queue.
+     * Handles operations that an index refused: rejects them if the index has been unavailable for too long, and
+     * otherwise returns them to the queue.
      *
      * @param othersSucceeded whether others of the same batch succeeded
      */

@@ -21,7 +21,10 @@ import software.amazon.awssdk.services.sts.auth.StsAssumeRoleCredentialsProvider
 import software.amazon.awssdk.services.sts.auth.StsWebIdentityTokenFileCredentialsProvider;
 import software.amazon.awssdk.utils.SdkAutoCloseable;
 
-/** The credentials of the provider that the user has chosen; no other is asked. The SDK renews those of a role before they expire. */
+/**
+ * The credentials of the provider that the user has chosen; no other is asked. The SDK renews those of a role before
+ * they expire.
+ */
 final class AwsCredentialsSource {
     private static final Duration STS_TIMEOUT = Duration.ofSeconds(10);
 

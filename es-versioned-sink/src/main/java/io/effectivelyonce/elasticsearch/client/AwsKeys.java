@@ -21,8 +21,8 @@ import software.amazon.awssdk.profiles.ProfileFileSystemSetting;
 import software.amazon.awssdk.profiles.ProfileProperty;
 
 /**
- * The access key in a credentials file, which is read for each request. The SDK's provider for profiles isn't used: it would also run a program
- * that the file names, and it fails while the file is being replaced.
+ * The access key in a credentials file, which is read for each request. The SDK's provider for profiles isn't used: it
+ * would also run a program that the file names, and it fails while the file is being replaced.
  */
 final class AwsKeys implements AwsCredentialsProvider {
     private final Path file;

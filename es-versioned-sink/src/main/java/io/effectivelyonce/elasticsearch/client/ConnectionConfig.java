@@ -13,7 +13,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.common.config.ConfigException;
 
-/** The settings for requests to the nodes: TLS, proxy, credentials, headers and signatures. {@code toString} shows none of them. */
+/**
+ * The settings for requests to the nodes: TLS, proxy, credentials, headers and signatures. {@code toString} shows none
+ * of them.
+ */
 public final class ConnectionConfig {
     private final HttpClientConfig http;
     private final Optional<RequestSigner> signer;
@@ -37,8 +40,8 @@ public final class ConnectionConfig {
     }
 
     /**
-     * Reads the configuration again if a node or the proxy has refused credentials, a certificate or a key since the last call. Must be called
-     * on the task's thread.
+     * Reads the configuration again if a node or the proxy has refused credentials, a certificate or a key since the
+     * last call. Must be called on the task's thread.
      */
     public void refreshIfRefused(Supplier<Map<String, String>> configuration) {
         http.refreshIfRefused(() -> SecurityOptions.settings(configuration.get()));

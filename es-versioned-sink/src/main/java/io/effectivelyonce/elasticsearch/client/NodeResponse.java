@@ -18,9 +18,7 @@ public sealed interface NodeResponse {
         private final int status;
         private final byte[] body;
 
-        /**
-         * @param body not copied, because responses to bulk requests are large
-         */
+        /** @param body not copied, because responses to bulk requests are large */
         Response(URI node, int status, byte[] body) {
             this.node = node;
             this.status = status;
@@ -55,7 +53,10 @@ public sealed interface NodeResponse {
             return json().get("error") instanceof Map<?, ?> error ? String.valueOf(error.get("type")) : "";
         }
 
-        /** The server's message. Show it only for requests about indices and settings: otherwise it may quote a document. */
+        /**
+         * The server's message. Show it only for requests about indices and settings: otherwise it may quote a
+         * document.
+         */
         public String reason() {
             return json().get("error") instanceof Map<?, ?> error ? String.valueOf(error.get("reason")) : "";
         }

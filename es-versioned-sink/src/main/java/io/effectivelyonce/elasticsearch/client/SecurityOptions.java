@@ -16,7 +16,10 @@ import java.util.Map;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 
-/** The options for credentials, TLS and proxies. They have Confluent's names where these exist; its TLS options are Kafka's with a prefix. */
+/**
+ * The options for credentials, TLS and proxies. They have Confluent's names where these exist; its TLS options are
+ * Kafka's with a prefix.
+ */
 public final class SecurityOptions {
     public static final String USERNAME = "connection.username";
     public static final String PASSWORD = "connection.password";

@@ -10,7 +10,9 @@ import java.time.Duration;
  * @param linger how long a request that isn't full waits for more operations while no other is in flight
  */
 public record BatchConfig(int operations, long bytes, Duration linger) {
-    /** While other requests are in flight, a small one waits longer: a few large requests are less work for the server. */
+    /**
+     * While other requests are in flight, a small one waits longer: a few large requests are less work for the server.
+     */
     private static final Duration EXTRA_LINGER = Duration.ofMillis(25);
 
     /** How long a request that isn't full waits. */

@@ -35,9 +35,7 @@ public final class ElasticsearchSinkConfig {
     private final String name;
     private final ConnectionConfig connection;
 
-    /**
-     * @throws ConfigException naming the option, if a value is invalid or missing
-     */
+    /** @throws ConfigException naming the option, if a value is invalid or missing */
     public ElasticsearchSinkConfig(Map<String, String> props) {
         this.values = ElasticsearchSinkOptions.INSTANCE.parse(props);
         this.name = props.getOrDefault("name", "elasticsearch");
@@ -149,14 +147,20 @@ public final class ElasticsearchSinkConfig {
         return Selector.parse("header.`" + header.replace("\\", "\\\\").replace("`", "\\`") + "`");
     }
 
-    /** Whether offsets are the versions of documents whose ids could occur in several topics. Offsets of two topics can't be compared. */
+    /**
+     * Whether offsets are the versions of documents whose ids could occur in several topics. Offsets of two topics
+     * can't be compared.
+     */
     public boolean comparesOffsets() {
         return hasOffsetsAsVersions()
                 && !ignoresKey()
                 && idFrom().stream().noneMatch(selector -> selector.root() == SelectorRoot.TOPIC);
     }
 
-    /** Whether ids or versions consist of the offsets that this connector reads, which a recreated topic would use again. */
+    /**
+     * Whether ids or versions consist of the offsets that this connector reads, which a recreated topic would use
+     * again.
+     */
     public boolean dependsOnOffsets() {
         boolean ofOffsets = ignoresKey()
                 || hasOffsetsAsVersions()

@@ -12,7 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.config.ConfigDef;
 
-/** All options, in the order of forms and of the reference page. An option that Confluent also has keeps its name and meaning. */
+/**
+ * All options, in the order of forms and of the reference page. An option that Confluent also has keeps its name and
+ * meaning.
+ */
 public final class ElasticsearchSinkOptions extends SinkOptions {
     public static final ElasticsearchSinkOptions INSTANCE = new ElasticsearchSinkOptions();
 

@@ -17,8 +17,9 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * The name of the index for a record: text with {@code ${selectors}}. Only the topic is converted to lower case. If another part makes the name
- * illegal, the record is invalid, because converting that part could make two names the same.
+ * The name of the index for a record: text with {@code ${selectors}}. Only the topic is converted to lower case. If
+ * another part makes the name illegal, the record is invalid, because converting that part could make two names the
+ * same.
  */
 public final class IndexNameFormat {
     static final ConfigDef.Validator VALIDATOR =

@@ -6,8 +6,9 @@ import java.util.Optional;
 import org.apache.kafka.connect.data.Struct;
 
 /**
- * A write or delete with a version, encoded for the bulk API. It is encoded once, on the task thread, so that an invalid value is found before
- * the operation is sent, and retries don't encode it again. The server applies it only if its version is high enough.
+ * A write or delete with a version, encoded for the bulk API. It is encoded once, on the task thread, so that an
+ * invalid value is found before the operation is sent, and retries don't encode it again. The server applies it only if
+ * its version is high enough.
  */
 public final class BulkOperation {
     /** These characters can't occur inside a string in the first line, because quotation marks are escaped there. */

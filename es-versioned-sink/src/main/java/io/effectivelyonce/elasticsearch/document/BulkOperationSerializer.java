@@ -14,7 +14,10 @@ import java.util.Optional;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 
-/** Writes operations in the format of the bulk API: an action line, then a line with the document unless it is a delete. Not thread-safe. */
+/**
+ * Writes operations in the format of the bulk API: an action line, then a line with the document unless it is a delete.
+ * Not thread-safe.
+ */
 final class BulkOperationSerializer {
     private static final SerializableString VERSION = new SerializedString(",\"version\":");
 

@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 import org.apache.kafka.connect.data.Schema;
 
 /**
- * Finds values that the server accepts and indexes as something else: 10.75 as 10 in a field of whole numbers, or the text 01067 as 1067. The
- * document keeps the value, but searches, sorting and aggregations use the other one.
+ * Finds values that the server accepts and indexes as something else: 10.75 as 10 in a field of whole numbers, or the
+ * text 01067 as 1067. The document keeps the value, but searches, sorting and aggregations use the other one.
  */
 final class Coercion {
     private static final Set<String> WHOLE = Set.of("byte", "short", "integer", "long", "unsigned_long");

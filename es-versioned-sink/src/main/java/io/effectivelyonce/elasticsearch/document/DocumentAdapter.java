@@ -16,8 +16,8 @@ import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Changes documents that don't fit their index as they are. This happens just before they are sent, because the task thread, which encodes them,
- * doesn't wait for the server. Thread-safe.
+ * Changes documents that don't fit their index as they are. This happens just before they are sent, because the task
+ * thread, which encodes them, doesn't wait for the server. Thread-safe.
  */
 public final class DocumentAdapter {
     private final IndexRegistry indices;

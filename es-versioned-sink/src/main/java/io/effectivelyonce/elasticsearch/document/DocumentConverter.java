@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Converts a record to an operation with an index, id and version, which writes or deletes a document. Rejects a record that would make the
- * server refuse the whole bulk request.
+ * Converts a record to an operation with an index, id and version, which writes or deletes a document. Rejects a record
+ * that would make the server refuse the whole bulk request.
  */
 public final class DocumentConverter implements RecordConverter<BulkOperation> {
     /** The memory of an operation without its document, including its key and its entries in the queue. */

@@ -21,8 +21,8 @@ import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Extracts the document id of a record from one selector, or from several whose values together are the id. Checks that all supported server
- * versions accept it.
+ * Extracts the document id of a record from one selector, or from several whose values together are the id. Checks that
+ * all supported server versions accept it.
  */
 final class DocumentIdExtractor {
     private static final int MAX_BYTES = 512;
@@ -83,7 +83,10 @@ final class DocumentIdExtractor {
         return parts.isEmpty() ? part(selector, SelectedValue.missing(), record) : CompositeId.of(parts);
     }
 
-    /** Sorted by name, because the fields of a key without a schema have no fixed order, and the same key must always give the same id. */
+    /**
+     * Sorted by name, because the fields of a key without a schema have no fixed order, and the same key must always
+     * give the same id.
+     */
     private static SortedMap<String, SelectedValue> fields(SelectedValue key) {
         SortedMap<String, SelectedValue> fields = new TreeMap<>();
         if (key.value() instanceof Struct struct) {

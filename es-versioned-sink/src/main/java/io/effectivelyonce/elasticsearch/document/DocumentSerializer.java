@@ -21,8 +21,8 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 
 /**
- * Writes the document of a record on one line: from a {@link Struct} or a {@link Map}, or from JSON text. JSON text must be a single object and is
- * sent unchanged, except for line breaks.
+ * Writes the document of a record on one line: from a {@link Struct} or a {@link Map}, or from JSON text. JSON text
+ * must be a single object and is sent unchanged, except for line breaks.
  */
 final class DocumentSerializer {
     private DocumentSerializer() {}
@@ -30,7 +30,8 @@ final class DocumentSerializer {
     /**
      * Appends the document.
      *
-     * @throws RecordException if the value isn't a JSON object, or has a placeholder for a value that the database did not send
+     * @throws RecordException if the value isn't a JSON object, or has a placeholder for a value that the database did
+     *     not send
      */
     static void write(Schema schema, Object value, ValueFormat format, JsonLineBuffer line) {
         if (value instanceof Struct || value instanceof Map) {

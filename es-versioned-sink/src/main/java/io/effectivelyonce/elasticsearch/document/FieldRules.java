@@ -21,8 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares a schema with the fields of an index. The result is a rule that gives each value the {@link LegacyFieldEncodings form} that its field takes, and
- * warns of {@link Coercion}. A rule returns a {@link SchemaAndValue} to write instead, or the value itself if that stays. Thread-safe.
+ * Compares a schema with the fields of an index. The result is a rule that gives each value the
+ * {@link LegacyFieldEncodings form} that its field takes, and warns of {@link Coercion}. A rule returns a
+ * {@link SchemaAndValue} to write instead, or the value itself if that stays. Thread-safe.
  */
 final class FieldRules {
     private static final Logger LOG = LoggerFactory.getLogger(FieldRules.class);
@@ -82,7 +83,10 @@ final class FieldRules {
                 .orElse(union);
     }
 
-    /** The member of a scalar branch doesn't count, because dynamic mapping adds it to an index that has the plain objects too. */
+    /**
+     * The member of a scalar branch doesn't count, because dynamic mapping adds it to an index that has the plain
+     * objects too.
+     */
     private static boolean hasMemberForObject(MappedField field, Schema union) {
         return union.fields().stream()
                 .anyMatch(branch ->
@@ -153,7 +157,10 @@ final class FieldRules {
         };
     }
 
-    /** A number doesn't show its unit, so days and microseconds would mix unnoticed after the source has changed the type. */
+    /**
+     * A number doesn't show its unit, so days and microseconds would mix unnoticed after the source has changed the
+     * type.
+     */
     private void warnOfUnit(Schema schema, MappedField field, String path) {
         String before = timeTypes.put(path, schema.name());
         if (before == null ? !numericDates : !before.equals(schema.name())) {

@@ -19,8 +19,8 @@ import org.apache.kafka.connect.data.Time;
 
 /**
  * Encodes values of logical types for existing index fields whose mapping refuses the normal encoding. Such fields were
- * created by the first release or by other sinks, which write the types of Debezium as the raw numbers, strings, bytes and
- * structs that they consist of.
+ * created by the first release or by other sinks, which write the types of Debezium as the raw numbers, strings, bytes
+ * and structs that they consist of.
  */
 final class LegacyFieldEncodings {
     private static final Set<String> TEXT = Set.of("text", "keyword", "match_only_text", "wildcard");

@@ -14,8 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches indices that get documents from several topics while offsets are the versions. That works as long as the topics have no document in
- * common: offsets of different topics can't be compared, so a newer document would be refused as an older one.
+ * Watches indices that get documents from several topics while offsets are the versions. That works as long as the
+ * topics have no document in common: offsets of different topics can't be compared, so a newer document would be
+ * refused as an older one.
  */
 final class OffsetSource {
     private static final Logger LOG = LoggerFactory.getLogger(OffsetSource.class);

@@ -14,7 +14,10 @@ import java.util.Objects;
 import java.util.Optional;
 import org.apache.kafka.connect.sink.SinkRecord;
 
-/** Adds {@code @timestamp}, which a data stream requires, to a document that lacks it. Works on the text, so that all else stays as it is. */
+/**
+ * Adds {@code @timestamp}, which a data stream requires, to a document that lacks it. Works on the text, so that all
+ * else stays as it is.
+ */
 final class TimestampField {
     private static final String NAME = "@timestamp";
     private static final JsonFactory JSON = new JsonFactory();

@@ -9,7 +9,10 @@ import java.util.Optional;
 /** The settings and the mapping that the user has configured for created indices. */
 record CreateIndexRequest(Map<String, Object> settings, Map<String, Object> mapping) {
 
-    /** The body of the request, including what writes with versions require: the marker of their source, and {@code index.gc_deletes}. */
+    /**
+     * The body of the request, including what writes with versions require: the marker of their source, and
+     * {@code index.gc_deletes}.
+     */
     String body(String versionSource, Optional<Duration> gcDeletes) {
         Map<String, Object> allSettings = new LinkedHashMap<>(settings);
         gcDeletes.ifPresent(duration -> allSettings.put("index.gc_deletes", duration.toMillis() + "ms"));

@@ -4,7 +4,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Which fields of a record's schema are added to a mapping that lacks them. Existing fields, and rules for new ones, are left alone. */
+/**
+ * Which fields of a record's schema are added to a mapping that lacks them. Existing fields, and rules for new ones,
+ * are left alone.
+ */
 enum DerivedFields {
     NONE,
     /** Only numbers with fractions: dynamic mapping makes them whole numbers if the first value has no fraction. */

@@ -35,9 +35,7 @@ final class IndexInitializer {
     /** Indices that keep the versions of deleted documents for too short a time. A task logs that once. */
     private final Set<String> shortGcDeletes = ConcurrentHashMap.newKeySet();
 
-    /**
-     * @param credentialsKey the option to check if the credentials are refused or lack a privilege
-     */
+    /** @param credentialsKey the option to check if the credentials are refused or lack a privilege */
     IndexInitializer(ClusterClient server, IndexRequirements rules, String credentialsKey) {
         this.server = server;
         this.rules = rules;
@@ -193,8 +191,8 @@ final class IndexInitializer {
     }
 
     /**
-     * The name may also be an alias. A server that has just started reports it as missing until it has loaded the cluster state, and only then
-     * processes the request to create the index.
+     * The name may also be an alias. A server that has just started reports it as missing until it has loaded the
+     * cluster state, and only then processes the request to create the index.
      */
     private static boolean exists(Response response) {
         return response.errorType().equals("resource_already_exists_exception")

@@ -18,17 +18,22 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /**
- * Prepares each index before its first write: creates it if it is missing, refuses one where a version would not protect documents, and records
- * the version source in its mapping. Checks again from time to time, because an index may be deleted, rolled over or changed while the task runs.
+ * Prepares each index before its first write: creates it if it is missing, refuses one where a version would not
+ * protect documents, and records the version source in its mapping. Checks again from time to time, because an index
+ * may be deleted, rolled over or changed while the task runs.
  *
- * <p>If the process dies between two requests, the next task makes the remaining ones. Two tasks at the same time make the same changes. If two
- * connectors with different version sources mark an index at the same moment, the one whose marker was overwritten notices at its next check, soon after.
+ * <p>If the process dies between two requests, the next task makes the remaining ones. Two tasks at the same time make
+ * the same changes. If two connectors with different version sources mark an index at the same moment, the one whose
+ * marker was overwritten notices at its next check, soon after.
  */
 public final class IndexRegistry {
     private static final Duration RECHECK_AFTER = Duration.ofMinutes(5);
     private static final Duration RECHECK_AFTER_MARKING = Duration.ofSeconds(10);
 
-    /** A write of {@code _meta} replaces all of it. After this time, one that another task began at the same moment has usually ended. */
+    /**
+     * A write of {@code _meta} replaces all of it. After this time, one that another task began at the same moment has
+     * usually ended.
+     */
     private static final Duration CONCURRENT_WRITE = Duration.ofMillis(200);
 
     private static final int MARKING_ATTEMPTS = 3;
@@ -49,7 +54,8 @@ public final class IndexRegistry {
      * What the last check of an index has found.
      *
      * @param until when the next check is due, on the clock of {@link System#nanoTime()}
-     * @param requested the changes that were requested since; if the server has refused them, they aren't requested again until then
+     * @param requested the changes that were requested since; if the server has refused them, they aren't requested
+     *     again until then
      */
     private record Checked(IndexState state, long until, Set<Map<String, Object>> requested) {
         boolean isCurrent() {
@@ -94,7 +100,9 @@ public final class IndexRegistry {
                         index, new Checked(IndexState.of(index, found), System.nanoTime(), new HashSet<>())));
     }
 
-    /** Prepares an index again before its next write, because it has refused one and may have been deleted or replaced. */
+    /**
+     * Prepares an index again before its next write, because it has refused one and may have been deleted or replaced.
+     */
     public void recheck(String index) {
         checked.computeIfPresent(index, (name, last) -> new Checked(last.state(), System.nanoTime(), last.requested()));
     }
@@ -104,7 +112,10 @@ public final class IndexRegistry {
         return writeIndex(index).filter(IndexState.Concrete::spreadsRouting).isPresent();
     }
 
-    /** Whether this index acknowledges writes before its translog is on disk. Known once it is ready; the setting may change. */
+    /**
+     * Whether this index acknowledges writes before its translog is on disk. Known once it is ready; the setting may
+     * change.
+     */
     public boolean syncsLogLater(String index) {
         return writeIndex(index).filter(IndexState.Concrete::syncsLogLater).isPresent();
     }

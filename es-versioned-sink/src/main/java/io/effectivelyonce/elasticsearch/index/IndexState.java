@@ -22,14 +22,16 @@ record IndexState(String name, List<Concrete> indices) {
      * An index.
      *
      * @param name the name of the index itself, not of an alias
-     * @param rank the highest is that of the index that takes the writes: the write index of an alias, or else the newest
+     * @param rank the highest is that of the index that takes the writes: the write index of an alias, or else the
+     *     newest
      * @param ofDataStream whether it belongs to a data stream
      * @param ofTimeSeries whether it generates the ids of its documents itself
      * @param rollsOver whether a lifecycle policy rolls the alias over to new indices
      * @param spreadsRouting whether documents with the same routing value may be in several shards
      * @param syncsLogLater whether it acknowledges writes before its translog is on disk
      * @param hasPipeline whether its settings name an ingest pipeline
-     * @param gcDeletes how long it keeps the versions of deleted documents, as written in its settings; empty for the server's default
+     * @param gcDeletes how long it keeps the versions of deleted documents, as written in its settings; empty for the
+     *     server's default
      * @param meta the {@code _meta} of its mapping, which other programs use as well
      * @param mapping the types of its fields, and its rules for new ones
      */

@@ -14,18 +14,14 @@ public final class IndexValidator {
     private final IndexRequirements rules;
     private final String credentialsKey;
 
-    /**
-     * @param credentialsKey the option to check if a privilege is missing
-     */
+    /** @param credentialsKey the option to check if a privilege is missing */
     public IndexValidator(ClusterClient server, IndexRequirements rules, String credentialsKey) {
         this.server = server;
         this.rules = rules;
         this.credentialsKey = credentialsKey;
     }
 
-    /**
-     * The privileges that the credentials lack. Only Elasticsearch with its built-in security reports them.
-     */
+    /** The privileges that the credentials lack. Only Elasticsearch with its built-in security reports them. */
     public Optional<String> missingPrivileges(List<String> indices) throws InterruptedException {
         if (indices.isEmpty()) {
             return Optional.empty();
@@ -53,7 +49,9 @@ public final class IndexValidator {
         return missing.isEmpty() ? Optional.empty() : Optional.of("lacks privileges: " + String.join(", ", missing));
     }
 
-    /** The problems, by the option that causes them. Empty if the server doesn't respond, because the task checks again. */
+    /**
+     * The problems, by the option that causes them. Empty if the server doesn't respond, because the task checks again.
+     */
     public Map<String, String> problems(String index) throws InterruptedException {
         if (!(server.ask("GET", IndexState.path(index), "") instanceof Response response)) {
             return Map.of();

@@ -8,8 +8,8 @@ import java.util.Optional;
 /**
  * The index can't be written to at the moment.
  *
- * @param failsAfter empty for an outage. If the configuration seems to be wrong: how long after its start the task fails because of this, unless
- *     a write has succeeded.
+ * @param failsAfter empty for an outage. If the configuration seems to be wrong: how long after its start the task
+ *     fails because of this, unless a write has succeeded.
  */
 public record NotReady(String reason, Optional<Duration> failsAfter) implements IndexInitializer.Result {
     /** A cluster that has just started refuses all credentials until it has loaded its users. */

@@ -15,8 +15,9 @@ import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
 
 /**
- * Creates a mapping from the schema of records. Follows Confluent's rules where documents look the same: strings also get a keyword field, and a
- * Decimal is indexed as a double (the document itself keeps all digits). Debezium's types get field types that match how they are written.
+ * Creates a mapping from the schema of records. Follows Confluent's rules where documents look the same: strings also
+ * get a keyword field, and a Decimal is indexed as a double (the document itself keeps all digits). Debezium's types
+ * get field types that match how they are written.
  */
 final class SchemaMapping {
     /** Longer keywords aren't indexed, as in the servers' dynamic mapping. */
@@ -145,7 +146,10 @@ final class SchemaMapping {
         return Map.of("properties", entry);
     }
 
-    /** Beside existing fields, such as those of a template, a string keeps the type of dynamic mapping, because queries use its {@code .keyword}. */
+    /**
+     * Beside existing fields, such as those of a template, a string keeps the type of dynamic mapping, because queries
+     * use its {@code .keyword}.
+     */
     private Map<String, Object> textOr(String name) {
         return hasFields ? text() : type(name);
     }

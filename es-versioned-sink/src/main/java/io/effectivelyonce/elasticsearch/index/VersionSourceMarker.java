@@ -4,10 +4,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Records in the mapping's {@code _meta} where the versions of an index come from. Versions from different sources can't be compared: after a change
- * to lower versions, every write would be a version conflict, which counts as success, and no document would ever change again.
+ * Records in the mapping's {@code _meta} where the versions of an index come from. Versions from different sources
+ * can't be compared: after a change to lower versions, every write would be a version conflict, which counts as
+ * success, and no document would ever change again.
  *
- * <p>Other programs may have entries in {@code _meta} as well, and each write replaces all of it, so their entries are written back unchanged.
+ * <p>Other programs may have entries in {@code _meta} as well, and each write replaces all of it, so their entries are
+ * written back unchanged.
  */
 final class VersionSourceMarker {
     private static final String OURS = "effectively-once";

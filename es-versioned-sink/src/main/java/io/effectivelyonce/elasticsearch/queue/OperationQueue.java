@@ -12,10 +12,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Operations that wait to be sent. The task thread adds them, and several workers take them in batches. Workers also pause here between
- * attempts, so that closing the queue ends their pauses.
+ * Operations that wait to be sent. The task thread adds them, and several workers take them in batches. Workers also
+ * pause here between attempts, so that closing the queue ends their pauses.
  *
- * <p>An index that takes no writes is paused: its operations are then taken in separate batches, so that the others don't wait for them.
+ * <p>An index that takes no writes is paused: its operations are then taken in separate batches, so that the others
+ * don't wait for them.
  */
 public final class OperationQueue {
     private static final long FOREVER = Long.MAX_VALUE;
@@ -35,7 +36,10 @@ public final class OperationQueue {
         this.paused = new PausedIndices(documents, Math.max(1, workers / 2));
     }
 
-    /** Adds records. Returns the results of those that need not be sent, because their document has been deleted with a newer version. */
+    /**
+     * Adds records. Returns the results of those that need not be sent, because their document has been deleted with a
+     * newer version.
+     */
     public synchronized List<WriteResult<BulkOperation>> add(List<PendingRecord<BulkOperation>> records) {
         if (documents.ready() == 0) {
             readySince = System.nanoTime();
@@ -64,8 +68,9 @@ public final class OperationQueue {
     }
 
     /**
-     * Waits for a batch and takes it. A batch has at most one operation per document, and is empty once the queue is closed. Operations for
-     * a paused index are in separate batches: only one worker at a time takes them, and at most half of the workers serve paused indices.
+     * Waits for a batch and takes it. A batch has at most one operation per document, and is empty once the queue is
+     * closed. Operations for a paused index are in separate batches: only one worker at a time takes them, and at most
+     * half of the workers serve paused indices.
      */
     public synchronized List<QueuedOperation> take() throws InterruptedException {
         while (!closed) {
@@ -103,7 +108,8 @@ public final class OperationQueue {
     }
 
     /**
-     * Pauses an index that refused some or all writes. Until it accepts a whole batch, its operations are taken separately from the others.
+     * Pauses an index that refused some or all writes. Until it accepts a whole batch, its operations are taken
+     * separately from the others.
      *
      * @param refused the operations that it refused, which are sent again
      * @param pause how long to send nothing to it
@@ -122,7 +128,9 @@ public final class OperationQueue {
         return documents.pausedRecords();
     }
 
-    /** When the first paused index with waiting operations was paused, in milliseconds since 1970; 0 if there is none. */
+    /**
+     * When the first paused index with waiting operations was paused, in milliseconds since 1970; 0 if there is none.
+     */
     public synchronized long pausedSince() {
         return paused.since();
     }
@@ -157,7 +165,10 @@ public final class OperationQueue {
         notifyIfMoreReady(readyBefore);
     }
 
-    /** The operations that the worker has to send again. The others are obsolete, or replaced by newer ones on their documents. */
+    /**
+     * The operations that the worker has to send again. The others are obsolete, or replaced by newer ones on their
+     * documents.
+     */
     public synchronized List<QueuedOperation> stillNeeded(List<QueuedOperation> toRetry) {
         int readyBefore = documents.ready();
         List<QueuedOperation> needed =

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The indices that take no writes, or not all. Each has batches of its own, one at a time, until it has accepted a whole one. Not
- * thread-safe.
+ * The indices that take no writes, or not all. Each has batches of its own, one at a time, until it has accepted a
+ * whole one. Not thread-safe.
  */
 final class PausedIndices {
     private final PendingDocuments documents;
@@ -81,7 +81,10 @@ final class PausedIndices {
         refused.forEach(documents::putBack);
     }
 
-    /** A worker has finished a batch. If it was for one of these indices, and that has refused nothing of it, the index is no longer paused. */
+    /**
+     * A worker has finished a batch. If it was for one of these indices, and that has refused nothing of it, the index
+     * is no longer paused.
+     */
     void batchFinished(List<QueuedOperation> batch) {
         for (PausedIndex index : List.copyOf(byName.values())) {
             if (index.batch == batch) {

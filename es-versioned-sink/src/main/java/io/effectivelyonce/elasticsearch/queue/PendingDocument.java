@@ -11,19 +11,26 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The operations on one document that have no result yet: at most one is in flight, the others wait. Only the newest of those is sent, and
- * completing it also completes the older ones. They are kept until then because the newest may be invalid, and then the next newest is sent.
+ * The operations on one document that have no result yet: at most one is in flight, the others wait. Only the newest of
+ * those is sent, and completing it also completes the older ones. They are kept until then because the newest may be
+ * invalid, and then the next newest is sent.
  */
 final class PendingDocument {
     private final DocumentKey key;
     private final VersionPrecedence precedence;
 
-    /** Used by {@link ReadyDocuments}: the bytes that it has counted for this document, and whether the document is in its queue. */
+    /**
+     * Used by {@link ReadyDocuments}: the bytes that it has counted for this document, and whether the document is in
+     * its queue.
+     */
     int readyBytes;
 
     boolean queued;
 
-    /** Ordered by precedence. A list needs fewer objects than a tree, because most documents have only one operation at a time. */
+    /**
+     * Ordered by precedence. A list needs fewer objects than a tree, because most documents have only one operation at
+     * a time.
+     */
     private final List<QueuedOperation> waiting = new ArrayList<>(1);
 
     private QueuedOperation inFlight;
@@ -45,7 +52,10 @@ final class PendingDocument {
         hasUnacknowledged |= operation.isUnacknowledged();
     }
 
-    /** The position among the waiting operations, or the insertion point, as {@link Collections#binarySearch} returns it. */
+    /**
+     * The position among the waiting operations, or the insertion point, as {@link Collections#binarySearch} returns
+     * it.
+     */
     private int positionOf(QueuedOperation operation) {
         return Collections.binarySearch(waiting, operation, precedence.order());
     }
@@ -69,9 +79,10 @@ final class PendingDocument {
     }
 
     /**
-     * The newest operation, with one exception: a delete waits for older writes that were sent without getting a response. The server may
-     * still apply them, and once it has forgotten the version of the delete, they would restore the document. So they are sent again first.
-     * The server queues the operations of a shard, so it has normally processed the original write when it responds to the repeated one.
+     * The newest operation, with one exception: a delete waits for older writes that were sent without getting a
+     * response. The server may still apply them, and once it has forgotten the version of the delete, they would
+     * restore the document. So they are sent again first. The server queues the operations of a shard, so it has
+     * normally processed the original write when it responds to the repeated one.
      */
     private Optional<QueuedOperation> next() {
         if (waiting.isEmpty()) {
@@ -113,7 +124,10 @@ final class PendingDocument {
         waiting.removeIf(which);
     }
 
-    /** Removes the operations that need not be sent after this one was completed, and adds their results to {@code results}. */
+    /**
+     * Removes the operations that need not be sent after this one was completed, and adds their results to
+     * {@code results}.
+     */
     void completeOlder(QueuedOperation completed, Outcome outcome, List<WriteResult<BulkOperation>> results) {
         int older = 0;
         while (older < waiting.size() && precedence.supersedes(completed, waiting.get(older))) {
@@ -123,7 +137,10 @@ final class PendingDocument {
         waiting.subList(0, older).clear();
     }
 
-    /** The outcome as if the operations had been sent one by one: an earlier one would have been applied, and then overwritten. */
+    /**
+     * The outcome as if the operations had been sent one by one: an earlier one would have been applied, and then
+     * overwritten.
+     */
     private Outcome outcomeOfOlder(QueuedOperation completed, Outcome outcome, QueuedOperation other) {
         boolean equal = other.operation().version() == completed.operation().version();
         if (outcome == Outcome.APPLIED && other.arrival() < completed.arrival()) {

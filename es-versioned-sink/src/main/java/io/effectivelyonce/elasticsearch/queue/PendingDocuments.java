@@ -15,14 +15,15 @@ import java.util.OptionalLong;
 
 /**
  * Operations without a result, by document. Although several requests are in flight at the same time,
+ *
  * <ul>
  *   <li>two of them never have operations on the same document, so an operation and an older one can't race;
- *   <li>an operation isn't sent after a newer one on its document was completed, if it was waiting at that time or if the newer one was
- *       a delete.
+ *   <li>an operation isn't sent after a newer one on its document was completed, if it was waiting at that time or if
+ *       the newer one was a delete.
  * </ul>
  *
- * <p>Writes alone could be sent in any order, because the server compares their versions. Deletes need both rules, because the server
- * remembers the version of a deleted document only for a while. Not thread-safe.
+ * <p>Writes alone could be sent in any order, because the server compares their versions. Deletes need both rules,
+ * because the server remembers the version of a deleted document only for a while. Not thread-safe.
  */
 final class PendingDocuments {
     /** They take about two megabytes. */
@@ -60,7 +61,10 @@ final class PendingDocuments {
         return ready.bytes();
     }
 
-    /** Adds a record. Returns its result if its document has been deleted with a newer version, so that it need not be sent. */
+    /**
+     * Adds a record. Returns its result if its document has been deleted with a newer version, so that it need not be
+     * sent.
+     */
     Optional<WriteResult<BulkOperation>> add(PendingRecord<BulkOperation> record) {
         QueuedOperation added = new QueuedOperation(record, arrivals++);
         if (isObsolete(added)) {
@@ -146,7 +150,10 @@ final class PendingDocuments {
         update(document);
     }
 
-    /** An older delete with the same version may have been applied already, without a response. Then the index has its version. */
+    /**
+     * An older delete with the same version may have been applied already, without a response. Then the index has its
+     * version.
+     */
     private void rememberDeletes(List<WriteResult<BulkOperation>> older, long version) {
         for (WriteResult<BulkOperation> other : older) {
             BulkOperation operation = other.entry().event();
@@ -171,8 +178,8 @@ final class PendingDocuments {
     }
 
     /**
-     * Whether an operation that has to be retried is still the one to send for its document. Otherwise it is put back, unless it is
-     * obsolete.
+     * Whether an operation that has to be retried is still the one to send for its document. Otherwise it is put back,
+     * unless it is obsolete.
      */
     boolean staysInFlight(QueuedOperation operation) {
         if (!isObsolete(operation) && documentOf(operation).isStillNext(operation)) {

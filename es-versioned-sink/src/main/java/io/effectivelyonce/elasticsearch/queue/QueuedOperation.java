@@ -42,14 +42,17 @@ public final class QueuedOperation {
     }
 
     /**
-     * Marks that its request has timed out. The server has probably applied it, so from now on it overwrites an equal version. Otherwise the
-     * slow server would get it a second time for the conflict, and a third time to resolve that.
+     * Marks that its request has timed out. The server has probably applied it, so from now on it overwrites an equal
+     * version. Otherwise the slow server would get it a second time for the conflict, and a third time to resolve that.
      */
     public void markTimedOut() {
         timedOut = true;
     }
 
-    /** To be called after a version conflict. From now on, the server also applies it if the document already has this version. */
+    /**
+     * To be called after a version conflict. From now on, the server also applies it if the document already has this
+     * version.
+     */
     public void overwriteEqualVersion() {
         hadConflict = true;
     }

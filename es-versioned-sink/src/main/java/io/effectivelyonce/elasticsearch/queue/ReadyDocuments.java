@@ -3,8 +3,8 @@ package io.effectivelyonce.elasticsearch.queue;
 import java.util.ArrayDeque;
 
 /**
- * The documents with an operation that can be sent, in the order in which they became ready. A document that is no longer ready stays in the
- * queue until its turn, because removing it earlier would require a search.
+ * The documents with an operation that can be sent, in the order in which they became ready. A document that is no
+ * longer ready stays in the queue until its turn, because removing it earlier would require a search.
  */
 final class ReadyDocuments {
     private final ArrayDeque<PendingDocument> queue = new ArrayDeque<>();

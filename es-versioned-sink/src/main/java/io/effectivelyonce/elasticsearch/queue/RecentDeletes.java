@@ -7,8 +7,9 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * The versions of the most recently deleted documents. The server forgets these versions after a while, so older writes that arrive late aren't
- * sent. The number is limited: documents deleted earlier are protected only as long as the server remembers their versions.
+ * The versions of the most recently deleted documents. The server forgets these versions after a while, so older writes
+ * that arrive late aren't sent. The number is limited: documents deleted earlier are protected only as long as the
+ * server remembers their versions.
  */
 final class RecentDeletes {
     private final int atMost;

@@ -32,8 +32,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Credentials from a stand-in for the Security Token Service and for a container's agent. Each test names its provider, and every address is that of
- * the stand-in: the SDK prefers these system properties to the environment.
+ * Credentials from a stand-in for the Security Token Service and for a container's agent. Each test names its provider,
+ * and every address is that of the stand-in: the SDK prefers these system properties to the environment.
  */
 @Isolated
 class AwsRolesTest {

@@ -22,7 +22,10 @@ import org.apache.kafka.connect.json.JsonConverter;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Random schemas and values, written by Kafka's JsonConverter as for Debezium, and read by it and by {@link ExactJsonConverter}. */
+/**
+ * Random schemas and values, written by Kafka's JsonConverter as for Debezium, and read by it and by
+ * {@link ExactJsonConverter}.
+ */
 class SameAsKafkasConverterTest {
     private static final int PLAIN_TYPES = 14;
 

@@ -29,7 +29,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** Behavior that must be the same on every server version: versions, deletes, bad records, and the preparation of indices. */
+/**
+ * Behavior that must be the same on every server version: versions, deletes, bad records, and the preparation of
+ * indices.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class AbstractServerVersionIT {
     private static final Schema LINE = SchemaBuilder.struct()

@@ -11,7 +11,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Forwards HTTP requests to a server, and runs an action before the client gets the first response with a certain text. */
+/**
+ * Forwards HTTP requests to a server, and runs an action before the client gets the first response with a certain text.
+ */
 final class AnswerInterceptor implements AutoCloseable {
     private final HttpServer http;
     private final ExecutorService threads = Executors.newCachedThreadPool();

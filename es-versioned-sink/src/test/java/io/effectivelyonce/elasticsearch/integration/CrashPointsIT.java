@@ -26,8 +26,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The sink dies between any two messages to or from the server. Another one continues from the committed offset, and then gets all records again,
- * as if no offset had been committed. In the end the documents are the same as after a run without crashes.
+ * The sink dies between any two messages to or from the server. Another one continues from the committed offset, and
+ * then gets all records again, as if no offset had been committed. In the end the documents are the same as after a run
+ * without crashes.
  */
 class CrashPointsIT {
     private static final int NEVER = Integer.MAX_VALUE;
@@ -122,7 +123,10 @@ class CrashPointsIT {
         return points;
     }
 
-    /** Polls and commits like a worker. Returns the offset that was committed when the sink died or had written everything. */
+    /**
+     * Polls and commits like a worker. Returns the offset that was committed when the sink died or had written
+     * everything.
+     */
     private static int deliverUntilTheEnd(SinkTaskHarness task, List<SinkRecord> log, CrashPointProxy wire) {
         TopicPartition partition = new TopicPartition(log.get(0).topic(), 0);
         task.put(log);

@@ -17,8 +17,9 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * An Elasticsearch server with helper methods for tests. Unless a test needs a certain version, all tests of this JVM share one server, which
- * stops with the JVM; each topic of {@code SinkRecords.newTopic()} has its own index there, which is deleted after the test class.
+ * An Elasticsearch server with helper methods for tests. Unless a test needs a certain version, all tests of this JVM
+ * share one server, which stops with the JVM; each topic of {@code SinkRecords.newTopic()} has its own index there,
+ * which is deleted after the test class.
  */
 public final class ElasticsearchExtension extends ServerQueries
         implements BeforeAllCallback, AfterAllCallback, AutoCloseable {

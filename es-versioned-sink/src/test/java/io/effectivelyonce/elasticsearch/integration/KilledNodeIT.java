@@ -21,9 +21,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Guarantee 1 if the node dies: a record whose offset was committed is on disk, even if the response was a version conflict. A node writes its
- * translog to disk at the end of a request. To simulate a first request that is still in progress when its operations are sent again, the index
- * delays this until the second request arrives.
+ * Guarantee 1 if the node dies: a record whose offset was committed is on disk, even if the response was a version
+ * conflict. A node writes its translog to disk at the end of a request. To simulate a first request that is still in
+ * progress when its operations are sent again, the index delays this until the second request arrives.
  */
 class KilledNodeIT {
     private static final int PRODUCTS = 30;
@@ -139,7 +139,10 @@ class KilledNodeIT {
         }
     }
 
-    /** Writes a product that will be deleted, and returns the records to send once the index delays writing its translog. */
+    /**
+     * Writes a product that will be deleted, and returns the records to send once the index delays writing its
+     * translog.
+     */
     private static List<SinkRecord> begin(SinkRecords topic, SinkTaskHarness task) {
         server.ask("PUT", "/" + topic.name(), "{\"settings\":{\"index.translog.sync_interval\":\"1h\"}}");
         task.write(topic.product("gone", 1));

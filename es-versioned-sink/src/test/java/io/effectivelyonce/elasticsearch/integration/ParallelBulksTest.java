@@ -80,7 +80,10 @@ class ParallelBulksTest {
         }
     }
 
-    /** The second half of the batch isn't sent because its partition was revoked; then the same task gets the partition again. */
+    /**
+     * The second half of the batch isn't sent because its partition was revoked; then the same task gets the partition
+     * again.
+     */
     @Test
     void dropsUnsentBatchOnReassignment() throws IOException {
         CountDownLatch reached = new CountDownLatch(1);

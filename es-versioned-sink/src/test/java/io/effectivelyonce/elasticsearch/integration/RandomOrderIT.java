@@ -20,9 +20,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Guarantees 1, 5 and 6 together: each document ends with its highest version, whatever the order of versions, their batches and tasks, the restarts,
- * and the lost responses. This holds as long as the server remembers the versions of deleted documents, which is an hour in an index that the sink
- * has created.
+ * Guarantees 1, 5 and 6 together: each document ends with its highest version, whatever the order of versions, their
+ * batches and tasks, the restarts, and the lost responses. This holds as long as the server remembers the versions of
+ * deleted documents, which is an hour in an index that the sink has created.
  */
 class RandomOrderIT {
     private static final int TASKS = 2;

@@ -132,7 +132,9 @@ class RecreatedTopicIT {
         }
     }
 
-    /** A task that stops gives Elasticsearch only two seconds to store its progress, so a slow server needs another run. */
+    /**
+     * A task that stops gives Elasticsearch only two seconds to store its progress, so a slow server needs another run.
+     */
     private void storeProgress(long offset, Consumer<SinkTaskHarness> run) {
         Waiting.await().until(() -> {
             try (SinkTaskHarness task = start()) {

@@ -16,7 +16,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** When a conflict with an equal version counts as success if the shard has a replica, depending on the global checkpoint. */
+/**
+ * When a conflict with an equal version counts as success if the shard has a replica, depending on the global
+ * checkpoint.
+ */
 class ReplicatedConflictsTest {
     private final SinkRecords topic = SinkRecords.newTopic();
     private final AtomicInteger syncs = new AtomicInteger();

@@ -60,7 +60,10 @@ abstract class ServerQueries {
         ask("POST", "/" + index + "/_open?wait_for_active_shards=1", "");
     }
 
-    /** Sets whether an index writes its translog to disk at the end of each request, as it does by default. Returns true when done. */
+    /**
+     * Sets whether an index writes its translog to disk at the end of each request, as it does by default. Returns true
+     * when done.
+     */
     boolean syncsItsLog(String index, boolean withEachRequest) {
         String durability = withEachRequest ? "request" : "async";
         String settings = "{\"index.translog.durability\":\"" + durability + "\"}";

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the responses of a server do to the size of bulk requests. The servers decide by what they get, and never by the time. */
+/**
+ * What the responses of a server do to the size of bulk requests. The servers decide by what they get, and never by the
+ * time.
+ */
 class SlowServerTest {
     private static final int BATCH = 100;
     private static final int DOCUMENTS = 12 * BATCH;

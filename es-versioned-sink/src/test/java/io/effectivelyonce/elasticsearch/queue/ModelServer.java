@@ -12,8 +12,9 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * A model of a server with external versions: it stores one version per document. It may process a request late, after the client has stopped waiting,
- * but always before it responds to the repetition of that operation or to a newer write.
+ * A model of a server with external versions: it stores one version per document. It may process a request late, after
+ * the client has stopped waiting, but always before it responds to the repetition of that operation or to a newer
+ * write.
  */
 final class ModelServer {
     private final Map<DocumentKey, BulkOperation> registers = new HashMap<>();

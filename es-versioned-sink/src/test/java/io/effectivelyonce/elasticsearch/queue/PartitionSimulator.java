@@ -29,8 +29,8 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Delivers operations of several partitions through the real task to the documents under test. After a revocation, delivers them again from the
- * committed offset.
+ * Delivers operations of several partitions through the real task to the documents under test. After a revocation,
+ * delivers them again from the committed offset.
  */
 final class PartitionSimulator {
     private final PendingDocuments documents;

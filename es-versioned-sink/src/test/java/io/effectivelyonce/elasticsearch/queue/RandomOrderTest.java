@@ -20,9 +20,10 @@ import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
 
 /**
- * Parallel requests to a model of the server, with responses in any order, lost requests that are processed late or never, operations that are refused
- * temporarily or permanently, and revoked partitions. Each step checks that no document is in two requests, no older operation is sent after a newer one
- * was acknowledged, and no operation is completed twice. At the end, every record has its outcome and every document its highest version. The model may
+ * Parallel requests to a model of the server, with responses in any order, lost requests that are processed late or
+ * never, operations that are refused temporarily or permanently, and revoked partitions. Each step checks that no
+ * document is in two requests, no older operation is sent after a newer one was acknowledged, and no operation is
+ * completed twice. At the end, every record has its outcome and every document its highest version. The model may
  * forget deletes at any moment, so only the order of requests protects deleted documents here.
  */
 class RandomOrderTest {
@@ -118,7 +119,9 @@ class RandomOrderTest {
             }
         }
 
-        /** If versions increase, a key has one partition, as in Kafka. If they come in any order, it may have several. */
+        /**
+         * If versions increase, a key has one partition, as in Kafka. If they come in any order, it may have several.
+         */
         void produce(int partition) {
             int key = random.nextInt(KEYS.size() / PARTITIONS) * PARTITIONS + partition;
             String id = KEYS.get(rising ? key : random.nextInt(KEYS.size()));

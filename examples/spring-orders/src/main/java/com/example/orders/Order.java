@@ -28,7 +28,10 @@ class Order {
     @OrderBy("id")
     private List<OrderLine> lines = new ArrayList<>();
 
-    /** The version of the order's latest event. JPA's {@code @Version} can't serve, because it doesn't rise with every event. */
+    /**
+     * The version of the order's latest event. JPA's {@code @Version} can't serve, because it doesn't rise with every
+     * event.
+     */
     private long eventVersion;
 
     /** For JPA. */

@@ -9,7 +9,10 @@ import org.springframework.data.repository.Repository;
 interface OrderRepository extends Repository<Order, UUID> {
     Order save(Order order);
 
-    /** Locks the order until the transaction ends. Call it before any other read of the order, or JPA returns its older copy. */
+    /**
+     * Locks the order until the transaction ends. Call it before any other read of the order, or JPA returns its older
+     * copy.
+     */
     @Lock(LockModeType.PESSIMISTIC_WRITE)
     Optional<Order> findForUpdateById(UUID id);
 }

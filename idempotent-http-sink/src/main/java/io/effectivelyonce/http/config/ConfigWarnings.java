@@ -10,7 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Warnings about valid but risky configurations. They are logged when a configuration is validated and when a task starts. */
+/**
+ * Warnings about valid but risky configurations. They are logged when a configuration is validated and when a task
+ * starts.
+ */
 final class ConfigWarnings {
     private static final int BAD_REQUEST = 400;
     private static final int NOT_FOUND = 404;

@@ -5,8 +5,8 @@ import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.http.template.UrlTemplate;
 
 /**
- * Refuses a configuration whose DELETE requests wouldn't identify what to delete. Only validation checks this, so that a running connector
- * continues after an upgrade.
+ * Refuses a configuration whose DELETE requests wouldn't identify what to delete. Only validation checks this, so that
+ * a running connector continues after an upgrade.
  */
 final class DeleteRequestValidator {
     private static final String EXAMPLE = ", as in https://api.example.com/products/${key}";

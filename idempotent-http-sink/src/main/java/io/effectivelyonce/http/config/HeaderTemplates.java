@@ -11,7 +11,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** The headers of requests, from {@code headers} and from other sinks' options for headers. Messages never contain a value. */
+/**
+ * The headers of requests, from {@code headers} and from other sinks' options for headers. Messages never contain a
+ * value.
+ */
 final class HeaderTemplates {
     static final String AUTHORIZATION = "http.headers.authorization";
     static final String CONTENT_TYPE = "http.headers.content.type";

@@ -34,9 +34,7 @@ public final class HttpSinkConfig {
     private final OptionValues values;
     private final String name;
 
-    /**
-     * @throws ConfigException naming the option, if a value is invalid or missing
-     */
+    /** @throws ConfigException naming the option, if a value is invalid or missing */
     public HttpSinkConfig(Map<String, String> configured) {
         this(HttpSinkOptions.INSTANCE.parse(configured));
     }
@@ -102,7 +100,10 @@ public final class HttpSinkConfig {
         return values.getBoolean(RedriveOptions.REDRIVE);
     }
 
-    /** Whether the receiver recognises a repeated request. Receivers of webhooks are only advised to, so the user's choice comes first. */
+    /**
+     * Whether the receiver recognises a repeated request. Receivers of webhooks are only advised to, so the user's
+     * choice comes first.
+     */
     public boolean reliesOnKeys() {
         return idempotency().enabled()
                 || (credentials().webhookPrefix().isPresent()

@@ -7,7 +7,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Options of Lenses' HTTP sink. Its templates have a different syntax, so each option is refused, with the option to use instead. */
+/**
+ * Options of Lenses' HTTP sink. Its templates have a different syntax, so each option is refused, with the option to
+ * use instead.
+ */
 final class LensesKeys {
     static final String PREFIX = "connect.http.";
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{\\s*([A-Za-z][^{}\\s]*)\\s*}}");

@@ -11,8 +11,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Options of Confluent's and Aiven's HTTP sinks that this connector doesn't have. A value is accepted if it doesn't affect requests, or if this
- * connector always works that way. Any other value is refused with a remedy, because Connect would silently ignore it.
+ * Options of Confluent's and Aiven's HTTP sinks that this connector doesn't have. A value is accepted if it doesn't
+ * affect requests, or if this connector always works that way. Any other value is refused with a remedy, because
+ * Connect would silently ignore it.
  */
 final class OtherSinkKeys {
     private static final String AUTHORIZATION_TYPE = "http.authorization.type";
@@ -98,7 +99,9 @@ final class OtherSinkKeys {
             .checked("http.timeout", OtherSinkKeys::seconds)
             .checked(LensesKeys.PREFIX + "*", LensesKeys::refusal);
 
-    /** The second version of Confluent's sink supports several receivers in one connector: {@code api1.http.api.path}. */
+    /**
+     * The second version of Confluent's sink supports several receivers in one connector: {@code api1.http.api.path}.
+     */
     private static final Pattern NUMBERED = Pattern.compile("api\\d+\\.(.+)");
 
     private static final Map<String, String> INSTEAD_OF_NUMBERED = Map.of(

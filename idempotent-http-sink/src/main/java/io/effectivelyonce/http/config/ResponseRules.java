@@ -10,9 +10,11 @@ import java.util.Optional;
 import org.apache.kafka.common.config.ConfigDef;
 
 /**
- * The configured meanings of the receiver's responses. Any other response has the meaning that HTTP defines for its status.
+ * The configured meanings of the receiver's responses. Any other response has the meaning that HTTP defines for its
+ * status.
  *
- * @param rules for receivers that use a status in their own way; the first match counts, and the rules take precedence over the two lists
+ * @param rules for receivers that use a status in their own way; the first match counts, and the rules take precedence
+ *     over the two lists
  * @param success statuses that mean that the request was accepted
  * @param retry statuses after which the same request is sent again
  */
@@ -27,7 +29,10 @@ public record ResponseRules(List<Rule> rules, StatusCodes success, StatusCodes r
      */
     public record Rule(ResponseMeaning meaning, StatusCodes statuses, String text) {}
 
-    /** The meaning of a response by the first matching rule; empty if none matches, so that the lists and the status decide. */
+    /**
+     * The meaning of a response by the first matching rule; empty if none matches, so that the lists and the status
+     * decide.
+     */
     public Optional<ResponseMeaning> meaning(int status, String body) {
         return rules.stream()
                 .filter(rule -> rule.statuses().contains(status) && body.contains(rule.text()))

@@ -63,8 +63,8 @@ public final class ConfiguredCredentials {
      * Fetches the token for the next attempts if they need one and there is no valid one.
      *
      * @param thread runs a task on the thread that uses these credentials
-     * @param then gets the reason if there are none for now, because the token server can't be reached or refuses; called at once if nothing has to
-     *     be fetched, and otherwise on that thread
+     * @param then gets the reason if there are none for now, because the token server can't be reached or refuses;
+     *     called at once if nothing has to be fetched, and otherwise on that thread
      */
     public void prepare(Executor thread, Consumer<Optional<NoCredentialsException>> then) {
         tokens.ifPresentOrElse(each -> each.prepare(thread, then), () -> then.accept(Optional.empty()));
@@ -144,8 +144,8 @@ public final class ConfiguredCredentials {
     }
 
     /**
-     * Reads the secrets from the configuration again if they were refused since the last call, because a config provider may return new
-     * ones. Must be called on the task thread, the only one that may use the task's context.
+     * Reads the secrets from the configuration again if they were refused since the last call, because a config
+     * provider may return new ones. Must be called on the task thread, the only one that may use the task's context.
      */
     public void refreshIfRefused(Supplier<CredentialsConfig> current) {
         secrets.refreshIfRefused(() -> current.get().secrets());

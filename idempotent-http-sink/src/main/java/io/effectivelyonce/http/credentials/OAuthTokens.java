@@ -13,11 +13,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Provides the current token. A new one is fetched shortly before the current one expires, which is used meanwhile, and once when the receiver
- * refuses it. There is never more than one request for a token at a time. For one thread, which doesn't wait for the token server.
+ * Provides the current token. A new one is fetched shortly before the current one expires, which is used meanwhile, and
+ * once when the receiver refuses it. There is never more than one request for a token at a time. For one thread, which
+ * doesn't wait for the token server.
  *
- * <p>While tokens can't be fetched, or the receiver refuses even new ones, there are pauses between requests to the token server, which
- * double each time. Otherwise each record would cause such a request.
+ * <p>While tokens can't be fetched, or the receiver refuses even new ones, there are pauses between requests to the
+ * token server, which double each time. Otherwise each record would cause such a request.
  */
 final class OAuthTokens {
     private static final Logger LOG = LoggerFactory.getLogger(OAuthTokens.class);

@@ -12,8 +12,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Users, passwords and tokens by the names of their options: from the configuration, or from a file that overrides it and is read again when
- * it changes. {@code toString} shows none of them.
+ * Users, passwords and tokens by the names of their options: from the configuration, or from a file that overrides it
+ * and is read again when it changes. {@code toString} shows none of them.
  */
 final class Secrets {
     private Map<String, String> configured;

@@ -18,7 +18,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Fetches a token with client credentials (RFC 6749, section 4.4). Messages contain only the status of the token server's response, never its body. */
+/**
+ * Fetches a token with client credentials (RFC 6749, section 4.4). Messages contain only the status of the token
+ * server's response, never its body.
+ */
 final class TokenRequest implements OAuthTokens.Server {
     /** Much larger than any response with a token. */
     private static final long MAX_RESPONSE_BYTES = 256L * 1024;

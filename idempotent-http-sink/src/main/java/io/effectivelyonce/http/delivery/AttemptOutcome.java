@@ -8,11 +8,17 @@ enum AttemptOutcome {
     DUPLICATE,
     /** The record is rejected at once. */
     INVALID,
-    /** The receiver refuses this request. It is tried a few times, because one broken server among several may refuse valid requests. */
+    /**
+     * The receiver refuses this request. It is tried a few times, because one broken server among several may refuse
+     * valid requests.
+     */
     REFUSED,
     /** The receiver responds with an error that may pass. */
     FAILED,
-    /** The same, but it says nothing about the receiver's health: a conflict, or a "not found" that can't be trusted yet. */
+    /**
+     * The same, but it says nothing about the receiver's health: a conflict, or a "not found" that can't be trusted
+     * yet.
+     */
     UNRESOLVED,
     /** The receiver refuses the account, the address or the method. That is rarely the fault of one record. */
     MISCONFIGURED,
@@ -20,7 +26,10 @@ enum AttemptOutcome {
     FORBIDDEN,
     /** Records with this key have to wait, and nothing is wrong. */
     DELAYED,
-    /** An outage: the receiver can't be reached, its gateway responds for it, or a refusal of the credentials is to be retried. */
+    /**
+     * An outage: the receiver can't be reached, its gateway responds for it, or a refusal of the credentials is to be
+     * retried.
+     */
     UNAVAILABLE,
     /** An outage for which all records wait at once. */
     PAUSED;

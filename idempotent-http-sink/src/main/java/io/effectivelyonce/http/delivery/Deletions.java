@@ -8,8 +8,8 @@ import java.util.Arrays;
 import java.util.function.Consumer;
 
 /**
- * Decides whether a DELETE that has found nothing is done. A wrong address, or a gateway whose server is down, responds in the same way. So the
- * response counts only when it is repeated after the receiver has shown that it is there.
+ * Decides whether a DELETE that has found nothing is done. A wrong address, or a gateway whose server is down, responds
+ * in the same way. So the response counts only when it is repeated after the receiver has shown that it is there.
  */
 final class Deletions {
     private final ReceiverClient client;

@@ -37,8 +37,9 @@ import org.slf4j.LoggerFactory;
  *   <li>The record has its outcome, or goes back into the queue to be sent again.
  * </ol>
  *
- * <p>If the process dies between two steps, the partition's next task reads the record again. If that happens after the second step, the log shows
- * that the request may have been sent; after the fourth step, it shows the result. Used only by the delivery thread.
+ * <p>If the process dies between two steps, the partition's next task reads the record again. If that happens after the
+ * second step, the log shows that the request may have been sent; after the fourth step, it shows the result. Used only
+ * by the delivery thread.
  */
 final class Deliveries {
     private static final Logger LOG = LoggerFactory.getLogger(Deliveries.class);
@@ -103,7 +104,10 @@ final class Deliveries {
         records.forEach(record -> queue.add(new Delivery(record, policy.newBackoff())));
     }
 
-    /** Starts all requests that may be sent now. Returns after how many nanoseconds there is more to do if nothing else happens. */
+    /**
+     * Starts all requests that may be sent now. Returns after how many nanoseconds there is more to do if nothing else
+     * happens.
+     */
     long proceed() {
         long now = nanos.getAsLong();
         sendClaimed();
@@ -134,7 +138,10 @@ final class Deliveries {
         return stopping || results.stopped();
     }
 
-    /** Prepares the sender before the request is recorded. Otherwise its outcome would be unknown if the process died meanwhile. */
+    /**
+     * Prepares the sender before the request is recorded. Otherwise its outcome would be unknown if the process died
+     * meanwhile.
+     */
     private void begin(Delivery delivery, long now) {
         preparing = true;
         sender.prepare(
@@ -217,7 +224,10 @@ final class Deliveries {
         }
     }
 
-    /** Decides what to do if an earlier attempt may have been processed, and the receiver wouldn't recognise another one. */
+    /**
+     * Decides what to do if an earlier attempt may have been processed, and the receiver wouldn't recognise another
+     * one.
+     */
     private void decideUnknown(Delivery delivery, long now) {
         switch (unknownRequests.report(delivery)) {
             case RESEND -> {
@@ -233,8 +243,8 @@ final class Deliveries {
     }
 
     /**
-     * Only this counts as an attempt in the delivery table, and a question to the receiver doesn't. Otherwise two copies of an event would take each
-     * other's questions for new requests, and the settling time would never end.
+     * Only this counts as an attempt in the delivery table, and a question to the receiver doesn't. Otherwise two
+     * copies of an event would take each other's questions for new requests, and the settling time would never end.
      */
     private void sendRequest(Delivery delivery, long now) {
         delivery.attempted();
@@ -309,7 +319,10 @@ final class Deliveries {
         settle(delivery, delivery.doubt().isPresent() ? RequestStatus.UNKNOWN : status, Optional.empty(), then);
     }
 
-    /** Records the result and runs {@code then}. If another task has claimed the request in the meantime, it is looked up again instead. */
+    /**
+     * Records the result and runs {@code then}. If another task has claimed the request in the meantime, it is looked
+     * up again instead.
+     */
     private void settle(Delivery delivery, RequestStatus status, Optional<String> response, Runnable then) {
         log.settle(unsettled.get(delivery), status, response, recorded -> {
             if (recorded) {

@@ -12,8 +12,8 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * A record whose request is being sent, with the results of its attempts so far. Used only by the delivery thread; all times are on the clock of
- * {@link System#nanoTime()}.
+ * A record whose request is being sent, with the results of its attempts so far. Used only by the delivery thread; all
+ * times are on the clock of {@link System#nanoTime()}.
  */
 final class Delivery {
     /** Things that can happen to a record repeatedly, but that the sink counts or reacts to only the first time. */
@@ -21,8 +21,8 @@ final class Delivery {
         FAILURE,
         TOO_OLD,
         /**
-         * The outcome of the request was unknown. This is counted once, although the sink may have to query {@code
-         * reconcile.url} several times.
+         * The outcome of the request was unknown. This is counted once, although the sink may have to query
+         * {@code reconcile.url} several times.
          */
         UNKNOWN,
         /** If the request also fails with new credentials, expired ones weren't the cause. */
@@ -71,7 +71,10 @@ final class Delivery {
         return pending.assignment().isActive();
     }
 
-    /** Takes over what the table knows. If the attempt's number hasn't risen, there is no table or it has lost commits, and a doubt stays. */
+    /**
+     * Takes over what the table knows. If the attempt's number hasn't risen, there is no table or it has lost commits,
+     * and a doubt stays.
+     */
     void claimed(ClaimResponse.Given given, long asked, long now) {
         if (given.doubt().isPresent()) {
             ClaimResponse.Doubt stored = given.doubt().get();
@@ -99,7 +102,10 @@ final class Delivery {
         attempted = true;
     }
 
-    /** Takes back the number of a claim that has only found an earlier attempt in doubt. Returns whether the last claim was such. */
+    /**
+     * Takes back the number of a claim that has only found an earlier attempt in doubt. Returns whether the last claim
+     * was such.
+     */
     boolean takeBackAttempt() {
         boolean unused = !attempted && doubt.isPresent() && attempt > 1;
         attempt -= unused ? 1 : 0;
@@ -128,7 +134,10 @@ final class Delivery {
         doubt = Optional.of(new Doubt(doubt.map(Doubt::first).orElse(sent), now, reason, Optional.empty()));
     }
 
-    /** Forgets the attempts with an unknown outcome, after the receiver, the operator or the configuration has decided about them. */
+    /**
+     * Forgets the attempts with an unknown outcome, after the receiver, the operator or the configuration has decided
+     * about them.
+     */
     void clearDoubt() {
         doubt = Optional.empty();
         happened.remove(Once.UNKNOWN);

@@ -13,8 +13,9 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 
 /**
- * Decides which record is sent next. Records with the same key are sent one after the other, each after the outcome of the previous one. So a
- * record that has to be sent again holds up only records with the same key. Used only by the delivery thread.
+ * Decides which record is sent next. Records with the same key are sent one after the other, each after the outcome of
+ * the previous one. So a record that has to be sent again holds up only records with the same key. Used only by the
+ * delivery thread.
  */
 final class DeliveryQueue {
     private static final int INITIAL_CAPACITY = 16;
@@ -47,7 +48,10 @@ final class DeliveryQueue {
         }
     }
 
-    /** The next record to send. Retries and new records alternate, so that records that always fail can't block all others. */
+    /**
+     * The next record to send. Retries and new records alternate, so that records that always fail can't block all
+     * others.
+     */
     Optional<Delivery> next(long now) {
         Delivery again = later.peek();
         boolean due = again != null && again.due() - now <= 0;
@@ -55,12 +59,18 @@ final class DeliveryQueue {
         return retriedBefore ? Optional.of(later.remove()) : Optional.ofNullable(ready.poll());
     }
 
-    /** The next record for a receiver that refuses all: the newest, which is the least likely to share the fault of those before it. */
+    /**
+     * The next record for a receiver that refuses all: the newest, which is the least likely to share the fault of
+     * those before it.
+     */
     Optional<Delivery> newest(long now) {
         return Optional.ofNullable(ready.pollLast()).or(() -> next(now));
     }
 
-    /** The nanoseconds until the next retry becomes due. One that is due already waits for a response, which wakes the thread. */
+    /**
+     * The nanoseconds until the next retry becomes due. One that is due already waits for a response, which wakes the
+     * thread.
+     */
     long untilDue(long now) {
         long left = later.isEmpty() ? 0 : later.element().due() - now;
         return left > 0 ? left : Long.MAX_VALUE;

@@ -13,7 +13,10 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.BooleanSupplier;
 
-/** The only thread that uses {@link Deliveries}. Other threads pass new records, responses and database results to it as tasks, so no locks are needed. */
+/**
+ * The only thread that uses {@link Deliveries}. Other threads pass new records, responses and database results to it as
+ * tasks, so no locks are needed.
+ */
 final class DeliveryThread implements Executor {
 
     /** How long an outcome waits to be passed on with others, because each time wakes the task's thread. */

@@ -21,7 +21,10 @@ import java.util.Optional;
 import org.apache.kafka.connect.header.Header;
 import org.apache.kafka.connect.sink.SinkRecord;
 
-/** Makes the claims for records, and reports the answers that the operator has to know of. Used only by the delivery thread. */
+/**
+ * Makes the claims for records, and reports the answers that the operator has to know of. Used only by the delivery
+ * thread.
+ */
 final class EventClaims {
     private static final String FAILED_CONNECTOR = "__connect.errors.connector.name";
 
@@ -50,9 +53,9 @@ final class EventClaims {
     }
 
     /**
-     * Returns the name of the connector that first sent the record to the dead letter queue. A re-drive records its request
-     * in the delivery table under that name. Otherwise that connector would find no row for the event during a replay, and
-     * would send the request again.
+     * Returns the name of the connector that first sent the record to the dead letter queue. A re-drive records its
+     * request in the delivery table under that name. Otherwise that connector would find no row for the event during a
+     * replay, and would send the request again.
      */
     private String firstConnector(SinkRecord record) {
         Iterator<Header> names = record.headers().allWithName(FAILED_CONNECTOR);
@@ -90,7 +93,9 @@ final class EventClaims {
         return records.error(found.finding());
     }
 
-    /** Only a later timestamp is proof: the stored one may be that of a dead letter, which the broker has stamped anew. */
+    /**
+     * Only a later timestamp is proof: the stored one may be that of a dead letter, which the broker has stamped anew.
+     */
     private Optional<RecordException> reusedOffset(PendingRecord<?> record, Instant time, ClaimResponse.Sent sent) {
         ReusedOffsetDetector offsets = metrics.reusedOffsets();
         long offset = record.offset();

@@ -10,7 +10,10 @@ import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The records that have failed and have no outcome yet. Names them in the log, and ends an outage that lasts too long. Used only by the delivery thread. */
+/**
+ * The records that have failed and have no outcome yet. Names them in the log, and ends an outage that lasts too long.
+ * Used only by the delivery thread.
+ */
 final class FailingRecords {
     private static final Logger LOG = LoggerFactory.getLogger(FailingRecords.class);
 

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.OptionalLong;
 
 /**
- * The failed attempts of one record, and which of them count against the record instead of the receiver. Only {@link #add} changes it. All times
- * are on the clock of {@link System#nanoTime()}.
+ * The failed attempts of one record, and which of them count against the record instead of the receiver. Only
+ * {@link #add} changes it. All times are on the clock of {@link System#nanoTime()}.
  */
 final class Failures {
     private OptionalLong lastEnded = OptionalLong.empty();
@@ -62,7 +62,9 @@ final class Failures {
         return lastWasError;
     }
 
-    /** The sum of the times between consecutive errors that count against the record. It stands still during an outage. */
+    /**
+     * The sum of the times between consecutive errors that count against the record. It stands still during an outage.
+     */
     Duration errorTime() {
         return Duration.ofNanos(errorNanos);
     }

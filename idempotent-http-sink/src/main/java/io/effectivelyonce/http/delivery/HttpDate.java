@@ -12,8 +12,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Parses dates in headers, in the three formats that HTTP allows (RFC 9110, 5.6.7). The weekday is ignored, because it isn't needed and may be
- * wrong.
+ * Parses dates in headers, in the three formats that HTTP allows (RFC 9110, 5.6.7). The weekday is ignored, because it
+ * isn't needed and may be wrong.
  */
 final class HttpDate {
 

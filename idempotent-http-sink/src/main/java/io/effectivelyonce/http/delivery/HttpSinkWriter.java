@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Sends the records of a task. {@link Deliveries} has the steps for each record. It runs on one thread, while the HTTP client has many requests in
- * flight.
+ * Sends the records of a task. {@link Deliveries} has the steps for each record. It runs on one thread, while the HTTP
+ * client has many requests in flight.
  */
 public final class HttpSinkWriter extends QueuedSinkWriter<DeliveryRequest> {
     private final String name;
@@ -81,8 +81,8 @@ public final class HttpSinkWriter extends QueuedSinkWriter<DeliveryRequest> {
     }
 
     /**
-     * Requests that are still in flight after {@code atMost} may be processed later. The partition's new task then sends the same idempotency
-     * key, or finds the claim in the delivery table.
+     * Requests that are still in flight after {@code atMost} may be processed later. The partition's new task then
+     * sends the same idempotency key, or finds the claim in the delivery table.
      */
     @Override
     public void revoke(Set<PartitionAssignment> ended, Duration atMost) {
@@ -94,8 +94,9 @@ public final class HttpSinkWriter extends QueuedSinkWriter<DeliveryRequest> {
     }
 
     /**
-     * A receiver may take longer to respond than a stop may last. With a delivery table, the results of its requests are then recorded after the stop, as
-     * long as the worker runs. Otherwise each stop would leave some requests unknown.
+     * A receiver may take longer to respond than a stop may last. With a delivery table, the results of its requests
+     * are then recorded after the stop, as long as the worker runs. Otherwise each stop would leave some requests
+     * unknown.
      */
     @Override
     public void close(Duration atMost) {

@@ -19,7 +19,10 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Makes HTTP requests to the receiver, with the credentials. Used only by the delivery thread, on which the callbacks also run. */
+/**
+ * Makes HTTP requests to the receiver, with the credentials. Used only by the delivery thread, on which the callbacks
+ * also run.
+ */
 final class ReceiverClient {
     private static final Logger LOG = LoggerFactory.getLogger(ReceiverClient.class);
 
@@ -27,15 +30,17 @@ final class ReceiverClient {
     static final int MAX_RESPONSE_BYTES = 64 * 1024;
 
     /**
-     * If a receiver closes an idle connection just when a request is sent, the outcome is unknown. So a request that can't be repeated uses
-     * no connection that was idle for longer than this. Receivers wait longer; Gunicorn, for instance, for two seconds.
+     * If a receiver closes an idle connection just when a request is sent, the outcome is unknown. So a request that
+     * can't be repeated uses no connection that was idle for longer than this. Receivers wait longer; Gunicorn, for
+     * instance, for two seconds.
      */
     private static final Duration FRESH = Duration.ofSeconds(1);
 
     /**
      * The result of a request.
      *
-     * @param renewCredentials to be called after a failure; returns whether the credentials were refused and there are new ones
+     * @param renewCredentials to be called after a failure; returns whether the credentials were refused and there are
+     *     new ones
      */
     record Exchange(HttpResult result, BooleanSupplier renewCredentials) {}
 

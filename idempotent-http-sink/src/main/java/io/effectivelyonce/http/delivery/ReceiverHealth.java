@@ -12,8 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides when all requests wait: if the receiver is too busy or requests a pause, or after several records in a row have failed. In the last two
- * cases single requests are then sent until one succeeds. Used only by the delivery thread; all times are on the clock of {@link System#nanoTime()}.
+ * Decides when all requests wait: if the receiver is too busy or requests a pause, or after several records in a row
+ * have failed. In the last two cases single requests are then sent until one succeeds. Used only by the delivery
+ * thread; all times are on the clock of {@link System#nanoTime()}.
  */
 final class ReceiverHealth {
     private static final Logger LOG = LoggerFactory.getLogger(ReceiverHealth.class);
@@ -56,7 +57,10 @@ final class ReceiverHealth {
         return pausedUntil - now;
     }
 
-    /** Whether the last different records have all failed, so that the receiver or the configuration is suspected instead of them. */
+    /**
+     * Whether the last different records have all failed, so that the receiver or the configuration is suspected
+     * instead of them.
+     */
     boolean allFail() {
         return failedInRow >= OUTAGE;
     }
@@ -126,7 +130,8 @@ final class ReceiverHealth {
      * Makes all requests wait.
      *
      * @param requested the pause that the receiver has requested, if any
-     * @param sent when the request that caused this was sent. If that was before the last pause, the request says nothing new
+     * @param sent when the request that caused this was sent. If that was before the last pause, the request says
+     *     nothing new
      */
     void pause(Optional<Duration> requested, long sent, long now) {
         if (requested.isPresent()) {

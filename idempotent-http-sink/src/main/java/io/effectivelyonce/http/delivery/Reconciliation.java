@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Asks the receiver whether it has processed a request. "Yes" counts at once. "No" counts only after the settling time, from a whole response,
- * and if the same address then says "yes" about a request that is known to be processed.
+ * Asks the receiver whether it has processed a request. "Yes" counts at once. "No" counts only after the settling time,
+ * from a whole response, and if the same address then says "yes" about a request that is known to be processed.
  */
 final class Reconciliation {
     private static final String CAUSE = "reconcile";
@@ -21,7 +21,10 @@ final class Reconciliation {
     private final Scheduler clock;
     private Optional<OutcomeQuery> latest = Optional.empty();
 
-    /** A processed request to ask about. It changes only when the receiver doesn't know it, because the latest may not be visible yet. */
+    /**
+     * A processed request to ask about. It changes only when the receiver doesn't know it, because the latest may not
+     * be visible yet.
+     */
     private Optional<OutcomeQuery> control = Optional.empty();
 
     Reconciliation(ReceiverClient client, Duration settlingTime, Scheduler clock) {

@@ -4,15 +4,26 @@ import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.sink.limit.InFlightLimit;
 import java.time.Duration;
 
-/** Decides how many requests are recorded and sent at once. Used only by the delivery thread; all times are on the clock of {@link System#nanoTime()}. */
+/**
+ * Decides how many requests are recorded and sent at once. Used only by the delivery thread; all times are on the clock
+ * of {@link System#nanoTime()}.
+ */
 final class RequestLimits {
-    /** The driver copies all bodies of a transaction. Above this size, further requests wait for the next transaction. */
+    /**
+     * The driver copies all bodies of a transaction. Above this size, further requests wait for the next transaction.
+     */
     private static final long MAX_BYTES_BEING_CLAIMED = 4 << 20;
 
-    /** Only a receiver that responds faster than this loses much time while the database commits, so only then are requests recorded ahead. */
+    /**
+     * Only a receiver that responds faster than this loses much time while the database commits, so only then are
+     * requests recorded ahead.
+     */
     private static final Duration FAST = Duration.ofMillis(50);
 
-    /** How many requests are recorded ahead, as a multiple of those in flight. A crash leaves them in doubt, which is harmless with keys. */
+    /**
+     * How many requests are recorded ahead, as a multiple of those in flight. A crash leaves them in doubt, which is
+     * harmless with keys.
+     */
     private static final int AHEAD_WITH_KEYS = 8;
 
     private static final int AHEAD_WITHOUT_KEYS = 2;
@@ -50,7 +61,8 @@ final class RequestLimits {
     }
 
     /**
-     * Whether half of the requests that were recorded ahead are sent. Waiting for that makes transactions fewer and larger.
+     * Whether half of the requests that were recorded ahead are sent. Waiting for that makes transactions fewer and
+     * larger.
      *
      * @param claimed how many recorded requests wait until fewer are in flight
      */

@@ -21,7 +21,9 @@ final class RequestRate {
         return interval == 0 ? 0 : next - now;
     }
 
-    /** How many requests may start at the same time: as many as the rate allows in ten milliseconds, and at least one. */
+    /**
+     * How many requests may start at the same time: as many as the rate allows in ten milliseconds, and at least one.
+     */
     int together() {
         return interval == 0 ? Integer.MAX_VALUE : (int) Math.max(1, 10_000_000 / interval);
     }

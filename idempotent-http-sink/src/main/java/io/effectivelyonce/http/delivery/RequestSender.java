@@ -29,7 +29,9 @@ final class RequestSender implements Sender {
     private final Scheduler clock;
     private final boolean keyed;
 
-    /** Whether an outage is probed with OPTIONS, because each record that probed it would end with an unknown outcome. */
+    /**
+     * Whether an outage is probed with OPTIONS, because each record that probed it would end with an unknown outcome.
+     */
     private final boolean probes;
 
     private boolean probeDue;
@@ -155,7 +157,10 @@ final class RequestSender implements Sender {
                 false);
     }
 
-    /** Redirects aren't followed, but usually show what is wrong with the address. Only the host is logged, because the rest may contain secrets. */
+    /**
+     * Redirects aren't followed, but usually show what is wrong with the address. Only the host is logged, because the
+     * rest may contain secrets.
+     */
     private static String explanation(URI requested, HttpResult.Response response) {
         if (response.status() / 100 != 3) {
             return "";

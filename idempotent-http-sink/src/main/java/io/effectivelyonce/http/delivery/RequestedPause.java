@@ -8,15 +8,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The pause that a receiver requests: with {@code Retry-After}, or otherwise with the rate limit headers of the IETF drafts. Headers that can't
- * be parsed are ignored.
+ * The pause that a receiver requests: with {@code Retry-After}, or otherwise with the rate limit headers of the IETF
+ * drafts. Headers that can't be parsed are ignored.
  */
 final class RequestedPause {
     private static final Pattern SECONDS = Pattern.compile("\\d{1,18}");
 
     private static final Pattern UNIX_TIME = Pattern.compile("\\d{10}(\\d{3})?");
 
-    /** One limit in a {@code RateLimit} header, as in {@code "default";r=0;t=30}: how much is left, and after how many seconds there is more. */
+    /**
+     * One limit in a {@code RateLimit} header, as in {@code "default";r=0;t=30}: how much is left, and after how many
+     * seconds there is more.
+     */
     private static final Pattern SPENT_LIMIT = Pattern.compile(";\\s*r=0\\s*;\\s*t=(\\d{1,18})\\s*(?=[;,]|$)");
 
     /** Longer than any pause that the sink makes. Prevents an overflow when times are added. */
@@ -38,8 +41,9 @@ final class RequestedPause {
     }
 
     /**
-     * The pause that the response to a successful request asks for: the time until an exhausted rate limit is reset. {@code Retry-After} doesn't count
-     * here, because services send it with status 202 to say when the work will be done, not when the next request may be sent.
+     * The pause that the response to a successful request asks for: the time until an exhausted rate limit is reset.
+     * {@code Retry-After} doesn't count here, because services send it with status 202 to say when the work will be
+     * done, not when the next request may be sent.
      */
     static Optional<Duration> afterSuccess(Function<String, Optional<String>> header, Instant now) {
         return header.apply("ratelimit")

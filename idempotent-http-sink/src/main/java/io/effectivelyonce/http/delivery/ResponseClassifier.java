@@ -11,7 +11,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Classifies responses by the configured rules and lists, and otherwise by the meaning of the status in HTTP (RFC 9110). */
+/**
+ * Classifies responses by the configured rules and lists, and otherwise by the meaning of the status in HTTP (RFC
+ * 9110).
+ */
 final class ResponseClassifier {
     /** The statuses with which gateways respond for a server that they can't reach; Cloudflare has its own. */
     static final StatusCodes GATEWAY = StatusCodes.parse("408,502-504,520-530");
@@ -23,7 +26,10 @@ final class ResponseClassifier {
 
     static final StatusCodes NOT_FOUND = StatusCodes.parse("404,405,410");
 
-    /** Any other status may follow the work: 302 and 303 lead to its result, and some gateways respond with 503 after a timeout. */
+    /**
+     * Any other status may follow the work: 302 and 303 lead to its result, and some gateways respond with 503 after a
+     * timeout.
+     */
     private static final StatusCodes NOT_PROCESSED = StatusCodes.parse("300,301,304-407,409-499,501,505");
 
     /** Headers that mark a failure as stored under the idempotency key, or as permanent. */
@@ -33,7 +39,8 @@ final class ResponseClassifier {
             "x-should-retry", "false");
 
     /**
-     * What a response means. {@link AttemptOutcome#DUPLICATE} is a deletion that has found nothing, which {@link Deletions} has to confirm.
+     * What a response means. {@link AttemptOutcome#DUPLICATE} is a deletion that has found nothing, which
+     * {@link Deletions} has to confirm.
      *
      * @param mayBeDone whether the request may have been processed although it has failed
      */
@@ -42,9 +49,7 @@ final class ResponseClassifier {
     private final ResponseRules rules;
     private final boolean addressOfRecord;
 
-    /**
-     * @param addressOfRecord whether the address depends on the record, which may then be the cause of status 404
-     */
+    /** @param addressOfRecord whether the address depends on the record, which may then be the cause of status 404 */
     ResponseClassifier(ResponseRules rules, boolean addressOfRecord) {
         this.rules = rules;
         this.addressOfRecord = addressOfRecord;
@@ -106,7 +111,10 @@ final class ResponseClassifier {
         return status == 409 ? AttemptOutcome.UNRESOLVED : AttemptOutcome.FAILED;
     }
 
-    /** Whether a response may mean that the key was used with another body: 409, or the IETF draft's 422 or Stripe's 400 with a word about it. */
+    /**
+     * Whether a response may mean that the key was used with another body: 409, or the IETF draft's 422 or Stripe's 400
+     * with a word about it.
+     */
     static boolean isKeyConflict(int status, Supplier<String> body) {
         return status == 409
                 || ((status == 400 || status == 422)

@@ -17,7 +17,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/** Takes from responses what the user wants kept: fields of a success for the delivery table, the beginning of a failure for the dead letter. */
+/**
+ * Takes from responses what the user wants kept: fields of a success for the delivery table, the beginning of a failure
+ * for the dead letter.
+ */
 final class ResponseExcerpts {
     private static final JsonFactory JSON = new JsonFactory();
     private static final String HEADER = "header.";

@@ -9,7 +9,10 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/** Decides whether and when a record is sent again. None of its methods changes anything. All times are on the clock of {@link System#nanoTime()}. */
+/**
+ * Decides whether and when a record is sent again. None of its methods changes anything. All times are on the clock of
+ * {@link System#nanoTime()}.
+ */
 final class RetryPolicy {
     private static final int REFUSALS = 3;
 
@@ -23,7 +26,10 @@ final class RetryPolicy {
     private final Duration keyWindow;
     private final boolean keyed;
 
-    /** Whether there is a delivery table, which is also for receivers where even a second PUT or DELETE has a second effect. */
+    /**
+     * Whether there is a delivery table, which is also for receivers where even a second PUT or DELETE has a second
+     * effect.
+     */
     private final boolean recorded;
 
     RetryPolicy(HttpSinkConfig config, RandomGenerator random) {
@@ -46,8 +52,8 @@ final class RetryPolicy {
     }
 
     /**
-     * Whether another attempt has no second effect: none is in doubt, the method is idempotent (RFC 9110, 9.2.2), or the receiver still remembers
-     * the key. The last hundredth of the window is left for the request to arrive.
+     * Whether another attempt has no second effect: none is in doubt, the method is idempotent (RFC 9110, 9.2.2), or
+     * the receiver still remembers the key. The last hundredth of the window is left for the request to arrive.
      */
     boolean isHarmlessToSend(Delivery delivery, long now) {
         return delivery.doubt().isEmpty()
@@ -66,7 +72,10 @@ final class RetryPolicy {
                 : "";
     }
 
-    /** The error with which the record is rejected after this result, which its {@link Failures} include already; empty if it is sent again. */
+    /**
+     * The error with which the record is rejected after this result, which its {@link Failures} include already; empty
+     * if it is sent again.
+     */
     Optional<RecordException> fault(Delivery delivery, AttemptResult result) {
         return whyInvalid(delivery.failures(), result)
                 .map(why -> withDoubt(why, delivery, result))

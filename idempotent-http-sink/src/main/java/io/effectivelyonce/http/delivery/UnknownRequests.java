@@ -10,7 +10,10 @@ import java.util.Locale;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Counts and logs requests with an unknown outcome and without a valid idempotency key. The configuration decides what to do with them. */
+/**
+ * Counts and logs requests with an unknown outcome and without a valid idempotency key. The configuration decides what
+ * to do with them.
+ */
 final class UnknownRequests {
     private static final Logger LOG = LoggerFactory.getLogger(UnknownRequests.class);
 

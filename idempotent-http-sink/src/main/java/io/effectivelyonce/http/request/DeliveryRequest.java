@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * The request for a record. It is the same for every attempt, because it depends only on the record and the configuration. Tokens and
- * signatures aren't part of it, because they are created for each attempt.
+ * The request for a record. It is the same for every attempt, because it depends only on the record and the
+ * configuration. Tokens and signatures aren't part of it, because they are created for each attempt.
  */
 public final class DeliveryRequest {
     private final String method;
@@ -22,10 +22,13 @@ public final class DeliveryRequest {
     private final Optional<OutcomeQuery> outcomeQuery;
 
     /**
-     * @param headers the headers from the configuration and the record, including the idempotency key if it is sent in a header
+     * @param headers the headers from the configuration and the record, including the idempotency key if it is sent in
+     *     a header
      * @param body empty if the request has none; not copied
-     * @param eventId identifies the event in the delivery table, in logs of outcomes and in webhook signatures; empty if records have none
-     * @param idempotencyKey the key by which the receiver recognises a repeated request, whether it is sent in a header or in the body
+     * @param eventId identifies the event in the delivery table, in logs of outcomes and in webhook signatures; empty
+     *     if records have none
+     * @param idempotencyKey the key by which the receiver recognises a repeated request, whether it is sent in a header
+     *     or in the body
      * @param recordKey the record's key; empty if it has none. Requests with the same key are sent one after the other
      * @param outcomeQuery how to ask the receiver whether it has processed the request
      */
@@ -86,12 +89,17 @@ public final class DeliveryRequest {
         return outcomeQuery;
     }
 
-    /** The same request with the body of an earlier attempt, which may have been created with a different configuration. */
+    /**
+     * The same request with the body of an earlier attempt, which may have been created with a different configuration.
+     */
     public DeliveryRequest withBody(byte[] sent) {
         return new DeliveryRequest(method, uri, headers, sent, eventId, idempotencyKey, recordKey, outcomeQuery);
     }
 
-    /** What is signed for a look-up or a probe: no body, and a new id, because the receiver might remember the event's as delivered. */
+    /**
+     * What is signed for a look-up or a probe: no body, and a new id, because the receiver might remember the event's
+     * as delivered.
+     */
     public DeliveryRequest asQuestion() {
         Optional<String> id = idempotencyKey.map(key -> UUID.randomUUID().toString());
         return new DeliveryRequest(method, uri, headers, new byte[0], eventId, id, recordKey, outcomeQuery);

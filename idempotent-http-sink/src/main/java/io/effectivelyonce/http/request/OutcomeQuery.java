@@ -15,7 +15,10 @@ import java.util.regex.Pattern;
  */
 public record OutcomeQuery(URI uri, StatusCodes done, String text) {
 
-    /** Whether the request was processed, according to the receiver's response; empty if it doesn't show that, and the receiver has to be asked again. */
+    /**
+     * Whether the request was processed, according to the receiver's response; empty if it doesn't show that, and the
+     * receiver has to be asked again.
+     */
     public Optional<Boolean> wasDone(int status, String body) {
         if (status == 404 || status == 410) {
             return Optional.of(false);

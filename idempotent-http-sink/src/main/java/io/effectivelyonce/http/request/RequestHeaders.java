@@ -60,7 +60,10 @@ final class RequestHeaders {
         return '"' + key.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }
 
-    /** Other characters would be sent as question marks, and spaces at the start or end would be lost, so two values could become the same. */
+    /**
+     * Other characters would be sent as question marks, and spaces at the start or end would be lost, so two values
+     * could become the same.
+     */
     private static void add(List<Map.Entry<String, String>> headers, String name, String value) {
         if (!HeaderSyntax.isValue(value) || !value.equals(value.strip())) {
             throw new RecordException(

@@ -10,7 +10,8 @@ import org.apache.kafka.connect.sink.SinkRecord;
 /**
  * The right to send a request once.
  *
- * @param id a new one for each attempt. It is a UUID of version 7 with the record's timestamp, so that any delivery table can store that
+ * @param id a new one for each attempt. It is a UUID of version 7 with the record's timestamp, so that any delivery
+ *     table can store that
  * @param counts false if its request was not sent and stays in doubt, so that its result takes the attempt back
  */
 public record Claim(String consumer, DeliveryRequest request, UUID id, boolean counts) {

@@ -21,9 +21,9 @@ final class ClaimStatement {
               WHEN known.status IN ('sending', 'unknown') THEN coalesce(known.in_doubt_since, known.updated_at) END""";
 
     /**
-     * Sorted, so that tasks that claim the same events can't cause a deadlock. A record that is too old gets no new row, by which it would
-     * pass as known the next time. The stored body stays only while an attempt is in doubt, so that a corrected template takes effect.
-     * Subqueries see the rows as they were before the statement.
+     * Sorted, so that tasks that claim the same events can't cause a deadlock. A record that is too old gets no new
+     * row, by which it would pass as known the next time. The stored body stays only while an attempt is in doubt, so
+     * that a corrected template takes effect. Subqueries see the rows as they were before the statement.
      */
     private static final String CLAIM = """
             INSERT INTO %1$s AS known (consumer, event_id, status, attempt, claim, lease_until, request)

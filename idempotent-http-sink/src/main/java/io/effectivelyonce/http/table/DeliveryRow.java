@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * The state of a request, and the rules by which claims and results change it. {@link ClaimStatement} and {@link ResultStatement} have the
- * same rules in PostgreSQL's SQL.
+ * The state of a request, and the rules by which claims and results change it. {@link ClaimStatement} and
+ * {@link ResultStatement} have the same rules in PostgreSQL's SQL.
  *
  * @param attempt 0 in a row that no claim has written
  * @param inDoubtSince since when an earlier attempt may have been processed

@@ -35,8 +35,8 @@ public abstract class DeliveryTable extends OwnTable {
     }
 
     /**
-     * Writes the results, then the claims, and commits. It can be repeated if the connection was lost before the response: a claim recognises
-     * its own row by its id, and a result that was already written stays unchanged.
+     * Writes the results, then the claims, and commits. It can be repeated if the connection was lost before the
+     * response: a claim recognises its own row by its id, and a result that was already written stays unchanged.
      *
      * @param lease how long no other task can claim a request
      * @param tooOld the events that are too old unless they have a row
@@ -53,8 +53,8 @@ public abstract class DeliveryTable extends OwnTable {
     record Written(Map<String, Optional<UUID>> results, Map<String, ClaimResponse> answers) {}
 
     /**
-     * Deletes some sent and rejected requests, and moves the cutoff if there were any, which it returns. They are kept for an hour longer than
-     * the retention, which allows for clocks that differ. The caller commits.
+     * Deletes some sent and rejected requests, and moves the cutoff if there were any, which it returns. They are kept
+     * for an hour longer than the retention, which allows for clocks that differ. The caller commits.
      */
     abstract boolean forget(Connection connection, Duration retention, String cutoffConsumer) throws SQLException;
 

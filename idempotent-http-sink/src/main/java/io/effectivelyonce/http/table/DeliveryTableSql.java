@@ -22,7 +22,9 @@ final class DeliveryTableSql {
     /** A condition that finds some events of a consumer. */
     record Keys(String condition, List<String> arguments) {}
 
-    /** The events in parts that fit into a statement. They are sorted, so that all tasks lock rows in the same order. */
+    /**
+     * The events in parts that fit into a statement. They are sorted, so that all tasks lock rows in the same order.
+     */
     static List<Keys> keys(String consumer, Stream<String> eventIds) {
         List<String> ids = eventIds.distinct().sorted().toList();
         List<Keys> parts = new ArrayList<>();

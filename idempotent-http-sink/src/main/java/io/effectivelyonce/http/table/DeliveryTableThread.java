@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the delivery table. Claims and results that arrive during a transaction go into the next one together. While the database is unavailable,
- * no claim is granted, so no request is sent without being recorded.
+ * Writes the delivery table. Claims and results that arrive during a transaction go into the next one together. While
+ * the database is unavailable, no claim is granted, so no request is sent without being recorded.
  */
 public final class DeliveryTableThread implements RequestLog {
     private static final Logger LOG = LoggerFactory.getLogger(DeliveryTableThread.class);

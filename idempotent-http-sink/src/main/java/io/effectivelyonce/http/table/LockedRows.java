@@ -9,10 +9,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Rows of one consumer that a transaction has locked. It applies claims and results to them by the rules of {@link DeliveryRow}. */
+/**
+ * Rows of one consumer that a transaction has locked. It applies claims and results to them by the rules of
+ * {@link DeliveryRow}.
+ */
 abstract class LockedRows {
     /**
-     * The new state of a row. A stored body stays only while an attempt is in doubt, so that a corrected template takes effect.
+     * The new state of a row. A stored body stays only while an attempt is in doubt, so that a corrected template takes
+     * effect.
      *
      * @param request the body of a claim's request
      */

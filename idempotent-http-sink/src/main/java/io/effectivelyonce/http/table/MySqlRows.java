@@ -28,8 +28,8 @@ final class MySqlRows extends LockedRows {
     private static final String ROW = "(?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
 
     /**
-     * Updates many locked rows in one statement. No assignment reads a column that another has set. The stored body stays only while an
-     * attempt is in doubt, so that a corrected template takes effect.
+     * Updates many locked rows in one statement. No assignment reads a column that another has set. The stored body
+     * stays only while an attempt is in doubt, so that a corrected template takes effect.
      */
     private static final String UPDATE = """
             ON DUPLICATE KEY UPDATE status = VALUES(status), attempt = VALUES(attempt), claim = VALUES(claim),
@@ -39,7 +39,10 @@ final class MySqlRows extends LockedRows {
                 WHEN VALUES(in_doubt_since) IS NULL THEN coalesce(VALUES(request), request)
                 ELSE coalesce(request, VALUES(request)) END""";
 
-    /** Far below the usual {@code max_allowed_packet}, even if every byte is escaped. A larger row gets a statement of its own. */
+    /**
+     * Far below the usual {@code max_allowed_packet}, even if every byte is escaped. A larger row gets a statement of
+     * its own.
+     */
     private static final int STATEMENT_BYTES = 256 * 1024;
 
     private static final int BYTES_OF_OTHER_COLUMNS = 256;
@@ -120,7 +123,10 @@ final class MySqlRows extends LockedRows {
                 .findFirst();
     }
 
-    /** A missing row can't be locked, so its plain INSERT decides between tasks: the loser gets a conflict, and looks again. */
+    /**
+     * A missing row can't be locked, so its plain INSERT decides between tasks: the loser gets a conflict, and looks
+     * again.
+     */
     void commit() throws SQLException, DatabaseException {
         Map<Boolean, List<Change>> byExistence = changes.values().stream()
                 .collect(Collectors.partitioningBy(change -> stored.containsKey(change.eventId())));

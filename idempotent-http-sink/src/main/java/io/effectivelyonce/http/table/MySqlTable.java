@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The delivery table in MySQL or MariaDB. Their upsert doesn't tell what it did, so rows are locked, and {@link LockedRows} applies the rules. */
+/**
+ * The delivery table in MySQL or MariaDB. Their upsert doesn't tell what it did, so rows are locked, and
+ * {@link LockedRows} applies the rules.
+ */
 final class MySqlTable extends DeliveryTable {
     /** The key is binary, because collations treat different ids as equal. Times are in UTC. */
     private static final String DEFINITION = """
@@ -70,7 +73,9 @@ final class MySqlTable extends DeliveryTable {
         return written;
     }
 
-    /** Finds the rows without locks and deletes them by key, because a DELETE that searches waits for every open claim. */
+    /**
+     * Finds the rows without locks and deletes them by key, because a DELETE that searches waits for every open claim.
+     */
     @Override
     boolean forget(Connection connection, Duration retention, String cutoffConsumer) throws SQLException {
         String expired = " FROM " + name.sql() + " WHERE " + EXPIRED.formatted(retention.toSeconds()) + " AND ";

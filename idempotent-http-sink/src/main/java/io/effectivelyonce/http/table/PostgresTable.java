@@ -39,7 +39,10 @@ final class PostgresTable extends DeliveryTable {
             ON CONFLICT (consumer, event_id) DO UPDATE SET status = 'sent', request = NULL, updated_at = now()
             WHERE known.status <> 'sending' OR known.lease_until < now()""";
 
-    /** Otherwise a crash of the server could lose a claim whose request was sent, and the request would be sent again without notice. */
+    /**
+     * Otherwise a crash of the server could lose a claim whose request was sent, and the request would be sent again
+     * without notice.
+     */
     private static final String DURABLE = "SELECT set_config('synchronous_commit', 'on', true)"
             + " WHERE current_setting('synchronous_commit') = 'off'";
 

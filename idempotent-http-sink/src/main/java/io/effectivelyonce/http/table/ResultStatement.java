@@ -10,7 +10,10 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 
-/** Records the results of requests in PostgreSQL. What was or may have been processed is recorded even if its claim is no longer in the table. */
+/**
+ * Records the results of requests in PostgreSQL. What was or may have been processed is recorded even if its claim is
+ * no longer in the table.
+ */
 final class ResultStatement {
     /** Only a row that had to be inserted, because the database had lost its claim, has attempt 0. */
     private static final String SQL = """

@@ -20,7 +20,8 @@ public abstract class TableConnection {
      * Writes all claims and results in one transaction.
      *
      * @param lease how long no other task can claim a request
-     * @throws DatabaseException if the commit failed or its outcome is unknown; the same content can then be written again
+     * @throws DatabaseException if the commit failed or its outcome is unknown; the same content can then be written
+     *     again
      */
     abstract DeliveryTable.Written write(TableWork work, Duration lease) throws DatabaseException;
 

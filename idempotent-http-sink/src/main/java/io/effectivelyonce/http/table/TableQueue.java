@@ -27,8 +27,8 @@ final class TableQueue {
     }
 
     /**
-     * Completes the content of one transaction. Otherwise a result could be written alone, and the claim that follows it would have to wait for
-     * another transaction.
+     * Completes the content of one transaction. Otherwise a result could be written alone, and the claim that follows
+     * it would have to wait for another transaction.
      */
     synchronized void flush() {
         if (collected.size() > 0) {

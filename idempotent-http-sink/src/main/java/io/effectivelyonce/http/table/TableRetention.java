@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Deletes old results, and knows how far back the table reaches. The cutoff is the {@code updated_at} of a row of the table itself, under the
- * consumer {@code NAME (cutoff)}, so the role needs no right to create or alter tables.
+ * Deletes old results, and knows how far back the table reaches. The cutoff is the {@code updated_at} of a row of the
+ * table itself, under the consumer {@code NAME (cutoff)}, so the role needs no right to create or alter tables.
  */
 final class TableRetention {
     private static final String CUTOFF = " (cutoff)";
@@ -42,7 +42,10 @@ final class TableRetention {
         return limits.retention().isEmpty();
     }
 
-    /** Deletes some of the results whose retention time has passed; unknown ones stay. Returns whether there may be more. */
+    /**
+     * Deletes some of the results whose retention time has passed; unknown ones stay. Returns whether there may be
+     * more.
+     */
     boolean forget(Connection connection) throws SQLException {
         return table.forget(connection, limits.retention().orElseThrow(), ownConsumer + CUTOFF);
     }

@@ -26,7 +26,10 @@ final class TableTransaction {
         this.lease = lease(config);
     }
 
-    /** Without keys a claim lasts until its request can no longer be in flight. With keys another task may repeat it before. */
+    /**
+     * Without keys a claim lasts until its request can no longer be in flight. With keys another task may repeat it
+     * before.
+     */
     private static Duration lease(HttpSinkConfig sink) {
         return sink.reliesOnKeys()
                 ? RequestLog.SEND_WITHIN

@@ -30,7 +30,10 @@ record TableWork(List<Result> results, List<Request> requests) {
         return (results.isEmpty() ? requests.get(0).claim() : results.get(0).claim()).consumer();
     }
 
-    /** The same content, with a separate transaction for each claim and result. It leaves out responses, which the database may refuse. */
+    /**
+     * The same content, with a separate transaction for each claim and result. It leaves out responses, which the
+     * database may refuse.
+     */
     List<TableWork> oneByOne() {
         List<TableWork> parts = new ArrayList<>();
         for (Result result : results) {

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 
-/** Converts a JSON object to form fields. Nested values get names with brackets, as in {@code metadata[order]=17&tags[0]=new}. */
+/**
+ * Converts a JSON object to form fields. Nested values get names with brackets, as in
+ * {@code metadata[order]=17&tags[0]=new}.
+ */
 public final class FormFields {
     private final StringJoiner form = new StringJoiner("&");
 

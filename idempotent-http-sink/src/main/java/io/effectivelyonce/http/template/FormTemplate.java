@@ -11,7 +11,10 @@ import java.util.StringJoiner;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.sink.SinkRecord;
 
-/** The fields of a form in their order, as in {@code to=${value.to}&amount=${value.amount}}. Names and literal values are URL-encoded. */
+/**
+ * The fields of a form in their order, as in {@code to=${value.to}&amount=${value.amount}}. Names and literal values
+ * are URL-encoded.
+ */
 public final class FormTemplate implements BodyTemplate {
     private record Field(String name, RecordTemplate value) {}
 

@@ -16,8 +16,8 @@ import java.util.Optional;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * A JSON document with selectors in its strings. A string that is only a selector becomes the value with its type; within other text the value
- * becomes text. The result is always valid JSON.
+ * A JSON document with selectors in its strings. A string that is only a selector becomes the value with its type;
+ * within other text the value becomes text. The result is always valid JSON.
  */
 public final class JsonTemplate implements BodyTemplate {
     private static final JsonFactory JSON = new JsonFactory().enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);

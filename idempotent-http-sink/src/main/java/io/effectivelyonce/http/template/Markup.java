@@ -11,7 +11,10 @@ public enum Markup {
     TEXT,
     JSON;
 
-    /** Commas and brackets are among them, so that a value can't add elements even where the template has no quotes around it. */
+    /**
+     * Commas and brackets are among them, so that a value can't add elements even where the template has no quotes
+     * around it.
+     */
     private static final Pattern JSON_SYNTAX = Pattern.compile("[\\x00-\\x1f\"\\\\,\\[\\]{}]");
 
     /** The name of the option with the template, and of the placeholder for its result. */

@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
-/** Reads the names in Mustache tags as placeholders. It replaces the library's look-up, which calls methods of Java objects. */
+/**
+ * Reads the names in Mustache tags as placeholders. It replaces the library's look-up, which calls methods of Java
+ * objects.
+ */
 final class MustacheNames implements Mustache.Collector {
     /** A section that writes 4250 as 42.50. */
     static final String CENTS = "format.cents";

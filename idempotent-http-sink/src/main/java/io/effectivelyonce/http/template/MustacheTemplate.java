@@ -9,7 +9,10 @@ import io.effectivelyonce.sink.selector.SelectedValue;
 import java.io.IOException;
 import org.apache.kafka.connect.sink.SinkRecord;
 
-/** A template with loops, conditions and escaping. Its result is a value for the other templates, so each escapes only for its own format. */
+/**
+ * A template with loops, conditions and escaping. Its result is a value for the other templates, so each escapes only
+ * for its own format.
+ */
 public final class MustacheTemplate {
     private final Markup markup;
     private final Template template;

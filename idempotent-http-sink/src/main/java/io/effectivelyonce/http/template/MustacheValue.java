@@ -43,14 +43,20 @@ record MustacheValue(SinkRecord record, ValueWriter values, Placeholder tag, Sel
         return new MustacheValue(record, values, inner, selected, isObject ? selected : item);
     }
 
-    /** Mustache would take a field that an item lacks from the enclosing object, and so print an order's price on its line. */
+    /**
+     * Mustache would take a field that an item lacks from the enclosing object, and so print an order's price on its
+     * line.
+     */
     private SelectedValue find(Placeholder inner, Selector inItem) {
         SelectedValue ofItem = inItem.select(record, item);
         boolean meansItem = item.present() && inner.isShort() && !inner.name().equals(ValueWriter.EVENT_ID);
         return ofItem.present() || meansItem ? ofItem : values.findTag(inner, record);
     }
 
-    /** What a section repeats for: the elements of a list, and nothing for null, false and empty text. Empty for other values. */
+    /**
+     * What a section repeats for: the elements of a list, and nothing for null, false and empty text. Empty for other
+     * values.
+     */
     Optional<List<MustacheValue>> elements() {
         boolean isOneOf = found.schema() != null && UnionStructs.isOneOf(found.schema());
         SelectedValue section = isOneOf ? UnionStructs.unwrap(found) : found;

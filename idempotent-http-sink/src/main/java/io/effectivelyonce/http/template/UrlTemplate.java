@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * A URL whose path and query may contain selectors. Each value is percent-encoded, so that it can't change another part of the URL. Messages never
- * contain the URL, because it may contain a secret.
+ * A URL whose path and query may contain selectors. Each value is percent-encoded, so that it can't change another part
+ * of the URL. Messages never contain the URL, because it may contain a secret.
  */
 public final class UrlTemplate {
     private static final Pattern BEGINNING = Pattern.compile("(?i)(https?)://([^/?#]*)(.*)", Pattern.DOTALL);

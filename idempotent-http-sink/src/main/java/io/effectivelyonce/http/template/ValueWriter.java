@@ -104,7 +104,10 @@ public final class ValueWriter {
         return found;
     }
 
-    /** The value in the record. A field {@code event.id} of the value comes before the event id, because released templates mean that. */
+    /**
+     * The value in the record. A field {@code event.id} of the value comes before the event id, because released
+     * templates mean that.
+     */
     private SelectedValue find(Placeholder placeholder, SinkRecord record) {
         SelectedValue found = placeholder.select(record);
         if (!found.present() && placeholder.isRequired() && placeholder.name().equals(EVENT_ID)) {

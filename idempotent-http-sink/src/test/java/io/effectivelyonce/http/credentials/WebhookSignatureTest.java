@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-/** Test vectors for Standard Webhooks 1.0, created with Python's hmac and checked with OpenSSL and the specification's JavaScript library. */
+/**
+ * Test vectors for Standard Webhooks 1.0, created with Python's hmac and checked with OpenSSL and the specification's
+ * JavaScript library.
+ */
 class WebhookSignatureTest {
     private static final String NEW = "whsec_AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=";
     private static final String OLD = "whsec_//79/Pv6+fj39vX08/Lx8O/u7ezr6uno5+bl5OPi4eA=";

@@ -89,7 +89,9 @@ class ResponseClassifierTest {
         assertThat(classify("DELETE", status, Map.of(), "", options)).isEqualTo(outcome);
     }
 
-    /** Resend uses 409 with two meanings, Slack reports errors with status 200, and 404 after a deletion is a success. */
+    /**
+     * Resend uses 409 with two meanings, Slack reports errors with status 200, and 404 after a deletion is a success.
+     */
     @ParameterizedTest
     @CsvSource({
         "409, concurrent_idempotent_requests, UNRESOLVED",

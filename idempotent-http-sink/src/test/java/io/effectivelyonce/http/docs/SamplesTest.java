@@ -28,7 +28,10 @@ class SamplesTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String TRACE = "00-" + "a".repeat(32) + "-" + "b".repeat(16) + "-01";
 
-    /** github.com/resend/resend-openapi, resend.yaml, SendEmailRequest: from, to and subject, and one of html, text and template. */
+    /**
+     * github.com/resend/resend-openapi, resend.yaml, SendEmailRequest: from, to and subject, and one of html, text and
+     * template.
+     */
     @Test
     void theMailMatchesTheApiOfResend() throws IOException {
         DeliveryRequest request =
@@ -58,8 +61,8 @@ class SamplesTest {
     }
 
     /**
-     * github.com/stripe/openapi, openapi/spec3.yaml, POST /v1/payment_intents: amount, a whole number in the smallest unit, and currency; a form
-     * without fields that it doesn't know.
+     * github.com/stripe/openapi, openapi/spec3.yaml, POST /v1/payment_intents: amount, a whole number in the smallest
+     * unit, and currency; a form without fields that it doesn't know.
      */
     @Test
     void thePaymentMatchesTheApiOfStripe() throws IOException {
@@ -87,7 +90,10 @@ class SamplesTest {
                         "metadata[order]", "order 1&2"));
     }
 
-    /** github.com/standard-webhooks/standard-webhooks, spec/standard-webhooks.md: type and data, and the header webhook-id. */
+    /**
+     * github.com/standard-webhooks/standard-webhooks, spec/standard-webhooks.md: type and data, and the header
+     * webhook-id.
+     */
     @Test
     void theWebhookMatchesStandardWebhooks() throws IOException {
         DeliveryRequest request = request("receivers/webhook.json", "{\"orderId\": \"order-1\"}");

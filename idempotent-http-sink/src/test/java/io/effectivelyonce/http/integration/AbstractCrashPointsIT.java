@@ -26,8 +26,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The sink dies between any two steps of a request: recording it, sending it, processing by the receiver, the response, recording the result, and
- * committing the offset. The tests check the state after that, and how behavior.on.unknown handles it. The receiver doesn't support idempotency keys.
+ * The sink dies between any two steps of a request: recording it, sending it, processing by the receiver, the response,
+ * recording the result, and committing the offset. The tests check the state after that, and how behavior.on.unknown
+ * handles it. The receiver doesn't support idempotency keys.
  */
 abstract class AbstractCrashPointsIT {
     private static final int NEVER = Integer.MAX_VALUE;
@@ -60,7 +61,10 @@ abstract class AbstractCrashPointsIT {
                 .isTrue();
     }
 
-    /** Makes a sink die at its first request. The database connection breaks while the request is in flight, so nothing more can be recorded. */
+    /**
+     * Makes a sink die at its first request. The database connection breaks while the request is in flight, so nothing
+     * more can be recorded.
+     */
     private void die(Receiver receiver, Death death, List<SinkRecord> records) {
         CrashPointProxy wire = new CrashPointProxy(table.database().server().port(), "INSERT INTO", NEVER);
         receiver.treating(mail -> {
@@ -243,7 +247,10 @@ abstract class AbstractCrashPointsIT {
         }
     }
 
-    /** The late task can't send the request again or reclaim it from the other one, but its response replaces the unknown outcome. */
+    /**
+     * The late task can't send the request again or reclaim it from the other one, but its response replaces the
+     * unknown outcome.
+     */
     @Test
     void ofTwoTasksOneWinsAndTheLateOneStillRecordsItsSuccess() {
         CountDownLatch held = new CountDownLatch(1);

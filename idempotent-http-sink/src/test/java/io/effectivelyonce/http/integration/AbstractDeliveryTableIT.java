@@ -22,7 +22,10 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the delivery table guarantees on every database. Each server has a subclass, which adds the longer parts with its own tags. */
+/**
+ * What the delivery table guarantees on every database. Each server has a subclass, which adds the longer parts with
+ * its own tags.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class AbstractDeliveryTableIT {
     final TestTable table;

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Records from before what the receiver and the delivery table remember, and other ways in which an operator can pass that memory. */
+/**
+ * Records from before what the receiver and the delivery table remember, and other ways in which an operator can pass
+ * that memory.
+ */
 abstract class AbstractTooOldIT {
 
     private final SinkRecords mails = SinkRecords.newTopic();

@@ -122,7 +122,10 @@ class DeletionsTest {
         }
     }
 
-    /** The responses while a service is replaced: the old one still responds to its last requests, and the new one has no data yet. */
+    /**
+     * The responses while a service is replaced: the old one still responds to its last requests, and the new one has
+     * no data yet.
+     */
     @Test
     void aDeletionIsNotDoneBecauseAnEarlierRequestSucceeds() {
         AtomicInteger late = new AtomicInteger();

@@ -27,7 +27,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A task with the default options uses little memory, however many records wait in Kafka and whatever the receiver does. */
+/**
+ * A task with the default options uses little memory, however many records wait in Kafka and whatever the receiver
+ * does.
+ */
 class HttpTaskMemoryTest {
     private static final long BAR = 64L << 20;
 

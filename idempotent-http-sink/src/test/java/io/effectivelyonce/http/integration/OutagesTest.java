@@ -19,7 +19,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** While no request succeeds, no record is rejected, the task keeps running, and each record takes effect once in the end. */
+/**
+ * While no request succeeds, no record is rejected, the task keeps running, and each record takes effect once in the
+ * end.
+ */
 class OutagesTest {
     /** With these options the sink repeats its requests almost without a pause. */
     private static final Map<String, String> SHORT_PAUSES =
@@ -48,7 +51,10 @@ class OutagesTest {
         }
     }
 
-    /** Polls until this many requests have failed, so that the length of an outage doesn't depend on the machine's speed. */
+    /**
+     * Polls until this many requests have failed, so that the length of an outage doesn't depend on the machine's
+     * speed.
+     */
     private static void awaitRetries(SinkTaskHarness task, String cause, int count) {
         await().until(() -> task.poll().count("retries-total", cause) >= count);
         assertThat(task.committable()).isZero();

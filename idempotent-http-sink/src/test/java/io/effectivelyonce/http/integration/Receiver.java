@@ -21,8 +21,8 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * A simulated mail provider: a real HTTP server that processes requests, remembers idempotency keys, responds with 409 while a request with the
- * same key is in progress, and can respond to requests as a test specifies.
+ * A simulated mail provider: a real HTTP server that processes requests, remembers idempotency keys, responds with 409
+ * while a request with the same key is in progress, and can respond to requests as a test specifies.
  */
 final class Receiver implements AutoCloseable {
     private static final String KEY = "Idempotency-Key";

@@ -18,7 +18,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Certificates and keys in the configuration, for instance from a config provider, are replaced while the task runs. */
+/**
+ * Certificates and keys in the configuration, for instance from a config provider, are replaced while the task runs.
+ */
 class RotatedCertificatesTest {
     private static final String HOST = "ip:127.0.0.1";
 

@@ -35,7 +35,10 @@ class SlowTokenServerTest {
     private final AtomicBoolean isSlow = new AtomicBoolean();
     private final AtomicBoolean isFetching = new AtomicBoolean();
 
-    /** Tokens come at once until the test makes the server slow, so it doesn't matter how many expire before the first request. */
+    /**
+     * Tokens come at once until the test makes the server slow, so it doesn't matter how many expire before the first
+     * request.
+     */
     private HttpServer startTokenServer(CountDownLatch secondToken) throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {

@@ -17,8 +17,8 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * Requires a client certificate, and responds with 204 to one request for each connection. Unlike the JDK's HTTP server, it sends an alert to a client
- * whose certificate it refuses, as real servers do.
+ * Requires a client certificate, and responds with 204 to one request for each connection. Unlike the JDK's HTTP
+ * server, it sends an alert to a client whose certificate it refuses, as real servers do.
  */
 final class TlsServer implements AutoCloseable {
     private final SSLContext context;

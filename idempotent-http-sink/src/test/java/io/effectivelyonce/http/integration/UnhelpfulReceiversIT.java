@@ -68,7 +68,10 @@ class UnhelpfulReceiversIT {
         }
     }
 
-    /** Responds to each request with 500, and to each question about its outcome with 403 and a Retry-After of one second. */
+    /**
+     * Responds to each request with 500, and to each question about its outcome with 403 and a Retry-After of one
+     * second.
+     */
     private static HttpServer startServerThatDoesntTell(List<Long> questions) throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {

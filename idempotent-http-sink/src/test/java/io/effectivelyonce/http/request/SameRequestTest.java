@@ -30,8 +30,8 @@ import org.apache.kafka.connect.json.JsonConverter;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * A record gives the same request whenever it is read, and its values can't change other parts of the request. A receiver would refuse a repeated key
- * with a different body, or ignore the new body.
+ * A record gives the same request whenever it is read, and its values can't change other parts of the request. A
+ * receiver would refuse a repeated key with a different body, or ignore the new body.
  */
 class SameRequestTest {
     private static final Map<String, String> CONFIG = Map.of(

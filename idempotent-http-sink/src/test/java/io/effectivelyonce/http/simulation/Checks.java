@@ -11,7 +11,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The guarantees of the HTTP sink. It is told what happens in a run, and throws an {@link AssertionError} as soon as one is broken. */
+/**
+ * The guarantees of the HTTP sink. It is told what happens in a run, and throws an {@link AssertionError} as soon as
+ * one is broken.
+ */
 final class Checks implements SimulatedDatabase.Observer {
     /** An event that was paid before the run, by which the sink can test {@code reconcile.url}. */
     static final String EARLIER_EVENT = "e0";
@@ -80,12 +83,18 @@ final class Checks implements SimulatedDatabase.Observer {
         story(event).lostInFailover = true;
     }
 
-    /** A table that has lost commits protects no longer. But a task that has read the event only once still knows its own attempts. */
+    /**
+     * A table that has lost commits protects no longer. But a task that has read the event only once still knows its
+     * own attempts.
+     */
     private static boolean isForgotten(Story story) {
         return story.lostInFailover && story.recordsRead > 1;
     }
 
-    /** Whether the user has chosen to risk a second effect of requests in doubt. Without a table, records that are too old are rejected. */
+    /**
+     * Whether the user has chosen to risk a second effect of requests in doubt. Without a table, records that are too
+     * old are rejected.
+     */
     private boolean resends() {
         return setup.hasTable() && setup.onUnknown() == OnUnknown.RESEND;
     }

@@ -18,7 +18,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The checks can fail: each case compiles one class of the sink with a mistake, which the runs of the build must find. */
+/**
+ * The checks can fail: each case compiles one class of the sink with a mistake, which the runs of the build must find.
+ */
 @ExtendWith(WithoutLog.class)
 @Tag("system")
 class PlantedFaultsTest {
@@ -26,8 +28,8 @@ class PlantedFaultsTest {
     Path changed;
 
     /**
-     * The second column only saves time: the search begins at that run of the build, and tries all others if that one no longer finds the
-     * fault. The test prints the number to enter.
+     * The second column only saves time: the search begins at that run of the build, and tries all others if that one
+     * no longer finds the fault. The test prints the number to enter.
      */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '#', textBlock = """

@@ -19,7 +19,10 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.sink.SinkTask;
 
-/** One run of the real sink through a {@link Scenario}: the faults come one after the other, then they end, and the sink must finish. */
+/**
+ * One run of the real sink through a {@link Scenario}: the faults come one after the other, then they end, and the sink
+ * must finish.
+ */
 final class Run implements SimulatedSink {
     /** How long the sink has after the last fault has ended. */
     private static final long TIME_TO_FINISH = 300 * SECOND;
@@ -161,7 +164,10 @@ final class Run implements SimulatedSink {
         checks.rejected(Event.idOf(record), error);
     }
 
-    /** The task has stopped at an unknown request. An operator waits until the receiver is done with it, asks, and records the truth. */
+    /**
+     * The task has stopped at an unknown request. An operator waits until the receiver is done with it, asks, and
+     * records the truth.
+     */
     @Override
     public void taskFailed(Throwable error) {
         checks.taskFailed(error);

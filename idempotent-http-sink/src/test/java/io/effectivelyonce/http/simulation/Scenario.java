@@ -86,7 +86,10 @@ record Scenario(long schedule, Setup setup, List<Event> events, List<Fault> faul
         return kinds[random.nextInt(kinds.length)];
     }
 
-    /** Half of the faults outlast a lease or a key window. A frozen worker may stand still for over an hour, which costs no steps. */
+    /**
+     * Half of the faults outlast a lease or a key window. A frozen worker may stand still for over an hour, which costs
+     * no steps.
+     */
     private static int length(SplittableRandom random, Fault.Kind kind) {
         if (random.nextBoolean()) {
             return random.nextInt(12);

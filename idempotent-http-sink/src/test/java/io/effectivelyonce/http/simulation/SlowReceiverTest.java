@@ -27,7 +27,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The real task has a backlog and a difficult receiver, on a virtual clock. Times are a tenth of those with the default time-out. */
+/**
+ * The real task has a backlog and a difficult receiver, on a virtual clock. Times are a tenth of those with the default
+ * time-out.
+ */
 @ExtendWith(WithoutLog.class)
 class SlowReceiverTest implements SimulatedSink {
     private static final int IN_FLIGHT = 16;

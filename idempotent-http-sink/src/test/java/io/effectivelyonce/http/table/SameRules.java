@@ -21,13 +21,15 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * Gives a real delivery table and the simulation's table the same random claims and results, and requires the same responses. So what the
- * simulation shows also holds for PostgreSQL, which has the rules in SQL.
+ * Gives a real delivery table and the simulation's table the same random claims and results, and requires the same
+ * responses. So what the simulation shows also holds for PostgreSQL, which has the rules in SQL.
  */
 public final class SameRules {
     private static final int TRANSACTIONS = 300;
 
-    /** Transactions with the same events, after which new events begin, since a row that is sent never changes again. */
+    /**
+     * Transactions with the same events, after which new events begin, since a row that is sent never changes again.
+     */
     private static final int SAME_EVENTS = 12;
 
     private static final RequestStatus[] RESULTS = {

@@ -17,7 +17,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The database of the delivery table, on the virtual clock. It is in this package because the shipped types of the table aren't public. */
+/**
+ * The database of the delivery table, on the virtual clock. It is in this package because the shipped types of the
+ * table aren't public.
+ */
 public final class SimulatedDatabase {
     /** What can happen to the next transaction. */
     public enum Mishap {

@@ -10,9 +10,9 @@ import org.apache.kafka.connect.data.Schema;
 /**
  * Caches the most recently used results of a pure function. Belongs to one task, so it is used by one thread.
  *
- * <p>The limit applies to the size of the results and not to their number, because the size depends on the content of the rows: documents
- * that all have different fields, or very long strings, must not fill the heap of a worker. A result that is larger than the whole cache is
- * not cached.
+ * <p>The limit applies to the size of the results and not to their number, because the size depends on the content of
+ * the rows: documents that all have different fields, or very long strings, must not fill the heap of a worker. A
+ * result that is larger than the whole cache is not cached.
  */
 public final class BoundedCache<K, V> {
     /** The limit in bytes, roughly. */

@@ -6,9 +6,9 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 
 /**
- * Validates an option together with others, by the rules in {@link Conflicts}. When Connect validates a configuration, it passes all parsed options to recommenders and
- * reports their exceptions under the recommender's key. So a conflict appears in the response of the REST validation, and not only when the
- * task fails.
+ * Validates an option together with others, by the rules in {@link Conflicts}. When Connect validates a configuration,
+ * it passes all parsed options to recommenders and reports their exceptions under the recommender's key. So a conflict
+ * appears in the response of the REST validation, and not only when the task fails.
  */
 final class CrossOptionValidator implements ConfigDef.Validator, ConfigDef.Recommender {
 

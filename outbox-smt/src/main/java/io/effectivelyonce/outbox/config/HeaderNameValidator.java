@@ -15,7 +15,9 @@ import java.util.Set;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 
-/** Refuses a header that has the same name as another header of the event, because consumers couldn't tell them apart. */
+/**
+ * Refuses a header that has the same name as another header of the event, because consumers couldn't tell them apart.
+ */
 public final class HeaderNameValidator {
     private static final List<String> ALL = List.of(
             OutboxOptions.PLACEMENT,
@@ -44,7 +46,10 @@ public final class HeaderNameValidator {
         });
     }
 
-    /** As in EventRouter, placed columns may share a name with each other, so a conflict with one of them is reported on the other option. */
+    /**
+     * As in EventRouter, placed columns may share a name with each other, so a conflict with one of them is reported on
+     * the other option.
+     */
     static void check(Map<String, ?> parsed, OptionRules rules) {
         ALL.stream()
                 .filter(key -> !key.equals(OutboxOptions.PLACEMENT))

@@ -11,7 +11,10 @@ import org.apache.kafka.common.config.ConfigException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keys that have no effect: unknown ones, and options of EventRouter that are accepted so that a configuration needn't be changed. */
+/**
+ * Keys that have no effect: unknown ones, and options of EventRouter that are accepted so that a configuration needn't
+ * be changed.
+ */
 public final class IgnoredKeys {
     private static final Logger LOGGER = LoggerFactory.getLogger(IgnoredKeys.class);
 

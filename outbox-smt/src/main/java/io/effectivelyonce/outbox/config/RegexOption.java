@@ -39,8 +39,8 @@ public final class RegexOption {
     }
 
     /**
-     * Refuses a replacement that refers to a group which the expression doesn't have. To find out, the replacement is applied to an
-     * expression that has the same groups and also matches the empty string.
+     * Refuses a replacement that refers to a group which the expression doesn't have. To find out, the replacement is
+     * applied to an expression that has the same groups and also matches the empty string.
      */
     static void requireGroups(String replacement, String expression) {
         try {

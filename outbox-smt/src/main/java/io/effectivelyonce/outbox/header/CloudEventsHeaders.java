@@ -11,7 +11,8 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.header.Headers;
 
 /**
- * The attributes of a CloudEvent 1.0 in Kafka's binary content mode: the payload stays the value, and the attributes are headers.
+ * The attributes of a CloudEvent 1.0 in Kafka's binary content mode: the payload stays the value, and the attributes
+ * are headers.
  *
  * @param source the producer of the event, as a URI reference
  * @param contentType the media type of the payload

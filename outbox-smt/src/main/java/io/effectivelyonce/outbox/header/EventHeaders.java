@@ -7,7 +7,10 @@ import io.effectivelyonce.outbox.row.ValueValidator;
 import java.util.List;
 import org.apache.kafka.connect.header.Headers;
 
-/** The headers of an event: those of the change event, then {@code id} with the type of its column, then those of each part, in order. */
+/**
+ * The headers of an event: those of the change event, then {@code id} with the type of its column, then those of each
+ * part, in order.
+ */
 public final class EventHeaders {
     /** EventRouter's own header. */
     public static final String ID = "id";

@@ -10,8 +10,8 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.header.Headers;
 
 /**
- * Headers from a column with a JSON object: each member becomes a header. All of them are strings with the text in the document, so that
- * numbers are never rounded. A null becomes a header without a value.
+ * Headers from a column with a JSON object: each member becomes a header. All of them are strings with the text in the
+ * document, so that numbers are never rounded. A null becomes a header without a value.
  *
  * @param column the column; if it is null, there are no such headers
  * @param reserved the names of the event's other headers

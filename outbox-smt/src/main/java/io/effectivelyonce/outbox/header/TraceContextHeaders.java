@@ -11,9 +11,10 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.header.Headers;
 
 /**
- * Passes the trace in which the row was written on to the consumer of the event. The column contains a W3C {@code traceparent}, a JSON object, or the
- * properties that the Quarkus extension of Debezium writes, with {@code traceparent} and {@code tracestate} among them. As the W3C
- * specification requires, a malformed context is ignored, so it doesn't make the row invalid.
+ * Passes the trace in which the row was written on to the consumer of the event. The column contains a W3C
+ * {@code traceparent}, a JSON object, or the properties that the Quarkus extension of Debezium writes, with
+ * {@code traceparent} and {@code tracestate} among them. As the W3C specification requires, a malformed context is
+ * ignored, so it doesn't make the row invalid.
  *
  * @param column the column; it may be missing or null
  */
@@ -55,7 +56,10 @@ public record TraceContextHeaders(String column) implements HeaderWriter {
         }
     }
 
-    /** Whether the text consists of version, trace id, span id and flags. Future versions may have further parts after them. */
+    /**
+     * Whether the text consists of version, trace id, span id and flags. Future versions may have further parts after
+     * them.
+     */
     private static boolean isTraceParent(String text) {
         if (text.length() < SHAPE.length() || (text.length() > SHAPE.length() && text.charAt(SHAPE.length()) != '-')) {
             return false;

@@ -23,7 +23,10 @@ public enum FieldNameAdjuster {
             return adjusted.toString();
         }
     },
-    /** Replaces characters that Avro doesn't allow, and the underscore itself, with their codes, so that different names stay different. */
+    /**
+     * Replaces characters that Avro doesn't allow, and the underscore itself, with their codes, so that different names
+     * stay different.
+     */
     AVRO_UNICODE {
         @Override
         public String adjust(String name) {

@@ -11,8 +11,8 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import org.apache.kafka.connect.data.SchemaAndValue;
 
 /**
- * Expands JSON text to a value, either completely or not at all: the text is replaced only after both schema and value are complete. Text
- * that can't be expanded without loss stays as it is.
+ * Expands JSON text to a value, either completely or not at all: the text is replaced only after both schema and value
+ * are complete. Text that can't be expanded without loss stays as it is.
  */
 public sealed interface JsonExpansion permits SchemaJsonExpansion, SchemalessJsonExpansion {
     /** The values of the option. */
@@ -33,8 +33,8 @@ public sealed interface JsonExpansion permits SchemaJsonExpansion, SchemalessJso
     SchemaAndValue expand(String name, String text);
 
     /**
-     * The maximum nesting depth. Connect and its converters process schemas and values recursively, and a few thousand levels would
-     * overflow the stack of a task.
+     * The maximum nesting depth. Connect and its converters process schemas and values recursively, and a few thousand
+     * levels would overflow the stack of a task.
      */
     int DEEPEST = 200;
 

@@ -9,8 +9,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Reads the members of a JSON object, each with its original text. Their content is not parsed, so that no number is rounded and no nested
- * document is reformatted.
+ * Reads the members of a JSON object, each with its original text. Their content is not parsed, so that no number is
+ * rounded and no nested document is reformatted.
  */
 public final class JsonObjectReader {
     /** The type of a member. */

@@ -7,8 +7,8 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 
 /**
- * Builds schemas from shapes. All parts are optional, and structs are named after their path. A field without a value (null or an empty
- * array) has no type; it is left out, or gets the type that the user has chosen.
+ * Builds schemas from shapes. All parts are optional, and structs are named after their path. A field without a value
+ * (null or an empty array) has no type; it is left out, or gets the type that the user has chosen.
  */
 public final class JsonSchemaBuilder {
     /** What happens to a field that is null. */
@@ -65,7 +65,10 @@ public final class JsonSchemaBuilder {
         return struct.build();
     }
 
-    /** The schema of objects in an array is named after the array's path; that of objects in an array of arrays has no name. */
+    /**
+     * The schema of objects in an array is named after the array's path; that of objects in an array of arrays has no
+     * name.
+     */
     private Schema array(String path, JsonShape element) {
         Schema elementSchema = schema(element instanceof JsonShape.Fields ? path : null, element)
                 .orElseThrow(() -> new UnusableJsonException("the elements of an array have no type"));

@@ -7,8 +7,8 @@ import java.util.Map;
 import org.apache.kafka.connect.data.Schema;
 
 /**
- * The types in a JSON document. The elements of an array share one shape, which is merged from those of all elements. If their types
- * differ, no schema fits.
+ * The types in a JSON document. The elements of an array share one shape, which is merged from those of all elements.
+ * If their types differ, no schema fits.
  */
 public sealed interface JsonShape {
     /** What happens if the numbers of an array need different types. */

@@ -11,8 +11,8 @@ import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.data.Struct;
 
 /**
- * Expands a document to a value with an inferred schema. Whole numbers get the smallest type that fits, other numbers FLOAT64, and all
- * fields are optional. If no schema fits the whole document, it stays a string.
+ * Expands a document to a value with an inferred schema. Whole numbers get the smallest type that fits, other numbers
+ * FLOAT64, and all fields are optional. If no schema fits the whole document, it stays a string.
  */
 public final class SchemaJsonExpansion implements JsonExpansion {
     private final JsonSchemaBuilder schemas;

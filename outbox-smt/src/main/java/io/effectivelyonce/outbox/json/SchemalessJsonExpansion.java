@@ -11,8 +11,9 @@ import java.util.Map;
 import org.apache.kafka.connect.data.SchemaAndValue;
 
 /**
- * Expands a document to maps and lists, and keeps nulls, empty arrays and mixed arrays. Whole numbers become Long, and others Double if
- * that is exact. A document with any other number stays a string, because no converter can write such a number without a schema.
+ * Expands a document to maps and lists, and keeps nulls, empty arrays and mixed arrays. Whole numbers become Long, and
+ * others Double if that is exact. A document with any other number stays a string, because no converter can write such
+ * a number without a schema.
  */
 public final class SchemalessJsonExpansion implements JsonExpansion {
     private final ObjectMapper json = JsonExpansion.strict(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);

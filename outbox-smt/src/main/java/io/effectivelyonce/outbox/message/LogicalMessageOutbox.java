@@ -17,8 +17,8 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
 
 /**
- * An outbox without a table: logical messages whose content is a JSON object with the columns of an outbox row. Messages with other
- * prefixes are not affected.
+ * An outbox without a table: logical messages whose content is a JSON object with the columns of an outbox row.
+ * Messages with other prefixes are not affected.
  */
 public final class LogicalMessageOutbox {
     /** What happens to a non-transactional message, which is delivered even if the transaction was rolled back. */

@@ -14,9 +14,10 @@ import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
 
 /**
- * Converts the members of a logical message to the columns of a row. The type depends on the kind of member and never on the size of a
- * number, so that the key of an aggregate always has the same schema. Strings are STRING, whole numbers INT64, and other numbers FLOAT64.
- * Objects and arrays become a STRING with their text. The payload is always a STRING.
+ * Converts the members of a logical message to the columns of a row. The type depends on the kind of member and never
+ * on the size of a number, so that the key of an aggregate always has the same schema. Strings are STRING, whole
+ * numbers INT64, and other numbers FLOAT64. Objects and arrays become a STRING with their text. The payload is always a
+ * STRING.
  */
 final class MessageRowBuilder {
     private record Column(String name, Schema type) {}

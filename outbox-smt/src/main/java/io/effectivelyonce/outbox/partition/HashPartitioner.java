@@ -7,8 +7,8 @@ import io.effectivelyonce.outbox.row.TypeDescription;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The partition that Kafka's default partitioner would choose if the column were the record's key, so that events with different keys can
- * keep their order by that column.
+ * The partition that Kafka's default partitioner would choose if the column were the record's key, so that events with
+ * different keys can keep their order by that column.
  *
  * @param column the column to hash: bytes as they are, any other value as its text in UTF-8
  * @param count the number of partitions of the topics, which a transform can't find out

@@ -5,8 +5,8 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 
 /**
- * The table that a record without a change event comes from, as {@code schema.table}. It is derived from the names of the record's schemas,
- * {@code prefix.schema.table.Key} and {@code prefix.schema.table.Value}.
+ * The table that a record without a change event comes from, as {@code schema.table}. It is derived from the names of
+ * the record's schemas, {@code prefix.schema.table.Key} and {@code prefix.schema.table.Value}.
  */
 public final class CapturedTable {
     private static final String KEY = ".Key";
@@ -20,8 +20,9 @@ public final class CapturedTable {
     }
 
     /**
-     * The table of a row that a transform such as ExtractNewRecordState has extracted from its change event; null if the record is not such
-     * a row. The schema of an event's value may have such a name too, but the event's key and topic are no longer those of the table.
+     * The table of a row that a transform such as ExtractNewRecordState has extracted from its change event; null if
+     * the record is not such a row. The schema of an event's value may have such a name too, but the event's key and
+     * topic are no longer those of the table.
      */
     public static String ofFlattenedRow(ConnectRecord<?> record) {
         String captured = record.value() instanceof Struct ? captured(record.valueSchema(), VALUE) : null;

@@ -6,8 +6,8 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 
 /**
- * An event of a Debezium source connector: a change of one row, or a logical message. It is recognised only by the name of its schema, so
- * that no class of Debezium is needed at run time.
+ * An event of a Debezium source connector: a change of one row, or a logical message. It is recognised only by the name
+ * of its schema, so that no class of Debezium is needed at run time.
  */
 public final class ChangeEvent {
     private static final String ENVELOPE = ".Envelope";
@@ -33,8 +33,8 @@ public final class ChangeEvent {
     }
 
     /**
-     * Whether the record is a change event. False for heartbeats, transaction and schema-change records, flattened rows and records without
-     * a schema.
+     * Whether the record is a change event. False for heartbeats, transaction and schema-change records, flattened rows
+     * and records without a schema.
      */
     public static boolean isIn(ConnectRecord<?> record) {
         Schema schema = record.valueSchema();
@@ -47,7 +47,8 @@ public final class ChangeEvent {
     }
 
     /**
-     * An event that is not a change of a row, but has some of its fields, such as {@code op}, {@code source} and {@code ts_ms}.
+     * An event that is not a change of a row, but has some of its fields, such as {@code op}, {@code source} and
+     * {@code ts_ms}.
      *
      * @param origin used instead of the table, which it doesn't have
      */

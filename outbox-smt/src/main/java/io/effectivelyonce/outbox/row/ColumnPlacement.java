@@ -34,7 +34,9 @@ public record ColumnPlacement(String column, Place place, String alias) {
             },
             () -> "column:placement[:alias], … where placement is header, envelope or partition");
 
-    /** The placements in the order of the configuration. Empty items are skipped, and spaces around a part are ignored. */
+    /**
+     * The placements in the order of the configuration. Empty items are skipped, and spaces around a part are ignored.
+     */
     public static List<ColumnPlacement> parse(String key, List<?> items) {
         List<ColumnPlacement> placements = new ArrayList<>();
         Set<String> fields = new HashSet<>(Set.of(PAYLOAD));

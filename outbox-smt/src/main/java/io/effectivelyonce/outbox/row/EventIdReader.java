@@ -7,10 +7,11 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Reads the event id of a row. A row without one is invalid, because a consumer could not distinguish a redelivery from a new event.
+ * Reads the event id of a row. A row without one is invalid, because a consumer could not distinguish a redelivery from
+ * a new event.
  *
- * <p>The canonical text of a string is the string itself, and that of a number its digits. For 16 bytes it is the usual notation of a UUID,
- * and for fewer or more bytes hexadecimal digits.
+ * <p>The canonical text of a string is the string itself, and that of a number its digits. For 16 bytes it is the usual
+ * notation of a UUID, and for fewer or more bytes hexadecimal digits.
  */
 public final class EventIdReader {
     /** The required format of an id. */

@@ -3,8 +3,8 @@ package io.effectivelyonce.outbox.row;
 import org.apache.kafka.connect.errors.DataException;
 
 /**
- * An outbox row that can't become an event. It is the only exception that the transform throws for a record. Its message identifies the row
- * and the problem, and never contains values of the row.
+ * An outbox row that can't become an event. It is the only exception that the transform throws for a record. Its
+ * message identifies the row and the problem, and never contains values of the row.
  */
 public final class InvalidRowException extends DataException {
     private static final long serialVersionUID = 1L;

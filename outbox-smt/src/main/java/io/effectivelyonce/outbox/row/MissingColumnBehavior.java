@@ -7,7 +7,10 @@ public enum MissingColumnBehavior {
     /** The event is sent without it. */
     IGNORE;
 
-    /** Whether the column is used for this row. A missing column that isn't ignored makes the row invalid when it is read. */
+    /**
+     * Whether the column is used for this row. A missing column that isn't ignored makes the row invalid when it is
+     * read.
+     */
     public boolean takes(OutboxRow row, ColumnPlacement placement) {
         return this == ERROR || row.has(placement.column());
     }

@@ -31,7 +31,10 @@ public record OutboxColumns(String id, String key, String type, String payload, 
             return in(row).areIn(row);
         }
 
-        /** Whether the row may be of an outbox with a fixed topic. Other tables can have these columns too, so it only justifies a warning. */
+        /**
+         * Whether the row may be of an outbox with a fixed topic. Other tables can have these columns too, so it only
+         * justifies a warning.
+         */
         public boolean areInExceptRoute(Schema row) {
             return standard.areInExceptRoute(row) || oracle.areInExceptRoute(row);
         }

@@ -8,8 +8,8 @@ import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.data.Struct;
 
 /**
- * The outbox row of one change event. Methods throw an {@link InvalidRowException} if something can't be read from it, never another
- * exception.
+ * The outbox row of one change event. Methods throw an {@link InvalidRowException} if something can't be read from it,
+ * never another exception.
  */
 public final class OutboxRow {
     private final ChangeEvent change;
@@ -62,7 +62,10 @@ public final class OutboxRow {
         return field(column).schema();
     }
 
-    /** The column with its own schema. If the value is null and the schema has a default, it is the default, as everywhere in Connect. */
+    /**
+     * The column with its own schema. If the value is null and the schema has a default, it is the default, as
+     * everywhere in Connect.
+     */
     public SchemaAndValue column(String column) {
         return new SchemaAndValue(schema(column), columns.get(column));
     }
@@ -84,7 +87,10 @@ public final class OutboxRow {
         return column(names.payload());
     }
 
-    /** The value in the row itself, which may be null: a default of the table must not replace a missing id, version or route. */
+    /**
+     * The value in the row itself, which may be null: a default of the table must not replace a missing id, version or
+     * route.
+     */
     public Object stored(String column) {
         return columns.getWithoutDefault(field(column).name());
     }

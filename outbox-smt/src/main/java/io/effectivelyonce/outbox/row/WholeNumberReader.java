@@ -5,8 +5,8 @@ import java.math.BigDecimal;
 import java.util.Optional;
 
 /**
- * Reads a whole number from a column and checks its range. The source connector may deliver it as an integer, a decimal, a double or a
- * string of digits. A number that can't be read exactly makes the row invalid.
+ * Reads a whole number from a column and checks its range. The source connector may deliver it as an integer, a
+ * decimal, a double or a string of digits. A number that can't be read exactly makes the row invalid.
  *
  * @param min the lowest number allowed
  * @param max the greatest number allowed

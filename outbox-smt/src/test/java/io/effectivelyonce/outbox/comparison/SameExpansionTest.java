@@ -22,8 +22,8 @@ import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.transforms.Transformation;
 
 /**
- * Compares JSON expansion with EventRouter's. If EventRouter's value matches its schema and contains the whole document, ours is the same.
- * Otherwise ours is either the whole document or the unchanged text.
+ * Compares JSON expansion with EventRouter's. If EventRouter's value matches its schema and contains the whole
+ * document, ours is the same. Otherwise ours is either the whole document or the unchanged text.
  */
 class SameExpansionTest {
     private static final ResultCounter RESULTS = new ResultCounter();

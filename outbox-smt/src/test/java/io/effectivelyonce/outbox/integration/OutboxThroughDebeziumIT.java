@@ -184,7 +184,10 @@ class OutboxThroughDebeziumIT {
         }
     }
 
-    /** The row is inserted at the start and this test runs last, so that the producer's timeout passes during the other tests. */
+    /**
+     * The row is inserted at the start and this test runs last, so that the producer's timeout passes during the other
+     * tests.
+     */
     @Test
     @Order(Integer.MAX_VALUE)
     void failsOnRowForMissingPartition() throws Exception {

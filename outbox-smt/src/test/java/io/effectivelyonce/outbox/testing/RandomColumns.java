@@ -13,7 +13,10 @@ import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.data.Timestamp;
 
-/** Draws columns of outbox tables with a type and a value: usual ones for their role, or any that a connector may deliver. */
+/**
+ * Draws columns of outbox tables with a type and a value: usual ones for their role, or any that a connector may
+ * deliver.
+ */
 record RandomColumns(RandomChoice draw) {
     private static final Schema VARIABLE_SCALE = SchemaBuilder.struct()
             .name("io.debezium.data.VariableScaleDecimal")

@@ -165,8 +165,8 @@ public final class RandomJson {
     }
 
     /**
-     * Describes a schema for comparisons. If an array contains objects of several shapes, EventRouter's order of fields depends on hashes,
-     * and the objects are required instead of optional. These differences are left out.
+     * Describes a schema for comparisons. If an array contains objects of several shapes, EventRouter's order of fields
+     * depends on hashes, and the objects are required instead of optional. These differences are left out.
      */
     public static String essence(Schema schema) {
         return essence(schema, false);

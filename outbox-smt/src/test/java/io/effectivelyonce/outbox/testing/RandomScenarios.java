@@ -11,7 +11,10 @@ import java.util.Random;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.source.SourceRecord;
 
-/** Draws random scenarios: mostly ordinary tables and options, and some of every unusual case that a captured database can deliver. */
+/**
+ * Draws random scenarios: mostly ordinary tables and options, and some of every unusual case that a captured database
+ * can deliver.
+ */
 public final class RandomScenarios {
     private static final int RECORDS = 16;
 

@@ -20,7 +20,9 @@ import org.apache.kafka.connect.header.ConnectHeaders;
 import org.apache.kafka.connect.json.JsonConverter;
 import org.apache.kafka.connect.source.SourceRecord;
 
-/** Records that a Debezium connector delivered from a real server. src/test/recording describes how they were recorded. */
+/**
+ * Records that a Debezium connector delivered from a real server. src/test/recording describes how they were recorded.
+ */
 public final class Recording {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final TypeReference<Map<String, Object>> NAMED = new TypeReference<>() {};

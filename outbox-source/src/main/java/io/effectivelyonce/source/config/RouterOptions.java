@@ -42,7 +42,10 @@ public record RouterOptions(String prefix, Map<String, String> options) {
         return List.of(ID, KEY, PAYLOAD, ROUTE).stream().map(this::column).anyMatch(column::equals);
     }
 
-    /** Whether the column may reach the record. The transform reads only its default columns and those that one of its options names. */
+    /**
+     * Whether the column may reach the record. The transform reads only its default columns and those that one of its
+     * options names.
+     */
     public boolean mayRead(String column) {
         Pattern named = Pattern.compile("(?<!\\w)" + Pattern.quote(column) + "(?!\\w)");
         return reads(column)

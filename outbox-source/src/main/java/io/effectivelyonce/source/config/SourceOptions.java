@@ -207,8 +207,8 @@ public final class SourceOptions extends ConnectorOptions {
     }
 
     /**
-     * When the retries of a converter or transform have run out, older workers report the record as if a transform had filtered it. The
-     * public API doesn't tell the version, but this method came with 4.1.
+     * When the retries of a converter or transform have run out, older workers report the record as if a transform had
+     * filtered it. The public API doesn't tell the version, but this method came with 4.1.
      */
     private static boolean workerMayDropRecords() {
         return Stream.of(SourceTaskContext.class.getMethods())

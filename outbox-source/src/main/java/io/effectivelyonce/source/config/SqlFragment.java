@@ -9,7 +9,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** A condition or a list of assignments that the user has written. It is read only far enough to find its parts and their columns. */
+/**
+ * A condition or a list of assignments that the user has written. It is read only far enough to find its parts and
+ * their columns.
+ */
 public record SqlFragment(String text) {
     private static final int LONGEST = 10_000;
 
@@ -59,7 +62,10 @@ public record SqlFragment(String text) {
                 + "; write a part of one statement, with closed quotes and without comments or parameters");
     }
 
-    /** The databases would split the text differently only at comments, dollar quotes and escaped quotes, and those are refused. */
+    /**
+     * The databases would split the text differently only at comments, dollar quotes and escaped quotes, and those are
+     * refused.
+     */
     private Expression expression() {
         return new Expression(SqlTokenizer.forPostgres(text).readAll());
     }
@@ -121,7 +127,10 @@ public record SqlFragment(String text) {
                 .toList();
     }
 
-    /** Whether the condition compares the column with constants by {@code =}, {@code IN} or {@code IS NULL}, or negates it. */
+    /**
+     * Whether the condition compares the column with constants by {@code =}, {@code IN} or {@code IS NULL}, or negates
+     * it.
+     */
     public boolean fixes(String column) {
         return shape(column).matches("C=-?L|L=C|Cin[-L,]++|Cisnull|notC|CisnullorC=L|C=LorCisnull");
     }

@@ -23,7 +23,10 @@ record Indexes(Map<String, List<String>> columns) {
         return columns.getOrDefault("PRIMARY", List.of());
     }
 
-    /** The name of an index that begins with the first columns, in any order, and then the others. InnoDB ends each with the primary key. */
+    /**
+     * The name of an index that begins with the first columns, in any order, and then the others. InnoDB ends each with
+     * the primary key.
+     */
     Optional<String> beginningWith(List<String> first, List<String> following) {
         int length = first.size() + following.size();
         return columns.keySet().stream()

@@ -14,14 +14,15 @@ record MySqlAdvice(OutboxTable<MySqlColumn> table, Indexes indexes, boolean dele
     private static final String BRIEFLY = "SET SESSION lock_wait_timeout = 1; ";
 
     /**
-     * Adding an AUTO_INCREMENT column stops inserts while it copies the table. The counter of uuid_short() rises as well. It depends on the
-     * server, so the seconds come first, which keeps the order across a failover.
+     * Adding an AUTO_INCREMENT column stops inserts while it copies the table. The counter of uuid_short() rises as
+     * well. It depends on the server, so the seconds come first, which keeps the order across a failover.
      */
     private static final String NUMBER = "unix_timestamp() * 100000000000000000000 + uuid_short()";
 
     /**
-     * With a binary log, MySQL refuses to add a column whose default differs for each row, so that is set afterwards. With INSTANT, a server
-     * that would have to copy the table refuses. At the default isolation, the UPDATE that follows would lock the gaps between rows.
+     * With a binary log, MySQL refuses to add a column whose default differs for each row, so that is set afterwards.
+     * With INSTANT, a server that would have to copy the table refuses. At the default isolation, the UPDATE that
+     * follows would lock the gaps between rows.
      */
     private static final String ADD_COLUMN = BRIEFLY + "ALTER TABLE %1$s ADD %2$s %3$s, ALGORITHM=INSTANT;"
             + " ALTER TABLE %1$s MODIFY %2$s %3$s DEFAULT (%4$s), ALGORITHM=INSTANT;"

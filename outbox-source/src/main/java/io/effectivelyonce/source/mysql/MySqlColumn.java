@@ -16,8 +16,8 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /**
- * A column of an outbox in MySQL. Values are read as the server's text, because drivers and their options differ in what they make of
- * times and of {@code tinyint(1)}.
+ * A column of an outbox in MySQL. Values are read as the server's text, because drivers and their options differ in
+ * what they make of times and of {@code tinyint(1)}.
  *
  * @param declared its type as SQL
  * @param virtual whether it is computed when it is read, in MariaDB possibly from the time
@@ -132,7 +132,9 @@ record MySqlColumn(
         return type == MySqlTypeFamily.BYTES ? HexFormat.of().formatHex(row.getBytes(index)) : row.getString(index);
     }
 
-    /** Numbers are not bound as text, which the server may compare as doubles: a neighbouring row would be marked too. */
+    /**
+     * Numbers are not bound as text, which the server may compare as doubles: a neighbouring row would be marked too.
+     */
     @Override
     public Object keyArgument(String text) {
         return switch (type) {
@@ -189,7 +191,10 @@ record MySqlColumn(
         return LocalDateTime.parse(text.replace(' ', 'T'));
     }
 
-    /** Removes the spaces that the server puts between tokens, since the text that Debezium makes of the binary log has none. */
+    /**
+     * Removes the spaces that the server puts between tokens, since the text that Debezium makes of the binary log has
+     * none.
+     */
     private static String compact(String json) {
         StringBuilder result = new StringBuilder(json.length());
         boolean inString = false;

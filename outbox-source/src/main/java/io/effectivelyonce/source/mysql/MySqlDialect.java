@@ -36,7 +36,9 @@ public final class MySqlDialect implements Dialect {
             SELECT if(@@lower_case_table_names, lower(s), s), if(@@lower_case_table_names, lower(t), t)
             FROM (SELECT coalesce(?, database()) AS s, ? AS t) configured""";
 
-    /** The server shows the code of a trigger, and MySQL the trigger itself, only to a user with the privilege TRIGGER. */
+    /**
+     * The server shows the code of a trigger, and MySQL the trigger itself, only to a user with the privilege TRIGGER.
+     */
     private static final String TRIGGERS = "SELECT action_statement FROM information_schema.triggers"
             + " WHERE event_object_schema = ? AND event_object_table = ? AND action_timing = 'BEFORE' AND event_manipulation <> 'DELETE'";
 

@@ -25,7 +25,10 @@ final class MySqlMarker implements RowMarker {
                 : "UPDATE " + key.from() + " SET " + table.rows().marking();
     }
 
-    /** An expression for the digest of a row. Each value is hashed alone, because collations don't mix and a long text would be null. */
+    /**
+     * An expression for the digest of a row. Each value is hashed alone, because collations don't mix and a long text
+     * would be null.
+     */
     static String digest(List<MySqlColumn> columns) {
         return columns.stream()
                 .map(column -> "ifnull(sha2(" + column.selected() + ", 256), '')")

@@ -19,8 +19,8 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 
 /**
- * Reads the keys and sizes of the first unpublished rows, and then the values of those that fit into a batch. A single statement that adds up
- * the sizes would copy the payloads to a temporary table.
+ * Reads the keys and sizes of the first unpublished rows, and then the values of those that fit into a batch. A single
+ * statement that adds up the sizes would copy the payloads to a temporary table.
  */
 final class MySqlReader {
     private final OutboxTable<MySqlColumn> table;

@@ -16,8 +16,10 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The source's tables in MySQL. Names are bytes, because a collation would merge them. The keys of a batch are one to a line, their columns
- * URL-encoded and separated by commas. */
+/**
+ * The source's tables in MySQL. Names are bytes, because a collation would merge them. The keys of a batch are one to a
+ * line, their columns URL-encoded and separated by commas.
+ */
 final class MySqlStateTables extends StateTables {
 
     MySqlStateTables(OutboxTable<?> table, SourceConfig config) {

@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Finds rows by their keys. A statement that scanned the table instead would wait for the application's open inserts. */
+/**
+ * Finds rows by their keys. A statement that scanned the table instead would wait for the application's open inserts.
+ */
 final class PrimaryKey {
     /** Both servers plan much longer lists in another way. */
     private static final int PORTION = 500;
@@ -49,7 +51,10 @@ final class PrimaryKey {
         return "DELETE " + table.sql() + " FROM " + from();
     }
 
-    /** Runs a statement that lacks only its last condition for each portion, and returns the number of rows. It runs once for none. */
+    /**
+     * Runs a statement that lacks only its last condition for each portion, and returns the number of rows. It runs
+     * once for none.
+     */
     static int change(Connection connection, String statement, List<Condition> portions) throws SQLException {
         int changed = portions.isEmpty() ? Sql.execute(connection, statement + "false") : 0;
         for (Condition portion : portions) {

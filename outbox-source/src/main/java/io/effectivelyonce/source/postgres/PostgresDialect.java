@@ -25,9 +25,10 @@ import java.util.Optional;
 /** Outboxes in PostgreSQL. */
 public final class PostgresDialect implements Dialect {
     /**
-     * Each transaction sets these, because a pooler may give it any session. Row security must fail instead of hiding rows. Statistics
-     * never know the current backlog, so scans of the table are ruled out. Unlike a bitmap scan, an index scan also notes which entries
-     * are dead, so that the next poll skips them. A mark must survive a crash of the server.
+     * Each transaction sets these, because a pooler may give it any session. Row security must fail instead of hiding
+     * rows. Statistics never know the current backlog, so scans of the table are ruled out. Unlike a bitmap scan, an
+     * index scan also notes which entries are dead, so that the next poll skips them. A mark must survive a crash of
+     * the server.
      */
     private static final String SETTINGS = """
             SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
@@ -61,7 +62,10 @@ public final class PostgresDialect implements Dialect {
             WHERE tgrelid IN (TABLE family) AND NOT tgisinternal AND tgenabled <> 'D'""";
 
     private record Trigger(boolean beforeInsert, String code) {
-        /** A trigger that runs before each insert may set any column. Any other trigger may set the columns that its code names. */
+        /**
+         * A trigger that runs before each insert may set any column. Any other trigger may set the columns that its
+         * code names.
+         */
         boolean maySet(String column) {
             return beforeInsert || code.toLowerCase(Locale.ROOT).contains(column.toLowerCase(Locale.ROOT));
         }

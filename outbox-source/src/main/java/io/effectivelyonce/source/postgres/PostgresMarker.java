@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Finds rows by their primary keys. CASE and coalesce hide other conditions from the planner, which would scan the index of the backlog. */
+/**
+ * Finds rows by their primary keys. CASE and coalesce hide other conditions from the planner, which would scan the
+ * index of the backlog.
+ */
 final class PostgresMarker implements RowMarker {
     private static final String AS_READ =
             "CASE WHEN %s AND xmin::text IN (SELECT unnest(?::text[])) THEN true ELSE %s AND %s IN (SELECT unnest(?::text[])) END";
@@ -23,7 +26,10 @@ final class PostgresMarker implements RowMarker {
     private final String selectKeys;
     private final String hasKey;
 
-    /** If other tables inherit from the outbox, one transaction can write a key twice, so a row must have its digest and still wait. */
+    /**
+     * If other tables inherit from the outbox, one transaction can write a key twice, so a row must have its digest and
+     * still wait.
+     */
     PostgresMarker(OutboxTable<PostgresColumn> table, boolean inherited, boolean deletes) {
         String name = table.name().sql();
         this.table = table;
@@ -40,7 +46,10 @@ final class PostgresMarker implements RowMarker {
                 : " WHERE (" + table.keySql() + ") IN (SELECT * FROM unnest(" + arrays + ")) AND ";
     }
 
-    /** An expression for the digest of a row, from those of its values. A null adds nothing, and each position has its own seed. */
+    /**
+     * An expression for the digest of a row, from those of its values. A null adds nothing, and each position has its
+     * own seed.
+     */
     static String digest(List<String> values) {
         return IntStream.range(0, values.size())
                 .mapToObj(i ->

@@ -18,7 +18,10 @@ import org.apache.kafka.connect.data.Schema;
 
 /** An outbox in PostgreSQL. */
 final class PostgresOutbox implements Outbox {
-    /** Tables that inherit from the outbox may have the same key, so each row is tested again. The CASE hides that from the planner. */
+    /**
+     * Tables that inherit from the outbox may have the same key, so each row is tested again. The CASE hides that from
+     * the planner.
+     */
     private static final String DELETE =
             "DELETE FROM %1$s WHERE (%2$s) IN (SELECT %2$s FROM %1$s WHERE %3$s LIMIT ? FOR UPDATE SKIP LOCKED)"
                     + " AND CASE WHEN %3$s THEN true ELSE false END";

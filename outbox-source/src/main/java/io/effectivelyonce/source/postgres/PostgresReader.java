@@ -15,7 +15,10 @@ import org.apache.kafka.connect.data.Schema;
 
 /** Reads the first waiting rows with one statement. */
 final class PostgresReader {
-    /** The server adds up the sizes, and sends only the key of the first row that doesn't fit. OFFSET 0 makes it convert each value once. */
+    /**
+     * The server adds up the sizes, and sends only the key of the first row that doesn't fit. OFFSET 0 makes it convert
+     * each value once.
+     */
     private static final String QUERY = """
             SELECT %1$s FROM (
               SELECT *, %2$s AS bytes, sum((%2$s)::float8) OVER (ORDER BY %3$s ROWS UNBOUNDED PRECEDING) AS total FROM (
@@ -35,8 +38,8 @@ final class PostgresReader {
     }
 
     /**
-     * The expressions that give the order. Ties go by a serial column, or else by transaction, statement and place. A time with microseconds
-     * is shared only within a transaction, whose savepoints have ids of their own.
+     * The expressions that give the order. Ties go by a serial column, or else by transaction, statement and place. A
+     * time with microseconds is shared only within a transaction, whose savepoints have ids of their own.
      */
     static List<String> sortKeys(OutboxTable<PostgresColumn> table) {
         String order = table.order().sql();

@@ -17,7 +17,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
-/** What the user should know about an outbox, for validation, the log and the command. The source works without following it. */
+/**
+ * What the user should know about an outbox, for validation, the log and the command. The source works without
+ * following it.
+ */
 public final class Advice {
     private static final long COUNTED = 1_000_000;
 

@@ -34,7 +34,9 @@ public interface Column {
     /** Whether the database fills it with rising numbers. */
     boolean isSerial();
 
-    /** Whether a default or a trigger may give it a value other than null or false, in a statement that doesn't name it. */
+    /**
+     * Whether a default or a trigger may give it a value other than null or false, in a statement that doesn't name it.
+     */
     boolean isSetByDatabase();
 
     Schema schema();

@@ -20,7 +20,10 @@ public interface Dialect {
     /** Limits the time of the statements that follow in this transaction. */
     void limitStatements(Connection connection, Duration limit) throws SQLException;
 
-    /** Fails if the server accepts no writes. After a switchover the old primary may keep its sessions, and would never have a new row. */
+    /**
+     * Fails if the server accepts no writes. After a switchover the old primary may keep its sessions, and would never
+     * have a new row.
+     */
     void requirePrimary(Connection connection) throws SQLException;
 
     /** Reads the catalog, and throws {@link OptionException} if the table doesn't fit the configuration. */

@@ -28,7 +28,10 @@ public final class Grants {
         this.database = database;
     }
 
-    /** What the user lacks and the remedy, if that may have caused the failure. It rolls back the failed transaction, and leaves another open. */
+    /**
+     * What the user lacks and the remedy, if that may have caused the failure. It rolls back the failed transaction,
+     * and leaves another open.
+     */
     public static Optional<String> explain(
             SQLException failure, Connection connection, Dialect dialect, SourceConfig config) {
         if (SqlStateClassifier.causeOf(config.connection().kind(), failure) != FailureCause.NO_PRIVILEGE) {

@@ -5,7 +5,8 @@ import java.util.OptionalLong;
 /**
  * The rows of an outbox that neither wait nor are published, so that nothing will send them.
  *
- * @param rows their number, which stops at a million and one; empty if they could not be counted, as in a very large table
+ * @param rows their number, which stops at a million and one; empty if they could not be counted, as in a very large
+ *     table
  * @param heldByMark how many of them have the pending status and also a mark, which is a mistake and not a decision
  * @param text the numbers in words, with the remedy and the query that lists the rows
  */

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.connect.data.Schema;
 
-/** The operations on an outbox as it is defined now. They run in the caller's transaction, and none makes an insert wait. */
+/**
+ * The operations on an outbox as it is defined now. They run in the caller's transaction, and none makes an insert
+ * wait.
+ */
 public interface Outbox {
     /** Where events come from, in the words of Debezium's connector for this database. */
     record Origin(String connector, String database, Optional<String> schema) {}
@@ -22,8 +25,8 @@ public interface Outbox {
     TableAdvice advice();
 
     /**
-     * The first waiting rows, ending with the first for which the batch has no bytes left. It keeps no cursor, because a row that is
-     * committed late would be behind it, and takes no row locks.
+     * The first waiting rows, ending with the first for which the batch has no bytes left. It keeps no cursor, because
+     * a row that is committed late would be behind it, and takes no row locks.
      */
     List<Row> read(Connection connection, Schema rowSchema, int limit) throws SQLException;
 

@@ -21,7 +21,8 @@ import org.apache.kafka.connect.data.Struct;
  * The definition of the outbox.
  *
  * @param name its name with the schema
- * @param cascade a foreign key by which the deletion of a row would delete others of this table; empty without a retention
+ * @param cascade a foreign key by which the deletion of a row would delete others of this table; empty without a
+ *     retention
  */
 public record OutboxTable<C extends Column>(
         TableName name, List<C> columns, C order, PendingRows<C> rows, Optional<String> cascade) {
@@ -68,8 +69,9 @@ public record OutboxTable<C extends Column>(
     }
 
     /**
-     * The columns by which a row is recognised when it is marked: its key and those that reach its record. Others may change meanwhile, as
-     * a counter of attempts does. Unknown transforms may read any column, except those that the options name as the relay's own.
+     * The columns by which a row is recognised when it is marked: its key and those that reach its record. Others may
+     * change meanwhile, as a counter of attempts does. Unknown transforms may read any column, except those that the
+     * options name as the relay's own.
      */
     public List<C> compared(Optional<RouterOptions> router) {
         return columns.stream()
@@ -153,7 +155,9 @@ public record OutboxTable<C extends Column>(
         return values;
     }
 
-    /** An expression for how long a row has waited, in milliseconds by the server's clock; null if no column tells it. */
+    /**
+     * An expression for how long a row has waited, in milliseconds by the server's clock; null if no column tells it.
+     */
     public String ageMs() {
         String created = Stream.concat(
                         Stream.of(order),

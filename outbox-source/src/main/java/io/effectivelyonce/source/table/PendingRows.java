@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Which rows are to be published, and how they are marked, in SQL. A row is <i>pending</i> if it has no mark and meets the user's
- * condition, and it <i>waits</i> if it is also due.
+ * Which rows are to be published, and how they are marked, in SQL. A row is <i>pending</i> if it has no mark and meets
+ * the user's condition, and it <i>waits</i> if it is also due.
  *
  * @param mark the column that marks published rows
  * @param due the column with the time from which a row may be published

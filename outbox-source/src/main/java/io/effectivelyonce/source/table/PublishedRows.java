@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Which rows count as published, in SQL: those that look as the source would leave them. A row that isn't pending may also have failed.
- * To delete a row, {@link Retention} asks for more.
+ * Which rows count as published, in SQL: those that look as the source would leave them. A row that isn't pending may
+ * also have failed. To delete a row, {@link Retention} asks for more.
  */
 public final class PublishedRows {
     /** Mappers and MySQL write the year 0, 1 or 1970 for a time that isn't set. */
@@ -29,7 +29,10 @@ public final class PublishedRows {
         this.status = statusIn(rows::tests).or(() -> statusIn(UnconfiguredColumns::looksLikeProgress));
     }
 
-    /** The condition that these columns have the values that the source assigns; empty if it assigns no status to any of them. */
+    /**
+     * The condition that these columns have the values that the source assigns; empty if it assigns no status to any of
+     * them.
+     */
     private Optional<String> statusIn(Predicate<Column> chosen) {
         return Optional.of(columns.stream()
                         .filter(chosen)
@@ -39,7 +42,9 @@ public final class PublishedRows {
                 .filter(text -> !text.isEmpty());
     }
 
-    /** A time, a null, a default or a counter is no status. Nor is a computed value that only takes the place of a null. */
+    /**
+     * A time, a null, a default or a counter is no status. Nor is a computed value that only takes the place of a null.
+     */
     private Optional<SqlFragment> statusOf(Column column) {
         return rows.assignments()
                 .flatMap(all -> all.valueOf(column.name()))
@@ -58,8 +63,9 @@ public final class PublishedRows {
     }
 
     /**
-     * The condition that a row which isn't pending is published. It has the published status. If the source sets none, it has the mark and
-     * still meets those parts of the user's condition that neither the source nor the passing of time changes.
+     * The condition that a row which isn't pending is published. It has the published status. If the source sets none,
+     * it has the mark and still meets those parts of the user's condition that neither the source nor the passing of
+     * time changes.
      */
     private String evidence() {
         return status.orElseGet(() -> {
@@ -94,7 +100,10 @@ public final class PublishedRows {
         return "(" + rows.pending() + ") IS NOT TRUE AND (" + evidence() + ") IS NOT TRUE";
     }
 
-    /** The condition for those of them that have the pending status, so that only their mark keeps them from being published. */
+    /**
+     * The condition for those of them that have the pending status, so that only their mark keeps them from being
+     * published.
+     */
     String heldByMark() {
         return rows.condition()
                 .filter(condition -> status.isPresent())

@@ -5,7 +5,8 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
- * Rows as they were read. A key alone doesn't identify a row: after a failover or a restore, a serial key belongs to another event.
+ * Rows as they were read. A key alone doesn't identify a row: after a failover or a restore, a serial key belongs to
+ * another event.
  *
  * @param columns the columns of the digests; none for a stored batch of format 1, which has only keys
  */

@@ -12,9 +12,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Which rows the retention may delete. A row that looks published may be one that another relay gave up, so it also needs one of three
- * proofs: it has the constant status that the source assigns, its mark was written after the source took the table over, or the table has
- * no column in which a relay could have noted a failure. The last two count only if the database doesn't set the mark itself.
+ * Which rows the retention may delete. A row that looks published may be one that another relay gave up, so it also
+ * needs one of three proofs: it has the constant status that the source assigns, its mark was written after the source
+ * took the table over, or the table has no column in which a relay could have noted a failure. The last two count only
+ * if the database doesn't set the mark itself.
  */
 public final class Retention {
     /** The usual names of columns that describe an event, and so say nothing of its delivery. */
@@ -69,8 +70,9 @@ public final class Retention {
     }
 
     /**
-     * The condition that a row has the published status. That is a constant which the source assigns to a column called status or state,
-     * or which by itself ends the row's waiting. Other constants, such as one that releases a lock, are also found in failed rows.
+     * The condition that a row has the published status. That is a constant which the source assigns to a column called
+     * status or state, or which by itself ends the row's waiting. Other constants, such as one that releases a lock,
+     * are also found in failed rows.
      */
     private Optional<String> status() {
         List<? extends Column> assigned = table.columns().stream()

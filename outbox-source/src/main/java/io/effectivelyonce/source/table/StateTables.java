@@ -25,10 +25,10 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * The source's two tables in the schema of the outbox. One names the connector that owns each outbox, and in a row of its own the
- * time of the {@link #takeover}. The other has the keys of each batch
- * from before it is sent until it is marked, so that the offset in Kafka tells the next task which rows to mark. Each batch has its own
- * row, so a task that was replaced can't disturb its successor. Further rows there are the task's {@link Note}s.
+ * The source's two tables in the schema of the outbox. One names the connector that owns each outbox, and in a row of
+ * its own the time of the {@link #takeover}. The other has the keys of each batch from before it is sent until it is
+ * marked, so that the offset in Kafka tells the next task which rows to mark. Each batch has its own row, so a task
+ * that was replaced can't disturb its successor. Further rows there are the task's {@link Note}s.
  */
 public abstract class StateTables extends OwnTable {
     /** What a task tells those who can't ask it. */
@@ -116,7 +116,10 @@ public abstract class StateTables extends OwnTable {
                 && Sql.text(connection, query, outbox, connector).isPresent();
     }
 
-    /** Becomes the owner of an outbox that has none, and returns whether it had none. Throws {@link OptionException} if it has another. */
+    /**
+     * Becomes the owner of an outbox that has none, and returns whether it had none. Throws {@link OptionException} if
+     * it has another.
+     */
     public boolean own(Connection connection) throws SQLException {
         boolean first = insertOwner(connection, outbox, connector) > 0;
         Optional<String> other = otherOwner(connection);
@@ -130,7 +133,10 @@ public abstract class StateTables extends OwnTable {
         return first;
     }
 
-    /** The time after which the marks in this column are the source's own, as a constant in SQL; empty before the first task has run. */
+    /**
+     * The time after which the marks in this column are the source's own, as a constant in SQL; empty before the first
+     * task has run.
+     */
     public Optional<String> takeover(Connection connection, Column mark) throws SQLException {
         if (!isOwner(connection)) {
             return Optional.empty();
@@ -146,7 +152,8 @@ public abstract class StateTables extends OwnTable {
     /**
      * Stores the present time as that of the takeover, unless one is stored.
      *
-     * @param localTimes whether to look for marks that another relay has written in a time zone ahead of UTC, and to take the last of them
+     * @param localTimes whether to look for marks that another relay has written in a time zone ahead of UTC, and to
+     *     take the last of them
      */
     public void noteTakeover(Connection connection, Column mark, boolean localTimes) throws SQLException {
         if (takeover(connection, mark).isPresent()) {
@@ -202,7 +209,10 @@ public abstract class StateTables extends OwnTable {
                 + " WHERE outbox = " + literal(connection, table));
     }
 
-    /** Stores the rows of a batch: for each a line with its key and digest, and then a line with the columns of the digests. */
+    /**
+     * Stores the rows of a batch: for each a line with its key and digest, and then a line with the columns of the
+     * digests.
+     */
     public void add(Connection connection, String batch, ReadRows rows) throws SQLException {
         List<List<String>> lines = new ArrayList<>();
         rows.ids().forEach(id -> lines.add(line(id.key(), id.digest())));

@@ -5,9 +5,10 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * The advice whose SQL depends on the database. Each statement must be right while rows wait and the application writes. None rewrites
- * the table or holds up inserts while it works. One that needs a lock for a moment waits at most a second for it, because inserts queue
- * behind it. Advice ends with a semicolon, so that several pieces can be pasted together.
+ * The advice whose SQL depends on the database. Each statement must be right while rows wait and the application
+ * writes. None rewrites the table or holds up inserts while it works. One that needs a lock for a moment waits at most
+ * a second for it, because inserts queue behind it. Advice ends with a semicolon, so that several pieces can be pasted
+ * together.
  */
 public interface TableAdvice {
     /** What to do about that limit. */
@@ -16,7 +17,10 @@ public interface TableAdvice {
     /** The indexes that would make polls and cleanups fast, and whatever else only this database needs. */
     List<String> onSpeedAndOrder(Connection connection) throws SQLException;
 
-    /** Statements that add a column which numbers new rows, and that give pending rows negative numbers in their present order. */
+    /**
+     * Statements that add a column which numbers new rows, and that give pending rows negative numbers in their present
+     * order.
+     */
     String addSerial(String column);
 
     /** Statements that add a column with a UUID for each unpublished and each new row. */

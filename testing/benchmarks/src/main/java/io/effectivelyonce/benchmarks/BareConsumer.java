@@ -14,8 +14,8 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.connect.json.JsonConverter;
 
 /**
- * A consumer that converts each value of a partition as a worker does, and discards it. No sink with the same converter can be faster in
- * one task.
+ * A consumer that converts each value of a partition as a worker does, and discards it. No sink with the same converter
+ * can be faster in one task.
  *
  * @param withSchema whether each value contains its schema
  */

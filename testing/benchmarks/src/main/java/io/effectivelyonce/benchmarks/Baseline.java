@@ -17,7 +17,10 @@ record Baseline(JsonNode ratios) {
         return new Baseline(new ObjectMapper().readTree(file.toFile()).path("ratios"));
     }
 
-    /** Describes the ratios that have fallen below half of their recorded values. Ratios that weren't measured now are ignored. */
+    /**
+     * Describes the ratios that have fallen below half of their recorded values. Ratios that weren't measured now are
+     * ignored.
+     */
     List<String> collapsed(JsonNode now) {
         return ratios.properties().stream()
                 .filter(was -> now.has(was.getKey()))

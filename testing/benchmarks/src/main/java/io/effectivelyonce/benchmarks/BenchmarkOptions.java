@@ -107,7 +107,9 @@ public final class BenchmarkOptions {
         return Files.createTempDirectory(parent, "servers-");
     }
 
-    /** Writes and prints the report, and returns the exit code. It is 1 if --check was given and a ratio has collapsed. */
+    /**
+     * Writes and prints the report, and returns the exit code. It is 1 if --check was given and a ratio has collapsed.
+     */
     public int tell(Report report) throws IOException {
         report.write(file);
         report.print();

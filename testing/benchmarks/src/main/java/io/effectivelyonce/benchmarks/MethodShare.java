@@ -10,10 +10,10 @@ import jdk.jfr.consumer.RecordedThread;
 import jdk.jfr.consumer.RecordingFile;
 
 /**
- * Computes a method's share of a JVM's processor time, including the methods that it calls, from a flight recording. The recorder samples
- * some threads more often than others. So the samples only show how each thread divides its time, and the thread's CPU load shows how much
- * time it takes. The JVM must be allowed to use all processors of the machine: otherwise the recorder relates the two loads to different
- * numbers of processors, and the share is too high.
+ * Computes a method's share of a JVM's processor time, including the methods that it calls, from a flight recording.
+ * The recorder samples some threads more often than others. So the samples only show how each thread divides its time,
+ * and the thread's CPU load shows how much time it takes. The JVM must be allowed to use all processors of the machine:
+ * otherwise the recorder relates the two loads to different numbers of processors, and the share is too high.
  */
 public final class MethodShare {
     private static final class Work {

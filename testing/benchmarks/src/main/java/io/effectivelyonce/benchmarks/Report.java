@@ -28,9 +28,7 @@ public final class Report {
     private final List<String> tables = new ArrayList<>();
     private final Map<String, Double> figures = new LinkedHashMap<>();
 
-    /**
-     * @param rates the events per second of each round, by candidate
-     */
+    /** @param rates the events per second of each round, by candidate */
     public Report(String benchmark, String length, Map<String, List<Double>> rates) {
         this(benchmark, length, RATES, rates);
     }
@@ -76,8 +74,8 @@ public final class Report {
     }
 
     /**
-     * The ratio between two candidates, which is the median of the ratios of each round. If a shared machine is slower for a while, this
-     * affects both candidates of a round.
+     * The ratio between two candidates, which is the median of the ratios of each round. If a shared machine is slower
+     * for a while, this affects both candidates of a round.
      */
     public static double ratio(List<Double> one, List<Double> other) {
         return median(IntStream.range(0, one.size())

@@ -11,7 +11,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import jdk.jfr.consumer.RecordingStream;
 
-/** Makes a flight recording of a thread that works until it has been sampled often enough, however slow or busy the machine is. */
+/**
+ * Makes a flight recording of a thread that works until it has been sampled often enough, however slow or busy the
+ * machine is.
+ */
 final class BusyThread {
     private static final int SAMPLES = 200;
     private static final Duration LOAD_PERIOD = Duration.ofMillis(50);
@@ -55,8 +58,9 @@ final class BusyThread {
     }
 
     /**
-     * Computes for a moment. It calls many methods, because the recorder rarely samples a loop without calls. It reads no clock, because
-     * a busy machine mostly interrupts a thread in such a system call, where the recorder takes no sample.
+     * Computes for a moment. It calls many methods, because the recorder rarely samples a loop without calls. It reads
+     * no clock, because a busy machine mostly interrupts a thread in such a system call, where the recorder takes no
+     * sample.
      */
     static long compute() {
         long sum = 0;

@@ -62,8 +62,8 @@ abstract class AbstractCommandIT {
     }
 
     /**
-     * From now on, commands reach the broker with TLS and SASL. The handshakes double the cost of a command, so the build does this only in
-     * some tests of each subcommand.
+     * From now on, commands reach the broker with TLS and SASL. The handshakes double the cost of a command, so the
+     * build does this only in some tests of each subcommand.
      */
     final void logInToKafka() {
         workerConfig = stack.securedWorkerConfig();
@@ -190,7 +190,10 @@ abstract class AbstractCommandIT {
         return reapply + " " + plan.substring(plan.indexOf("--applied-before")).strip();
     }
 
-    /** Waits for what a command prints. The pauses are long, because each command takes processor time from the servers that it waits for. */
+    /**
+     * Waits for what a command prints. The pauses are long, because each command takes processor time from the servers
+     * that it waits for.
+     */
     static ConditionFactory awaitCommand() {
         return await().atMost(LIMIT).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(400));
     }

@@ -9,7 +9,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests {@code effectively-once test} against real targets. The connectors' own addresses are references that have no value. */
+/**
+ * Tests {@code effectively-once test} against real targets. The connectors' own addresses are references that have no
+ * value.
+ */
 class ConnectorTesterIT extends AbstractCommandIT {
     private static final String UNSET = "${env:PRODUCTION_URL}";
     private static final String PAYMENTS = """

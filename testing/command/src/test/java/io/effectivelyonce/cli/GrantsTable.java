@@ -15,7 +15,9 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.utils.SecurityUtils;
 
-/** Turns the manual's table "Kafka ACLs" into ACLs. The table has a row for each resource and a column for each role. */
+/**
+ * Turns the manual's table "Kafka ACLs" into ACLs. The table has a row for each resource and a column for each role.
+ */
 final class GrantsTable {
 
     private static final Pattern QUOTED = Pattern.compile("`([^`]+)`");

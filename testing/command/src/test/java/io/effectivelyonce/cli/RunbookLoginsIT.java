@@ -17,7 +17,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the shipped shell functions and the CLI with the runbook's {@code logins.sh}, on a secured worker and broker. */
+/**
+ * Runs the shipped shell functions and the CLI with the runbook's {@code logins.sh}, on a secured worker and broker.
+ */
 class RunbookLoginsIT extends AbstractCommandIT {
     private static final Pattern LOGINS = Pattern.compile("### On a secured cluster.*?```sh\n(.*?)```", Pattern.DOTALL);
 

@@ -276,8 +276,9 @@ final class SecuredStack implements AutoCloseable {
     }
 
     /**
-     * The JVM options for processes of the CLI. The first call runs one command to archive its loaded classes (class data sharing), with
-     * which each later process takes half the processor time. If the JVM writes no archive, the processes only start more slowly.
+     * The JVM options for processes of the CLI. The first call runs one command to archive its loaded classes (class
+     * data sharing), with which each later process takes half the processor time. If the JVM writes no archive, the
+     * processes only start more slowly.
      */
     String javaOptions() {
         if (javaOptions == null) {

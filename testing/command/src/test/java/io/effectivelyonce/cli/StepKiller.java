@@ -20,8 +20,9 @@ import java.util.regex.Pattern;
 import javax.net.SocketFactory;
 
 /**
- * Stands between a command and its servers, and kills it after each step that no earlier run has taken, before it gets the answer. A step
- * is an HTTP request that changes something, or a new state of the database. So a run starts from every state that a kill can leave.
+ * Stands between a command and its servers, and kills it after each step that no earlier run has taken, before it gets
+ * the answer. A step is an HTTP request that changes something, or a new state of the database. So a run starts from
+ * every state that a kill can leave.
  */
 final class StepKiller implements AutoCloseable {
     private static final Pattern CHANGE = Pattern.compile("(PUT|POST|PATCH|DELETE) /(?!\\S*_(bulk|refresh))[^ ?]*");
@@ -55,7 +56,10 @@ final class StepKiller implements AutoCloseable {
                 + "/command";
     }
 
-    /** Runs the command from the archive until it ends by itself, which it must do with success. Returns the steps after which it was killed. */
+    /**
+     * Runs the command from the archive until it ends by itself, which it must do with success. Returns the steps after
+     * which it was killed.
+     */
     List<String> finish(String line, Consumer<Set<String>> beforeEachRun) throws Exception {
         steps.clear();
         steps.add(state.call());

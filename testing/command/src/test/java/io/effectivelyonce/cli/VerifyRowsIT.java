@@ -160,7 +160,9 @@ class VerifyRowsIT extends AbstractVerifyIT {
         assertThat(nightlyScript(MONDAY)).contains("20 wrong").endsWith("exit 1");
     }
 
-    /** Debezium and the sink make the copy, so this also shows that the values of each type arrive as they are compared. */
+    /**
+     * Debezium and the sink make the copy, so this also shows that the values of each type arrive as they are compared.
+     */
     @Test
     void comparesValuesOfEveryType() throws Exception {
         Random random = new Random(Long.getLong("seed", 22));
@@ -207,7 +209,9 @@ class VerifyRowsIT extends AbstractVerifyIT {
                 .contains(name + "_unseen, which no known sink reads");
     }
 
-    /** Runs the manual's script where two versions of the command are unpacked, and returns its output and exit code. */
+    /**
+     * Runs the manual's script where two versions of the command are unpacked, and returns its output and exit code.
+     */
     private String nightlyScript(DayOfWeek day) throws Exception {
         Path opt = Files.createTempDirectory(folder, "opt");
         Files.createDirectories(opt.resolve("effectivelyonce-cli-0.9.0/bin/effectively-once"));

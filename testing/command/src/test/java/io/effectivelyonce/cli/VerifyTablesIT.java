@@ -18,8 +18,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Compares equal tables of PostgreSQL and MariaDB, in both directions and in a small heap. There is no Kafka, so a row that seems to differ
- * fails the command. {@code -Dverify.rows} makes the tables larger.
+ * Compares equal tables of PostgreSQL and MariaDB, in both directions and in a small heap. There is no Kafka, so a row
+ * that seems to differ fails the command. {@code -Dverify.rows} makes the tables larger.
  */
 class VerifyTablesIT {
     private static final int ROWS = Integer.getInteger("verify.rows", 1_200);

@@ -26,7 +26,10 @@ public record Archive(Path file) {
     /** The contents of archives that were already read, because many tests use the same ones. */
     private static final Map<Path, Map<String, byte[]>> READ = new ConcurrentHashMap<>();
 
-    /** The archives that the build of a module has created, in this checkout or in the one that {@code -Darchives.of} names. */
+    /**
+     * The archives that the build of a module has created, in this checkout or in the one that {@code -Darchives.of}
+     * names.
+     */
     public static Stream<Archive> of(String module) throws IOException {
         String checkout = System.getProperty("archives.of", System.getProperty("project.root"));
         try (Stream<Path> files = Files.list(Path.of(checkout, module, "target"))) {

@@ -27,7 +27,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ArchivesIT {
     private static final List<String> PLUGINS = ShippedModules.plugins();
 
-    /** Only the zip archives, because {@link #theSameFilesAreInZipAndTar} shows that the others have the same contents. */
+    /**
+     * Only the zip archives, because {@link #theSameFilesAreInZipAndTar} shows that the others have the same contents.
+     */
     static Stream<Archive> plugins() {
         return PLUGINS.stream().map(Archive::zipOf);
     }

@@ -20,7 +20,10 @@ final class ClassReferences {
         this.buffer = new char[this.file.getMaxStringLength()];
     }
 
-    /** A reference to a class, or to a member of it if {@code name} isn't empty. {@code descriptor} has the format of class files. */
+    /**
+     * A reference to a class, or to a member of it if {@code name} isn't empty. {@code descriptor} has the format of
+     * class files.
+     */
     record Reference(String type, String name, String descriptor) {
         boolean isMember() {
             return !name.isEmpty();

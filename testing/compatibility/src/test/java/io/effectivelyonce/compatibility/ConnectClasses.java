@@ -1,6 +1,8 @@
 package io.effectivelyonce.compatibility;
 
-/** Loads only the classes of Connect and SLF4J from the tests' class path. A plugin must contain its other libraries. */
+/**
+ * Loads only the classes of Connect and SLF4J from the tests' class path. A plugin must contain its other libraries.
+ */
 final class ConnectClasses extends ClassLoader {
     ConnectClasses() {
         super(getPlatformClassLoader());

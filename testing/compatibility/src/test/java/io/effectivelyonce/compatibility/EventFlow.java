@@ -76,8 +76,8 @@ public final class EventFlow implements AutoCloseable {
     }
 
     /**
-     * Sends an order for each event id, and repeats all of them. It doesn't wait in between, so that the orders arrive within the window of
-     * an alert.
+     * Sends an order for each event id, and repeats all of them. It doesn't wait in between, so that the orders arrive
+     * within the window of an alert.
      */
     public void sendOrders(String topic, List<String> eventIds, int times)
             throws ExecutionException, InterruptedException {

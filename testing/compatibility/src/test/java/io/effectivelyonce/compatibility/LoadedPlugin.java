@@ -15,7 +15,9 @@ import java.util.TreeSet;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
-/** The plugin of an archive, loaded as by a worker: its jars have a separate class loader, whose parent is the worker's. */
+/**
+ * The plugin of an archive, loaded as by a worker: its jars have a separate class loader, whose parent is the worker's.
+ */
 public final class LoadedPlugin implements AutoCloseable {
     /** The types of plugins that a worker looks for. */
     static final List<String> KINDS = List.of(
@@ -37,7 +39,10 @@ public final class LoadedPlugin implements AutoCloseable {
         this.plugin = loader(jars, worker);
     }
 
-    /** Loads a plugin with the classes of the oldest worker. The archive is unpacked into the folder, which must be empty. */
+    /**
+     * Loads a plugin with the classes of the oldest worker. The archive is unpacked into the folder, which must be
+     * empty.
+     */
     static LoadedPlugin of(Archive archive, Path folder) throws IOException {
         archive.unpack(folder);
         return new LoadedPlugin(
@@ -48,7 +53,10 @@ public final class LoadedPlugin implements AutoCloseable {
                         ClassLoader.getPlatformClassLoader()));
     }
 
-    /** Loads a plugin with the tests' own classes of Connect, so that a test can use its types. The folder must be empty. */
+    /**
+     * Loads a plugin with the tests' own classes of Connect, so that a test can use its types. The folder must be
+     * empty.
+     */
     public static LoadedPlugin callable(Archive archive, Path folder) throws IOException {
         archive.unpack(folder);
         return new LoadedPlugin(jars(folder), loader(List.of(), new ConnectClasses()));

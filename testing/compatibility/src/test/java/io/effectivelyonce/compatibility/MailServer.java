@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A mail provider. An e-mail with a known idempotency key is not sent again, and is refused if it differs from the first one. The first
- * e-mail about {@link #UNKNOWN} is sent, but answered with status 500.
+ * A mail provider. An e-mail with a known idempotency key is not sent again, and is refused if it differs from the
+ * first one. The first e-mail about {@link #UNKNOWN} is sent, but answered with status 500.
  */
 public final class MailServer implements AutoCloseable {
     /** The order whose first e-mail is sent but answered with status 500. */

@@ -23,7 +23,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.objectweb.asm.Type;
 
-/** Tests that the plugins use only the public API of Kafka, and only the parts that the oldest supported version has. */
+/**
+ * Tests that the plugins use only the public API of Kafka, and only the parts that the oldest supported version has.
+ */
 class PublicApiIT {
     private static final Path ROOT = Path.of(System.getProperty("project.root"));
 

@@ -16,8 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Tests the source and Javadoc jars that a public repository requires. The build checks the required contents of the POM (enforcer, root
- * POM).
+ * Tests the source and Javadoc jars that a public repository requires. The build checks the required contents of the
+ * POM (enforcer, root POM).
  */
 @Tag("slow")
 class PublishedJarsIT {

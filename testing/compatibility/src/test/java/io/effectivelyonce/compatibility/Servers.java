@@ -59,7 +59,10 @@ public final class Servers implements AutoCloseable {
         return stack;
     }
 
-    /** Each version has its own Connect cluster, because workers of different versions can't share their topics for long. */
+    /**
+     * Each version has its own Connect cluster, because workers of different versions can't share their topics for
+     * long.
+     */
     private static void equip(WorkerSettings worker, WorkerVersion line, Path root) {
         worker.part(line.part())
                 .properties(root.resolve("connect-configs/worker.properties"))

@@ -58,7 +58,10 @@ class SourceOnWorkersIT {
     @Parameter
     WorkerVersion version;
 
-    /** The broker's week lasts ten seconds. The worker's hour, after which it writes a new key with its own transactional id, lasts two. */
+    /**
+     * The broker's week lasts ten seconds. The worker's hour, after which it writes a new key with its own
+     * transactional id, lasts two.
+     */
     @BeforeParameterizedClassInvocation
     static void start(WorkerVersion version) throws Exception {
         folder = Files.createTempDirectory(ROOT.resolve("testing/compatibility/target"), "source-");

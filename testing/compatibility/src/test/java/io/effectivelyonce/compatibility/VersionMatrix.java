@@ -4,9 +4,9 @@ import java.util.EnumSet;
 import java.util.List;
 
 /**
- * The versions that a run tests: the oldest and newest worker and the newest server. {@code -Dcompatibility.lines} takes {@code all}, or
- * one version such as {@code worker-3.9} or {@code postgres-13}, which is tried with the newest of the other kind. The newest worker always
- * runs, because tests compare the others with it.
+ * The versions that a run tests: the oldest and newest worker and the newest server. {@code -Dcompatibility.lines}
+ * takes {@code all}, or one version such as {@code worker-3.9} or {@code postgres-13}, which is tried with the newest
+ * of the other kind. The newest worker always runs, because tests compare the others with it.
  */
 public final class VersionMatrix {
     private static final String LINES = System.getProperty("compatibility.lines", "");
@@ -15,8 +15,9 @@ public final class VersionMatrix {
     private VersionMatrix() {}
 
     /**
-     * The worker's {@code plugin.discovery}. In a run of {@code bin/compatibility}, workers also scan every class, which takes longer, and fail if a
-     * plugin has no service file. With every build, {@link ArchivesIT} compares the classes with the service files.
+     * The worker's {@code plugin.discovery}. In a run of {@code bin/compatibility}, workers also scan every class,
+     * which takes longer, and fail if a plugin has no service file. With every build, {@link ArchivesIT} compares the
+     * classes with the service files.
      */
     static String discovery() {
         return LINES.isEmpty() ? "service_load" : "hybrid_fail";

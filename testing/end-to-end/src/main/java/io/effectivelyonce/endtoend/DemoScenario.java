@@ -25,8 +25,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * One run of the demo. Orders become invoices, reservations, ledger entries and e-mails, while the worker is killed, offsets are reset and
- * events are published again. When all events are processed, everything is compared with the shop's database.
+ * One run of the demo. Orders become invoices, reservations, ledger entries and e-mails, while the worker is killed,
+ * offsets are reset and events are published again. When all events are processed, everything is compared with the
+ * shop's database.
  */
 final class DemoScenario {
     private static final Limit ARRIVAL = Limit.ofSeconds(300).lookingEvery(Duration.ofMillis(100));
@@ -51,7 +52,8 @@ final class DemoScenario {
     private record Step(long invoices, Runnable action) {}
 
     /**
-     * Runs the demo on a pipeline that was just started. {@code began} is the {@link System#nanoTime()} from which the duration is counted.
+     * Runs the demo on a pipeline that was just started. {@code began} is the {@link System#nanoTime()} from which the
+     * duration is counted.
      */
     RunResult run(OutboxSource source, long began) throws SQLException, IOException {
         return run(source, began, () -> {});
@@ -158,8 +160,8 @@ final class DemoScenario {
     }
 
     /**
-     * Distributes the faults at random: the kills and the repetitions one in each third of the orders, the reset of the offsets near the
-     * middle.
+     * Distributes the faults at random: the kills and the repetitions one in each third of the orders, the reset of the
+     * offsets near the middle.
      */
     private List<Step> steps(Faults faults) {
         List<Step> steps = new ArrayList<>();
@@ -180,8 +182,8 @@ final class DemoScenario {
     }
 
     /**
-     * The faults after the invoices of all orders but the last one have arrived: old versions are published again, all sinks read their
-     * topics again, and the worker is killed while they do.
+     * The faults after the invoices of all orders but the last one have arrived: old versions are published again, all
+     * sinks read their topics again, and the worker is killed while they do.
      */
     private void strikeAtTheEnd(ShopRun run, Faults faults) {
         faults.republish(", late");

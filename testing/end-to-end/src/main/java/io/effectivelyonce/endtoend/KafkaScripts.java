@@ -7,7 +7,10 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 
-/** The scripts of Kafka that the manual uses. The originals are only in Kafka's archive, so these start the same classes. */
+/**
+ * The scripts of Kafka that the manual uses. The originals are only in Kafka's archive, so these start the same
+ * classes.
+ */
 final class KafkaScripts {
     private static final Map<String, String> CLASSES = Map.of(
             "kafka-topics.sh", "TopicCommand",
@@ -16,8 +19,8 @@ final class KafkaScripts {
             "kafka-console-consumer.sh", "consumer.ConsoleConsumer");
 
     /**
-     * The first run of a tool writes an archive of its classes, with which later runs start faster. The archive gets its
-     * name only when it is complete, because another run may begin meanwhile.
+     * The first run of a tool writes an archive of its classes, with which later runs start faster. The archive gets
+     * its name only when it is complete, because another run may begin meanwhile.
      */
     private static final String SCRIPT = """
             #!/bin/sh
@@ -30,7 +33,10 @@ final class KafkaScripts {
             exit $status
             """;
 
-    /** A JVM that runs without the JDK's own archive refuses to write one. {@link JavaServer} gives the reason for the version. */
+    /**
+     * A JVM that runs without the JDK's own archive refuses to write one. {@link JavaServer} gives the reason for the
+     * version.
+     */
     private static final String WRITE_ARCHIVE =
             System.getProperty("java.vm.info").contains("sharing")
                             && Runtime.version().feature() < JavaServer.NO_ARCHIVE_FROM_JDK

@@ -11,8 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A procedure of the manual, whose commands can be pasted into a shell. The runbook or a guide explains a procedure and has its SQL, and the
- * page "Procedures by REST" has its scripts under the same heading.
+ * A procedure of the manual, whose commands can be pasted into a shell. The runbook or a guide explains a procedure and
+ * has its SQL, and the page "Procedures by REST" has its scripts under the same heading.
  *
  * @param docs the folder of the manual
  * @param heading the heading of the procedure's sections
@@ -54,7 +54,8 @@ public record RunbookPage(Path docs, String heading) {
     }
 
     /**
-     * Loads the runbook's functions and then types the block into a bash without options, which goes on after errors as an operator's does.
+     * Loads the runbook's functions and then types the block into a bash without options, which goes on after errors as
+     * an operator's does.
      *
      * @param variables the addresses, and whatever else the shell is to have in its environment
      * @return the exit code of the block, and all output

@@ -13,7 +13,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The part of Apicurio Registry's API version 2 that its converter uses: it registers schemas and returns them by their number. */
+/**
+ * The part of Apicurio Registry's API version 2 that its converter uses: it registers schemas and returns them by their
+ * number.
+ */
 final class SchemaRegistry implements AutoCloseable {
     private static final String BASE = "/apis/registry/v2";
     private static final Pattern LOOK_UP = Pattern.compile(BASE + "/ids/(?:globalIds|contentIds)/(\\d+)(/references)?");

@@ -86,7 +86,9 @@ abstract class AbstractOffsetVersionsIT {
         move.oldConnect().put(connector, config);
     }
 
-    /** Neither topic gets a record of the delete, and the new row has the key of a row whose delete the sinks remember. */
+    /**
+     * Neither topic gets a record of the delete, and the new row has the key of a row whose delete the sinks remember.
+     */
     private void redeployUntilStopped() throws SQLException {
         move.oldConnect().stop(name);
         source.run(

@@ -109,7 +109,10 @@ abstract class AbstractPipelineMoveIT {
         assertEachEffectOnce();
     }
 
-    /** The new cluster still has its topics and its offsets from before the planned move, so the mirror's offsets are higher. */
+    /**
+     * The new cluster still has its topics and its offsets from before the planned move, so the mirror's offsets are
+     * higher.
+     */
     @Test
     @Order(2)
     @Tag("compatibility")

@@ -15,7 +15,7 @@ import javax.net.ssl.TrustManagerFactory;
  * A self-signed certificate for 127.0.0.1. The key store is {@code worker.p12}, the trust store is {@code trust.p12}.
  *
  * @param password of both stores
- * @param trust    trusts only this certificate
+ * @param trust trusts only this certificate
  */
 record Certificates(String password, SSLContext trust) {
     private static final String NAME = "worker";

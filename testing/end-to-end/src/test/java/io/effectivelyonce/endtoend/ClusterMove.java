@@ -128,7 +128,10 @@ record ClusterMove(LocalStack from, LocalStack to, Path folder, Map<String, Stri
         }
     }
 
-    /** Lets MirrorMaker translate the offsets of these sinks, against the page's advice. They must have read all records. */
+    /**
+     * Lets MirrorMaker translate the offsets of these sinks, against the page's advice. They must have read all
+     * records.
+     */
     void translateOffsets(String topic, List<String> sinks) throws Exception {
         Map<String, String> config = configOf(newConnect(), "mirror");
         config.put("name", "checkpoints");

@@ -11,8 +11,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * The programs that the commands of the manual need: {@link KafkaScripts}, and a curl that repeats a request that a worker answers with 409,
- * as docs/operating/troubleshooting.md says.
+ * The programs that the commands of the manual need: {@link KafkaScripts}, and a curl that repeats a request that a
+ * worker answers with 409, as docs/operating/troubleshooting.md says.
  */
 final class CommandLineTools {
     private static final Duration LIMIT = Duration.ofMinutes(5);
@@ -34,7 +34,9 @@ final class CommandLineTools {
         }
     }
 
-    /** A process without a command yet, whose environment has the variables of {@code bin/stack env} for this pipeline. */
+    /**
+     * A process without a command yet, whose environment has the variables of {@code bin/stack env} for this pipeline.
+     */
     static ProcessBuilder shell(Pipeline pipeline) throws IOException {
         ProcessBuilder shell = new ProcessBuilder();
         shell.environment().putAll(StackState.Running.of(pipeline).variables());

@@ -182,8 +182,8 @@ class ComposeTest {
     }
 
     /**
-     * The image accepts connections from 127.0.0.1 with any password. So a check from there would pass even if the worker's password were
-     * refused.
+     * The image accepts connections from 127.0.0.1 with any password. So a check from there would pass even if the
+     * worker's password were refused.
      */
     @Test
     void postgresIsHealthyOnlyIfItAcceptsThePassword() {

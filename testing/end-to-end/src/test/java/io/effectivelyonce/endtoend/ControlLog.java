@@ -20,7 +20,10 @@ import java.util.UUID;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 
-/** The events of a small shop on two topics: each event once, an invalid order, and then the older half of the events again. */
+/**
+ * The events of a small shop on two topics: each event once, an invalid order, and then the older half of the events
+ * again.
+ */
 final class ControlLog {
     static final TopicPartition ORDERS = new TopicPartition("controls.order", 0);
     static final TopicPartition PRODUCTS = new TopicPartition("controls.product", 0);

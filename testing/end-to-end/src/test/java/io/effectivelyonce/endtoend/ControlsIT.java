@@ -18,9 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Tests that the audit finds errors. All these sinks read the same topics on a real worker, with the same invalid record, the same repeated
- * events, and a crash at the same event. Each has one defect, either by its configuration or in the plugin of {@link
- * io.effectivelyonce.endtoend.control}, and the audit must find it. The shipped sinks read the same topics and must have no violations.
+ * Tests that the audit finds errors. All these sinks read the same topics on a real worker, with the same invalid
+ * record, the same repeated events, and a crash at the same event. Each has one defect, either by its configuration or
+ * in the plugin of {@link io.effectivelyonce.endtoend.control}, and the audit must find it. The shipped sinks read the
+ * same topics and must have no violations.
  */
 @ExtendWith(SharedPipeline.class)
 @Tag("system")

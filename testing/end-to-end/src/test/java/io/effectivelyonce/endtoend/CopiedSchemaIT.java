@@ -30,8 +30,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.function.Executable;
 
 /**
- * Follows a database into two copies of its own schema and into indices, with the connectors of connect-configs. The role of one copy may
- * set session_replication_role. {@code -Dcopy.rows} and {@code -Dseed} change the run, which prints its times and the worker's memory.
+ * Follows a database into two copies of its own schema and into indices, with the connectors of connect-configs. The
+ * role of one copy may set session_replication_role. {@code -Dcopy.rows} and {@code -Dseed} change the run, which
+ * prints its times and the worker's memory.
  */
 @ExtendWith(SharedPipeline.class)
 @Tag("system")

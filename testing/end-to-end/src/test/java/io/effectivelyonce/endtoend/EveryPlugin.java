@@ -18,7 +18,9 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 
-/** An outbox with the source, the transform and each of the three sinks behind it, in options that all releases know. */
+/**
+ * An outbox with the source, the transform and each of the three sinks behind it, in options that all releases know.
+ */
 final class EveryPlugin implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final int AGGREGATES = 5;
@@ -178,7 +180,10 @@ final class EveryPlugin implements AutoCloseable {
         });
     }
 
-    /** Waits until the sinks have read everything, and checks that each event is in Kafka once and has had its one effect. */
+    /**
+     * Waits until the sinks have read everything, and checks that each event is in Kafka once and has had its one
+     * effect.
+     */
     void assertOneEffectOfEachEvent() throws Exception {
         await().atMost(LIMIT)
                 .until(() -> database.rows("select id from outbox where published_at is null")

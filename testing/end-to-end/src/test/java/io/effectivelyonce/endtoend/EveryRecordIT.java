@@ -43,8 +43,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Tests that each delivered record has an outcome: it was applied, it is in the dead letter queue, or the task stopped at it. The topic
- * contains valid events, a repeated one, a late one, an invalid one, and an invalid one that is too large for the dead letter queue.
+ * Tests that each delivered record has an outcome: it was applied, it is in the dead letter queue, or the task stopped
+ * at it. The topic contains valid events, a repeated one, a late one, an invalid one, and an invalid one that is too
+ * large for the dead letter queue.
  */
 @ExtendWith(SharedPipeline.class)
 @Tag("system")
@@ -87,7 +88,10 @@ class EveryRecordIT {
         return event(order, "OrderPaid", "2", "\"ann\"");
     }
 
-    /** A record that neither sink can apply. It lacks the customer for the JDBC sink and the version for the Elasticsearch sink. */
+    /**
+     * A record that neither sink can apply. It lacks the customer for the JDBC sink and the version for the
+     * Elasticsearch sink.
+     */
     private ProducerRecord<String, String> invalid(int length) {
         return event("x".repeat(length), "OrderPaid", null, "null");
     }
@@ -189,7 +193,9 @@ class EveryRecordIT {
                 .containsOnly(watch.records(log.topic()).get(INVALID).value());
     }
 
-    /** The values in the dead letter queue, without repetitions. A record that is delivered twice may be rejected twice. */
+    /**
+     * The values in the dead letter queue, without repetitions. A record that is delivered twice may be rejected twice.
+     */
     private Set<String> rejected() {
         return watch.records(letters).stream().map(ConsumerRecord::value).collect(Collectors.toSet());
     }

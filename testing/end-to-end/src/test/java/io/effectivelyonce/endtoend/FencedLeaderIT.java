@@ -27,8 +27,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * Shows why docs/reference/deployment.md warns against {@code restart?includeTasks=true} on a cluster with exactly-once sources. If the
- * second test fails with a new version of Kafka, the page no longer needs this warning.
+ * Shows why docs/reference/deployment.md warns against {@code restart?includeTasks=true} on a cluster with exactly-once
+ * sources. If the second test fails with a new version of Kafka, the page no longer needs this warning.
  */
 @ExtendWith(SharedPipeline.class)
 @Execution(ExecutionMode.CONCURRENT)
@@ -36,7 +36,10 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @Tag("slow")
 class FencedLeaderIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
-    /** The transactional id that the leader writes configurations with; see Connect's {@code DistributedConfig.transactionalProducerId}. */
+    /**
+     * The transactional id that the leader writes configurations with; see Connect's
+     * {@code DistributedConfig.transactionalProducerId}.
+     */
     private static final String LEADER = "connect-cluster-spare";
 
     private static final String STUCK = "Cannot produce to config topic without claiming write privileges first";

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Two tables with the same columns on a separate server, so that it can fail over. One has REPLICA IDENTITY FULL. The other is partitioned
- * and has the default replica identity.
+ * Two tables with the same columns on a separate server, so that it can fail over. One has REPLICA IDENTITY FULL. The
+ * other is partitioned and has the default replica identity.
  */
 final class FollowedSource implements AutoCloseable {
     static final String FULL = "articles";

@@ -4,7 +4,10 @@ import io.effectivelyonce.endtoend.environment.MailProvider;
 import io.effectivelyonce.localstack.connect.ConnectWorker;
 import io.effectivelyonce.localstack.connect.WorkerSettings;
 
-/** A cluster of one worker with the settings of {@code bin/stack}, which a test starts and may kill, and its own mail provider. */
+/**
+ * A cluster of one worker with the settings of {@code bin/stack}, which a test starts and may kill, and its own mail
+ * provider.
+ */
 record KillableWorker(ConnectWorker worker, MailProvider mail) {
     static void configure(WorkerSettings worker, Checkout checkout, MailProvider mail) {
         worker.properties(checkout.configs().resolve("worker.properties"))

@@ -5,7 +5,10 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Random;
 
-/** A database with rules across rows: foreign keys in a chain and a circle, cascades, a second unique key, triggers and partitions. */
+/**
+ * A database with rules across rows: foreign keys in a chain and a circle, cascades, a second unique key, triggers and
+ * partitions.
+ */
 final class LendingLibrary {
     /** Children first, so that a snapshot in this order delivers them before their parents. */
     static final List<String> TABLES = List.of("items", "loans", "members", "notices", "clerks", "branches");

@@ -23,8 +23,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * The database is unreachable for longer than {@code max.poll.interval.ms}. This is a short version of a ten-minute outage, which {@code
- * bin/long-outage} runs by setting {@code -Doutage.seconds} and {@code -Doutage.max.poll.interval.ms}.
+ * The database is unreachable for longer than {@code max.poll.interval.ms}. This is a short version of a ten-minute
+ * outage, which {@code bin/long-outage} runs by setting {@code -Doutage.seconds} and
+ * {@code -Doutage.max.poll.interval.ms}.
  */
 @ExtendWith(SharedPipeline.class)
 @Tag("system")
@@ -128,8 +129,9 @@ class LongOutageIT {
     }
 
     /**
-     * Whether the task has the same member id in its consumer group as at the last check. A consumer that polls too late leaves the group
-     * and returns with another id. If that happens because the machine stalled, the check starts again, and the outage lasts longer.
+     * Whether the task has the same member id in its consumer group as at the last check. A consumer that polls too
+     * late leaves the group and returns with another id. If that happens because the machine stalled, the check starts
+     * again, and the outage lasts longer.
      */
     private boolean isInItsGroupAsBefore(Admin admin) throws Exception {
         List<String> before = members;

@@ -18,7 +18,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The page about moving an index, on Elasticsearch 7: the newer servers of the tests lack the module for {@code _reindex}. */
+/**
+ * The page about moving an index, on Elasticsearch 7: the newer servers of the tests lack the module for
+ * {@code _reindex}.
+ */
 @Tag("slow")
 class MoveIndexRunbookIT extends Runbook {
     private static final String SINK = "sink-products";

@@ -29,8 +29,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * Shows why the production checklist advises against {@code group.protocol=consumer} for now. If this test fails with a new version of
- * Kafka, the page can change.
+ * Shows why the production checklist advises against {@code group.protocol=consumer} for now. If this test fails with a
+ * new version of Kafka, the page can change.
  */
 @ExtendWith(SharedPipeline.class)
 @Execution(ExecutionMode.CONCURRENT)
@@ -93,7 +93,10 @@ class NewProtocolIT {
         assertThat(rows()).hasSize(sent).doesNotHaveDuplicates();
     }
 
-    /** An ordinary rebalance fails the task only if it has nothing new to commit, which depends on timing. A removed member commits nothing. */
+    /**
+     * An ordinary rebalance fails the task only if it has nothing new to commit, which depends on timing. A removed
+     * member commits nothing.
+     */
     private void removeTaskFromGroup() throws Exception {
         try (Admin admin = Admin.create(
                 Map.of("bootstrap.servers", pipeline.stack().kafka().bootstrapServers()))) {

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the manual's script for cron on the samples in the folders polling, receivers and joined of connect-configs. {@link DemoScenarioIT}
- * and the tests of MySQL run the script on the other samples.
+ * Runs the manual's script for cron on the samples in the folders polling, receivers and joined of connect-configs.
+ * {@link DemoScenarioIT} and the tests of MySQL run the script on the other samples.
  */
 @Tag("slow")
 class NightlyScriptIT {

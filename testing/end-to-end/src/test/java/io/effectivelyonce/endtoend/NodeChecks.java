@@ -9,7 +9,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
 
-/** The checks that run on Node. They are installed with their dependencies once for all tests. Skipped if Node isn't installed. */
+/**
+ * The checks that run on Node. They are installed with their dependencies once for all tests. Skipped if Node isn't
+ * installed.
+ */
 final class NodeChecks {
     private static Path installed;
 
@@ -46,7 +49,10 @@ final class NodeChecks {
         }
     }
 
-    /** Writes a file with a new name into the folder of the checks, because tests run concurrently, and returns the name. */
+    /**
+     * Writes a file with a new name into the folder of the checks, because tests run concurrently, and returns the
+     * name.
+     */
     String write(String suffix, String text) throws IOException {
         Path file = Files.createTempFile(folder, "checked", suffix);
         return Files.writeString(file, text).getFileName().toString();

@@ -17,8 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Validates configurations of other connectors in which only the class name was changed. Each option either works unchanged or is refused
- * with a message that names the choices. With one of these choices, the configuration is valid.
+ * Validates configurations of other connectors in which only the class name was changed. Each option either works
+ * unchanged or is refused with a message that names the choices. With one of these choices, the configuration is valid.
  */
 @ExtendWith(SharedPipeline.class)
 @Tag("system")

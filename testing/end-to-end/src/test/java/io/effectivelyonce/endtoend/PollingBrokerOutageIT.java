@@ -15,7 +15,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The sample of outbox-source on the sample worker, while Kafka is away for longer than the producer waits. Nobody restarts the task. */
+/**
+ * The sample of outbox-source on the sample worker, while Kafka is away for longer than the producer waits. Nobody
+ * restarts the task.
+ */
 @Tag("slow")
 class PollingBrokerOutageIT {
     private static final Duration LIMIT = Duration.ofMinutes(5);

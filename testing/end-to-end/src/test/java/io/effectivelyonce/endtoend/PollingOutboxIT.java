@@ -32,7 +32,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Tests outbox-source on a worker with exactly-once support, with the table, configuration and cut-overs of the manual. */
+/**
+ * Tests outbox-source on a worker with exactly-once support, with the table, configuration and cut-overs of the manual.
+ */
 @ExtendWith(SharedPipeline.class)
 @Tag("system")
 class PollingOutboxIT {
@@ -275,7 +277,9 @@ class PollingOutboxIT {
         awaitRows("select id from outbox_event where published_at is null", id);
     }
 
-    /** The source can't tell a filter from a converter whose retries a stop has ended, so the filter stands for both. */
+    /**
+     * The source can't tell a filter from a converter whose retries a stop has ended, so the filter stands for both.
+     */
     @Test
     void publishesOnlyDroppedRowOnRecovery() throws Exception {
         createOutbox("polled_gap");

@@ -101,9 +101,9 @@ final class RawTopic {
     }
 
     /**
-     * Waits until the sink has committed the offsets of all current records. The metrics of a task don't show that, because they start at 0
-     * with each start of the task and count records twice that a rebalance delivers again. The worker's REST API would create a new client
-     * for each request.
+     * Waits until the sink has committed the offsets of all current records. The metrics of a task don't show that,
+     * because they start at 0 with each start of the task and count records twice that a rebalance delivers again. The
+     * worker's REST API would create a new client for each request.
      */
     void awaitReadBy(String sink) {
         Map<TopicPartition, Long> ends = new HashMap<>();
@@ -128,7 +128,10 @@ final class RawTopic {
         return committed != null && committed.offset() >= end;
     }
 
-    /** The parts of records in JSON with schemas, without those that differ by source: the schema's name and Debezium's context. */
+    /**
+     * The parts of records in JSON with schemas, without those that differ by source: the schema's name and Debezium's
+     * context.
+     */
     List<String> parts(int count) throws IOException {
         List<String> parts = new ArrayList<>();
         for (ConsumerRecord<byte[], byte[]> record : records(count)) {

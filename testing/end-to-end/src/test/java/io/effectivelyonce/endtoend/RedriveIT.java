@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Tests that a redriven dead letter counts as the original record, even if its event id is made of topic, partition and offset, and the
- * table is named after the topic.
+ * Tests that a redriven dead letter counts as the original record, even if its event id is made of topic, partition and
+ * offset, and the table is named after the topic.
  */
 @ExtendWith(SharedPipeline.class)
 @Tag("system")

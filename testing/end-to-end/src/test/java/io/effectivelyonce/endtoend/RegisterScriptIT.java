@@ -21,7 +21,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tests how register.sh handles responses that a real worker gives only sometimes. {@link ScriptsIT} runs it with a real worker. */
+/**
+ * Tests how register.sh handles responses that a real worker gives only sometimes. {@link ScriptsIT} runs it with a
+ * real worker.
+ */
 @Tag("system")
 class RegisterScriptIT {
     private static final Answer BUSY = new Answer(

@@ -23,8 +23,8 @@ import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
 /**
- * A release whose plugins are compiled from the repository's history, with the libraries of today's archive. That takes seconds and needs
- * neither Maven nor a download.
+ * A release whose plugins are compiled from the repository's history, with the libraries of today's archive. That takes
+ * seconds and needs neither Maven nor a download.
  */
 enum Release {
     FIRST(
@@ -88,7 +88,9 @@ enum Release {
         return List.of(modules.split(" ", -1));
     }
 
-    /** An archive with all plugins in one folder. Skips the test in a checkout without the commit, or fails it in CI. */
+    /**
+     * An archive with all plugins in one folder. Skips the test in a checkout without the commit, or fails it in CI.
+     */
     Path archive(Checkout checkout) throws IOException {
         Path releases = Files.createDirectories(checkout.target().resolve("releases"));
         Path libraries = libraries(checkout, Folder.emptied(releases.resolve(commit + "-libraries")));
@@ -119,7 +121,10 @@ enum Release {
         return folder;
     }
 
-    /** Writes the sources, and the resources as they belong into the jar. Several modules may list services in a file of one name. */
+    /**
+     * Writes the sources, and the resources as they belong into the jar. Several modules may list services in a file of
+     * one name.
+     */
     private void export(Checkout checkout, Path folder) throws IOException {
         Path sources = folder.resolve("sources.zip");
         List<String> git = new ArrayList<>(List.of("git", "archive", "--format=zip", "--output=" + sources, commit));

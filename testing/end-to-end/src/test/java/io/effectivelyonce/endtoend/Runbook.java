@@ -112,8 +112,8 @@ abstract class Runbook {
     }
 
     /**
-     * Places new orders and waits for them, which shows that the sink has read all repeated events before them. Then each order must have
-     * been applied once.
+     * Places new orders and waits for them, which shows that the sink has read all repeated events before them. Then
+     * each order must have been applied once.
      */
     final void assertEachOrderIsAppliedOnceIncludingNewOnes(String sink) throws Exception {
         pipeline.rest().awaitRunning(sink, LIMIT);
@@ -128,7 +128,10 @@ abstract class Runbook {
                 .isEqualTo(orders);
     }
 
-    /** Checks that old events were delivered again, by the number of duplicates that the sink has skipped since it started. */
+    /**
+     * Checks that old events were delivered again, by the number of duplicates that the sink has skipped since it
+     * started.
+     */
     final void assertEventsWereRepeated(String sink, long least) throws IOException {
         String duplicates = "kafka.connect:type=plugins,connector=" + sink + ",outcome=duplicate,*";
         assertThat(pipeline.stack().connect().metrics().sum(duplicates, "records-total"))

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the scripts of connect-configs as users and docker-compose do. A test is skipped if its programs aren't installed. */
+/**
+ * Runs the scripts of connect-configs as users and docker-compose do. A test is skipped if its programs aren't
+ * installed.
+ */
 @ExtendWith(SharedPipeline.class)
 @Tag("system")
 class ScriptsIT {
@@ -99,8 +102,8 @@ class ScriptsIT {
     }
 
     /**
-     * Whether a table exists. This also shows that the script has created its database, because {@code Database} would create a missing one
-     * without tables.
+     * Whether a table exists. This also shows that the script has created its database, because {@code Database} would
+     * create a missing one without tables.
      */
     private static boolean hasTable(Database database, String table) throws SQLException {
         return database.rows("select to_regclass('" + table + "') is not null").equals(List.of("t"));

@@ -23,7 +23,10 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** Tests two workers with worker-secured.properties, whose requests to each other use TLS and must pass the check of passwords. */
+/**
+ * Tests two workers with worker-secured.properties, whose requests to each other use TLS and must pass the check of
+ * passwords.
+ */
 @ExtendWith(SharedPipeline.class)
 @Execution(ExecutionMode.CONCURRENT)
 @ResourceLock("SecuredWorker")
@@ -67,7 +70,10 @@ class SecuredClusterIT {
         secured.second().stop();
     }
 
-    /** Only the leader writes configurations, so the other worker has to forward requests, including the user's password. */
+    /**
+     * Only the leader writes configurations, so the other worker has to forward requests, including the user's
+     * password.
+     */
     @Test
     void eachWorkerForwardsRequestsAndTaskConfigurationsToTheLeader() {
         ConnectRest first = secured.rest();

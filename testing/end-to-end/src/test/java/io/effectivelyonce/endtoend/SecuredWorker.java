@@ -15,13 +15,13 @@ import java.util.Properties;
 import javax.net.ssl.SSLContext;
 
 /**
- * A worker with worker.properties and worker-secured.properties, combined as an operator would, but with another folder for {@code
- * /etc/kafka-connect}. Its plugin path contains two versions of the JDBC sink.
+ * A worker with worker.properties and worker-secured.properties, combined as an operator would, but with another folder
+ * for {@code /etc/kafka-connect}. Its plugin path contains two versions of the JDBC sink.
  *
- * @param worker  the worker, which each test class starts and stops
- * @param second  another worker of its cluster
- * @param etc     its folder of secrets and certificates
- * @param trust   trusts the worker's certificate
+ * @param worker the worker, which each test class starts and stops
+ * @param second another worker of its cluster
+ * @param etc its folder of secrets and certificates
+ * @param trust trusts the worker's certificate
  */
 record SecuredWorker(ConnectWorker worker, ConnectWorker second, Path etc, SSLContext trust) {
     static final String USER = "operator";

@@ -15,9 +15,9 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
- * One pipeline for all test classes that don't stop its servers. Each class uses its own topics and connectors. Its worker also has the
- * Avro converter. Four more Connect clusters use the same broker, and run only while a test needs them: a {@link SecuredWorker}, a
- * {@link SpareCluster}, a {@link KillableWorker} and a {@link StockWorker}.
+ * One pipeline for all test classes that don't stop its servers. Each class uses its own topics and connectors. Its
+ * worker also has the Avro converter. Four more Connect clusters use the same broker, and run only while a test needs
+ * them: a {@link SecuredWorker}, a {@link SpareCluster}, a {@link KillableWorker} and a {@link StockWorker}.
  */
 final class SharedPipeline implements ParameterResolver {
     @Override

@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A separate cluster of two workers, for tests that start and stop them. Each has its own archive of plugins, which can be replaced while
- * the worker is down.
+ * A separate cluster of two workers, for tests that start and stop them. Each has its own archive of plugins, which can
+ * be replaced while the worker is down.
  */
 record SpareCluster(List<Member> members) {
     private static final int WORKERS = 2;

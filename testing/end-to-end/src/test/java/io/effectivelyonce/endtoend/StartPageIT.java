@@ -71,7 +71,10 @@ class StartPageIT {
         }
     }
 
-    /** The last commands print the same before the replay as after it, so they run only when both sinks have read every record. */
+    /**
+     * The last commands print the same before the replay as after it, so they run only when both sinks have read every
+     * record.
+     */
     @Test
     void runsQuickstartAndItsReplay() throws Exception {
         List<Block> blocks = blocks("docs/getting-started/quickstart.md", "Build the pipeline");

@@ -4,7 +4,9 @@ import io.effectivelyonce.localstack.connect.ConnectWorker;
 import io.effectivelyonce.localstack.connect.WorkerSettings;
 import java.util.Map;
 
-/** A cluster of one worker with the settings of Kafka's connect-distributed.properties, which a test starts and stops. */
+/**
+ * A cluster of one worker with the settings of Kafka's connect-distributed.properties, which a test starts and stops.
+ */
 record StockWorker(ConnectWorker worker) {
     /** The settings of that file, except for addresses and for the names and sizes of topics. */
     private static final Map<String, String> PROPERTIES = Map.of(

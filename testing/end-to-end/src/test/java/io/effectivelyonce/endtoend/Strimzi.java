@@ -38,7 +38,10 @@ final class Strimzi {
         return documents;
     }
 
-    /** The errors of a resource according to its definition. Unknown fields count as errors; a cluster would silently drop them. */
+    /**
+     * The errors of a resource according to its definition. Unknown fields count as errors; a cluster would silently
+     * drop them.
+     */
     static List<String> complaints(JsonNode resource) throws IOException {
         String kind = resource.path("kind").asText().toLowerCase(Locale.ROOT);
         try (InputStream file = Objects.requireNonNull(

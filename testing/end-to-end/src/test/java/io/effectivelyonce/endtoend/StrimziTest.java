@@ -27,7 +27,8 @@ class StrimziTest {
     private static final Set<Connector> NOT_FOR_OPERATORS = Set.of(Connector.SINK_NAIVE);
 
     /**
-     * The prefixes that Strimzi refuses in spec.config, according to io.strimzi:api. Fields of spec or Strimzi itself set these options.
+     * The prefixes that Strimzi refuses in spec.config, according to io.strimzi:api. Fields of spec or Strimzi itself
+     * set these options.
      */
     private static final List<String> SET_BY_STRIMZI = List.of(
             "group.id",

@@ -16,14 +16,17 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * A database server for the tests of one class and its nested classes, with a new database for each test. In a static field with {@code @RegisterExtension} it
- * needs no setup; tests of other test engines call {@link #start}, {@link #newDatabase} and {@link #close}.
+ * A database server for the tests of one class and its nested classes, with a new database for each test. In a static
+ * field with {@code @RegisterExtension} it needs no setup; tests of other test engines call {@link #start},
+ * {@link #newDatabase} and {@link #close}.
  */
 public abstract class DatabaseExtension
         implements BeforeAllCallback, BeforeEachCallback, AfterAllCallback, AutoCloseable {
     private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(60);
 
-    /** The previous database is kept too, because its sessions may still be ending, and dropping it would wait for them. */
+    /**
+     * The previous database is kept too, because its sessions may still be ending, and dropping it would wait for them.
+     */
     private static final int DATABASES_KEPT = 2;
 
     private final String tables;
@@ -72,8 +75,8 @@ public abstract class DatabaseExtension
     }
 
     /**
-     * Creates a new database, which all methods use from now on. Older ones are dropped, before the system has written their files to the
-     * disk and before they slow down the server's catalog.
+     * Creates a new database, which all methods use from now on. Older ones are dropped, before the system has written
+     * their files to the disk and before they slow down the server's catalog.
      */
     public void newDatabase() {
         disconnect();

@@ -28,8 +28,9 @@ import java.util.stream.Stream;
  * }
  * }</pre>
  *
- * <p>No process outlives the stack: all end when it is closed, when its start fails, and when this JVM ends, is interrupted or is killed.
- * The data stay in the folder, and a new stack in the same folder continues with them on other ports.
+ * <p>No process outlives the stack: all end when it is closed, when its start fails, and when this JVM ends, is
+ * interrupted or is killed. The data stay in the folder, and a new stack in the same folder continues with them on
+ * other ports.
  */
 public final class LocalStack implements AutoCloseable {
     /** Stacks of one JVM start one after the other, so that the first is ready earlier and the last not later. */
@@ -57,7 +58,10 @@ public final class LocalStack implements AutoCloseable {
         this.workers = List.copyOf(workers);
     }
 
-    /** Configures a stack with its data in this folder, which is created if it doesn't exist. Each server gets a subfolder. */
+    /**
+     * Configures a stack with its data in this folder, which is created if it doesn't exist. Each server gets a
+     * subfolder.
+     */
     public static LocalStackBuilder in(Path folder) {
         return new LocalStackBuilder(folder.toAbsolutePath().normalize());
     }

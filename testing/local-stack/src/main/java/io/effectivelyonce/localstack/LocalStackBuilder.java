@@ -46,8 +46,8 @@ public final class LocalStackBuilder {
     }
 
     /**
-     * Adds a PostgreSQL server with a name, for stacks with more than one. The environment of the workers contains only the address of the
-     * one without a name.
+     * Adds a PostgreSQL server with a name, for stacks with more than one. The environment of the workers contains only
+     * the address of the one without a name.
      */
     public LocalStackBuilder postgres(String name, Consumer<PostgresSettings> changes) {
         postgres.put(name, new PostgresServer(name, layout, folder, changed(new PostgresSettings(), changes)));

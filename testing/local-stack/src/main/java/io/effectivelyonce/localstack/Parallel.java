@@ -11,7 +11,10 @@ import java.util.stream.Stream;
 final class Parallel {
     private Parallel() {}
 
-    /** Returns when the operation has ended for all servers. Throws the first failure, with the others as suppressed exceptions. */
+    /**
+     * Returns when the operation has ended for all servers. Throws the first failure, with the others as suppressed
+     * exceptions.
+     */
     static void run(Stream<? extends ManagedServer> parts, Consumer<ManagedServer> work) {
         List<CompletableFuture<Void>> all = parts.map(
                         part -> CompletableFuture.runAsync(() -> work.accept(part), task -> thread(part, task)))

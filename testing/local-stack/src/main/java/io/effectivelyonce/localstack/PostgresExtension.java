@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * A PostgreSQL server for the tests of one class, with a new database for each test. Starting a server takes longer than most tests, so the
- * next class gets the same server if that can be reset.
+ * A PostgreSQL server for the tests of one class, with a new database for each test. Starting a server takes longer
+ * than most tests, so the next class gets the same server if that can be reset.
  */
 public final class PostgresExtension extends DatabaseExtension {
     private static final Queue<TemporaryStack> IDLE = new ConcurrentLinkedQueue<>();
@@ -74,7 +74,9 @@ public final class PostgresExtension extends DatabaseExtension {
         }
     }
 
-    /** A standby may leave its folder beside those of the server and the logs, where the next one of that name needs it. */
+    /**
+     * A standby may leave its folder beside those of the server and the logs, where the next one of that name needs it.
+     */
     private static boolean hasHadStandby(TemporaryStack used) {
         try (Stream<Path> folders = Files.list(used.folder())) {
             return folders.count() > 2;
@@ -83,7 +85,10 @@ public final class PostgresExtension extends DatabaseExtension {
         }
     }
 
-    /** Makes the server log the statements of sessions that connect to the test's database from now on. It always logs errors. */
+    /**
+     * Makes the server log the statements of sessions that connect to the test's database from now on. It always logs
+     * errors.
+     */
     public void logStatements() {
         run("ALTER DATABASE " + name() + " SET log_statement = 'all'");
     }

@@ -8,7 +8,9 @@ import org.junit.jupiter.api.Assumptions;
 public final class Prerequisites {
     private Prerequisites() {}
 
-    /** Skips the test on a machine that lacks something. In CI, which has to have everything, the test fails instead. */
+    /**
+     * Skips the test on a machine that lacks something. In CI, which has to have everything, the test fails instead.
+     */
     public static void require(boolean present, String missing) {
         require(present, missing, System.getenv());
     }

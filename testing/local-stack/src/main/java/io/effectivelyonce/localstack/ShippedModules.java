@@ -3,7 +3,10 @@ package io.effectivelyonce.localstack;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The folders of the modules that the archives contain. Tests of all plugins take them from here, so that a new plugin is added once. */
+/**
+ * The folders of the modules that the archives contain. Tests of all plugins take them from here, so that a new plugin
+ * is added once.
+ */
 public final class ShippedModules {
     private ShippedModules() {}
 

@@ -11,8 +11,8 @@ import java.util.function.UnaryOperator;
 /**
  * A running stack in a temporary folder, which is deleted when the stack is closed.
  *
- * @param databases numbers the tests' databases. No name is used twice, so a client that an earlier class has left running never reaches a
- *     later test's database.
+ * @param databases numbers the tests' databases. No name is used twice, so a client that an earlier class has left
+ *     running never reaches a later test's database.
  */
 record TemporaryStack(Path folder, LocalStack servers, AtomicInteger databases) implements AutoCloseable {
     static TemporaryStack start(UnaryOperator<LocalStackBuilder> addServers) {

@@ -8,7 +8,10 @@ import org.commonmark.ext.gfm.tables.TableRow;
 import org.commonmark.node.Node;
 import org.commonmark.node.StrongEmphasis;
 
-/** Draws a table as bars. The first column has the names and the second one the numbers. Bold names are those of this project. */
+/**
+ * Draws a table as bars. The first column has the names and the second one the numbers. Bold names are those of this
+ * project.
+ */
 record BarChart(String title, List<Bar> bars) {
     private static final double LABELS = 330;
     private static final double LONGEST = 400;

@@ -16,9 +16,15 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Tests that the classes and methods that the contributors' pages name exist, so that a rename can't leave a page behind. */
+/**
+ * Tests that the classes and methods that the contributors' pages name exist, so that a rename can't leave a page
+ * behind.
+ */
 class ClassesOnPagesTest {
-    /** Matches a class in backticks, optionally with one member. A word without a lower-case letter is SQL or a placeholder. */
+    /**
+     * Matches a class in backticks, optionally with one member. A word without a lower-case letter is SQL or a
+     * placeholder.
+     */
     private static final Pattern NAME = Pattern.compile("`([A-Z][A-Z0-9]*[a-z]\\w*)(?:\\.(\\w+))?(?:\\(\\))?`");
 
     /** These classes belong to Kafka or to the JDK. */

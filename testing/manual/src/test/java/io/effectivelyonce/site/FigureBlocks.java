@@ -13,10 +13,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The parts of pages that hold measured figures. Each stands between {@code <!-- figures: NAME -->} and
- * {@code <!-- end -->}, in its page and in a template. There {@code {jdbc/claims}} stands for that value of the report
- * {@code jdbc}, and {@code {jdbc/claims : jdbc/events}} for the quotient of two values. A path that ends with
- * {@code ?} may be missing from its report.
+ * The parts of pages that hold measured figures. Each stands between {@code <!-- figures: NAME -->} and {@code <!-- end
+ * -->}, in its page and in a template. There {@code {jdbc/claims}} stands for that value of the report {@code jdbc},
+ * and {@code {jdbc/claims : jdbc/events}} for the quotient of two values. A path that ends with {@code ?} may be
+ * missing from its report.
  */
 final class FigureBlocks {
     private static final Pattern BLOCK = Pattern.compile("<!-- figures: (\\S+) -->\n.*?<!-- end -->\n", Pattern.DOTALL);

@@ -18,7 +18,10 @@ import org.commonmark.node.Node;
 import org.commonmark.node.Paragraph;
 import org.junit.jupiter.api.Test;
 
-/** Tests that figures and images match the run that {@code bin/bench all} has recorded. {@code -Ddocs.write} writes them again. */
+/**
+ * Tests that figures and images match the run that {@code bin/bench all} has recorded. {@code -Ddocs.write} writes them
+ * again.
+ */
 class FiguresTest {
     private static final Path DOCS = Sources.ROOT.resolve("docs");
     private static final Path TEMPLATE = Sources.ROOT.resolve("testing/benchmarks/figures.md");

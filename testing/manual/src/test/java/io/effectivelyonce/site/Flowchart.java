@@ -8,7 +8,10 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A flowchart from left to right. It supports only boxes with text, arrows and the class {@code plugin} of Mermaid's language. */
+/**
+ * A flowchart from left to right. It supports only boxes with text, arrows and the class {@code plugin} of Mermaid's
+ * language.
+ */
 final class Flowchart {
     private static final Pattern BOX = Pattern.compile("(\\w+)\\[\"([^\"]+)\"](:::plugin)?");
     private static final Pattern ARROW = Pattern.compile("(\\w+) --> (\\w+)");

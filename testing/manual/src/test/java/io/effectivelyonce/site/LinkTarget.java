@@ -3,7 +3,8 @@ package io.effectivelyonce.site;
 /**
  * The target of a link.
  *
- * @param path the path of a file, relative to the page; empty for the page itself; a complete URL for a target outside of the checkout
+ * @param path the path of a file, relative to the page; empty for the page itself; a complete URL for a target outside
+ *     of the checkout
  * @param anchor the anchor of a heading; empty if the link has none
  */
 record LinkTarget(String path, String anchor) {

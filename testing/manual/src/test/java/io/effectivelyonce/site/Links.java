@@ -52,7 +52,10 @@ final class Links {
         return problems;
     }
 
-    /** Returns the pages and headings that these files name, such as {@code docs/README.md}, but that the checkout doesn't have. */
+    /**
+     * Returns the pages and headings that these files name, such as {@code docs/README.md}, but that the checkout
+     * doesn't have.
+     */
     static List<String> brokenIn(Path checkout, List<Path> files) throws IOException {
         Links links = new Links(checkout.toAbsolutePath().normalize());
         List<String> broken = new ArrayList<>();

@@ -26,8 +26,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Finds the messages in source code. Each string expression is a message, with three dots for values that are only known at run time.
- * Strings in definitions of options, in log statements, in metrics and in descriptions of validators are left out.
+ * Finds the messages in source code. Each string expression is a message, with three dots for values that are only
+ * known at run time. Strings in definitions of options, in log statements, in metrics and in descriptions of validators
+ * are left out.
  */
 final class MessageExtractor {
     private static final Set<String> DEFINITIONS = Set.of("define");

@@ -7,7 +7,10 @@ import java.io.IOException;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Without a seed, each run of a property test checks other cases, so a build could fail for a reason that is older than the change. */
+/**
+ * Without a seed, each run of a property test checks other cases, so a build could fail for a reason that is older than
+ * the change.
+ */
 class PropertySeedsTest {
     private static final Pattern WITHOUT_SEED = Pattern.compile("(?m)^ *@Property(?!\\(.*\\bseed = )");
 

@@ -35,7 +35,9 @@ final class Sources {
 
     private Sources() {}
 
-    /** The source code of each class in {@code src/main} or {@code src/test} of all modules, by the class's simple name. */
+    /**
+     * The source code of each class in {@code src/main} or {@code src/test} of all modules, by the class's simple name.
+     */
     static Map<String, String> of(String kind) throws IOException {
         Map<String, String> classes = new TreeMap<>();
         for (String module : MODULES) {

@@ -69,7 +69,10 @@ public final class ConsoleReport implements TestExecutionListener {
         return name.substring(name.lastIndexOf('.') + 1);
     }
 
-    /** Maven can't select a method of an inherited nested class, so for nested classes the whole outer class is repeated. */
+    /**
+     * Maven can't select a method of an inherited nested class, so for nested classes the whole outer class is
+     * repeated.
+     */
     private static String method(TestIdentifier test, String className) {
         return test.getSource().orElse(null) instanceof MethodSource method
                         && method.getClassName().endsWith("." + className)

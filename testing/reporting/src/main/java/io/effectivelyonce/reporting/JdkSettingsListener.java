@@ -3,7 +3,10 @@ package io.effectivelyonce.reporting;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestPlan;
 
-/** Changes defaults of the JDK that only make tests slow. The JDK reads some of them only once, so they are set before the first test. */
+/**
+ * Changes defaults of the JDK that only make tests slow. The JDK reads some of them only once, so they are set before
+ * the first test.
+ */
 public final class JdkSettingsListener implements TestExecutionListener {
     @Override
     public void testPlanExecutionStarted(TestPlan plan) {

@@ -6,7 +6,10 @@ import net.jqwik.api.lifecycle.PropertyExecutionResult;
 import net.jqwik.api.lifecycle.PropertyExecutor;
 import net.jqwik.api.lifecycle.PropertyLifecycleContext;
 
-/** Replaces the seed of every property test by that of {@code -Dseed}, so that a nightly run tries other cases than the build. */
+/**
+ * Replaces the seed of every property test by that of {@code -Dseed}, so that a nightly run tries other cases than the
+ * build.
+ */
 public final class SeedHook implements AroundPropertyHook {
     static final String PROPERTY = "seed";
 

@@ -8,8 +8,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * The rules for the options of other vendors' connectors, which Connect would silently ignore. A key may end in {@code *}
- * for any text; such a pattern covers neither the connector's own options nor keys that have a rule of their own.
+ * The rules for the options of other vendors' connectors, which Connect would silently ignore. A key may end in
+ * {@code *} for any text; such a pattern covers neither the connector's own options nor keys that have a rule of their
+ * own.
  */
 public final class ForeignOptions {
     /** Finds the problem with a key that a configuration sets. */
@@ -54,7 +55,9 @@ public final class ForeignOptions {
         return this;
     }
 
-    /** Adds an option that is refused, unless it is empty or has a value that asks for what this connector always does. */
+    /**
+     * Adds an option that is refused, unless it is empty or has a value that asks for what this connector always does.
+     */
     public ForeignOptions refused(String key, String remedy, String... accepted) {
         return checked(key, (name, props) -> refusal(props.get(name), remedy, accepted));
     }

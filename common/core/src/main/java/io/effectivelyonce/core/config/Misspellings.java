@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Finds keys that differ from one of the plugin's by at most two letters. Connect ignores unknown keys, so a misspelt one would leave the
- * default in place without a message.
+ * Finds keys that differ from one of the plugin's by at most two letters. Connect ignores unknown keys, so a misspelt
+ * one would leave the default in place without a message.
  */
 public final class Misspellings {
     private static final int NEAR = 2;
@@ -37,15 +37,16 @@ public final class Misspellings {
 
     /**
      * @param ours the keys of the plugin
-     * @param othersKey whether a key is known to belong to something else, such as Connect or a driver, and is correct as it is
+     * @param othersKey whether a key is known to belong to something else, such as Connect or a driver, and is correct
+     *     as it is
      */
     public Misspellings(Set<String> ours, Predicate<String> othersKey) {
         this(ours, othersKey, Set.of());
     }
 
     /**
-     * @param families the first words, up to a dot, that only the plugin uses; an unknown key that starts with such a word
-     *     is refused even if it resembles no known key
+     * @param families the first words, up to a dot, that only the plugin uses; an unknown key that starts with such a
+     *     word is refused even if it resembles no known key
      */
     public Misspellings(Set<String> ours, Predicate<String> othersKey, Set<String> families) {
         this.ours = Set.copyOf(ours);
@@ -124,8 +125,8 @@ public final class Misspellings {
     }
 
     /**
-     * Returns whether two words differ only in case and punctuation, and by at most two letters that are at most half of the
-     * shorter word.
+     * Returns whether two words differ only in case and punctuation, and by at most two letters that are at most half
+     * of the shorter word.
      */
     public static boolean areSimilarWords(String word, String other) {
         String a = word.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}]", "");
@@ -134,8 +135,8 @@ public final class Misspellings {
     }
 
     /**
-     * Returns whether two names of fields differ only in case, underscores and hyphens, or, if they aren't short, also by
-     * one letter.
+     * Returns whether two names of fields differ only in case, underscores and hyphens, or, if they aren't short, also
+     * by one letter.
      */
     public static boolean areAlike(String name, String other) {
         String a = name.toLowerCase(Locale.ROOT).replaceAll("[-_]", "");

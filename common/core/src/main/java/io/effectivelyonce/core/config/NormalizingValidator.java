@@ -13,8 +13,8 @@ public interface NormalizingValidator extends ConfigDef.Validator {
     default void ensureValid(String name, Object value) {}
 
     /**
-     * Returns the value of any option without spaces around it, without empty elements if it is a list, and in its canonical
-     * spelling.
+     * Returns the value of any option without spaces around it, without empty elements if it is a list, and in its
+     * canonical spelling.
      */
     static String normalize(ConfigKey option, String value) {
         if (option.type == ConfigDef.Type.LIST) {

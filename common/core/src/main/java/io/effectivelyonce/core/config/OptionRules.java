@@ -5,16 +5,21 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * The rules between options, such as "requires", "excludes" and "has no effect without", with which every plugin checks a configuration.
+ * The rules between options, such as "requires", "excludes" and "has no effect without", with which every plugin checks
+ * a configuration.
  *
- * <p>A rule is checked as soon as it is stated. Only the first problem of an option is reported, because further problems usually follow
- * from it. So a rule never hides that a value doesn't parse, or that it is an unresolved reference to a config provider.
+ * <p>A rule is checked as soon as it is stated. Only the first problem of an option is reported, because further
+ * problems usually follow from it. So a rule never hides that a value doesn't parse, or that it is an unresolved
+ * reference to a config provider.
  */
 public final class OptionRules {
     private final OptionValues values;
     private final ValidationResult validated;
 
-    /** @param validated has the problems that the definitions of single options have found, and receives the problems of the rules */
+    /**
+     * @param validated has the problems that the definitions of single options have found, and receives the problems of
+     *     the rules
+     */
     public OptionRules(OptionValues values, ValidationResult validated) {
         this.values = values;
         this.validated = validated;
@@ -57,7 +62,10 @@ public final class OptionRules {
         messagesByKey.forEach(this::report);
     }
 
-    /** Passes the text of an option to a parser, and reports the message of the parser's {@link IllegalArgumentException}. */
+    /**
+     * Passes the text of an option to a parser, and reports the message of the parser's
+     * {@link IllegalArgumentException}.
+     */
     public void parse(String key, Consumer<String> parser) {
         try {
             parser.accept(values.text(key));
@@ -111,7 +119,10 @@ public final class OptionRules {
             }
         }
 
-        /** Reports the option of this condition if the other option has another value. The message shows that value, so it must not be a secret. */
+        /**
+         * Reports the option of this condition if the other option has another value. The message shows that value, so
+         * it must not be a secret.
+         */
         public void hasNoEffectWithout(String other, String word) {
             if (holds && !values.is(other, word)) {
                 String found = areValid(other) ? values.text(other) : "invalid";

@@ -12,9 +12,9 @@ import org.apache.kafka.common.config.types.Password;
 /**
  * The parsed options of one configuration, with the defaults of their definitions.
  *
- * <p>Validation also creates these values for an invalid configuration. The getters for numbers may then be called only for options without
- * a problem; {@link #text} and the other methods that test a value work for every key. The values contain secrets, so there is no
- * {@code toString}.
+ * <p>Validation also creates these values for an invalid configuration. The getters for numbers may then be called only
+ * for options without a problem; {@link #text} and the other methods that test a value work for every key. The values
+ * contain secrets, so there is no {@code toString}.
  */
 public final class OptionValues {
     private final Map<String, String> configured;
@@ -62,7 +62,9 @@ public final class OptionValues {
         return Stream.of(words).anyMatch(text(key)::equalsIgnoreCase);
     }
 
-    /** Returns the value of any key, or its default, as text that is never null. A password is returned in clear text. */
+    /**
+     * Returns the value of any key, or its default, as text that is never null. A password is returned in clear text.
+     */
     public String text(String key) {
         Object value = parsed.get(key);
         if (value instanceof Password password) {

@@ -7,8 +7,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds values that still contain a reference such as {@code ${env:NAME}}. Connect leaves a reference unchanged, without an error, if the
- * worker has no provider of that name or the provider doesn't know the key. Any other message about the value would mislead.
+ * Finds values that still contain a reference such as {@code ${env:NAME}}. Connect leaves a reference unchanged,
+ * without an error, if the worker has no provider of that name or the provider doesn't know the key. Any other message
+ * about the value would mislead.
  */
 public final class UnresolvedReferences {
     /**
@@ -20,8 +21,8 @@ public final class UnresolvedReferences {
     private UnresolvedReferences() {}
 
     /**
-     * The keys whose value contains a reference, each with its error message. The message names the reference, never the
-     * rest of the value.
+     * The keys whose value contains a reference, each with its error message. The message names the reference, never
+     * the rest of the value.
      *
      * @param ours selects the keys that are checked
      */

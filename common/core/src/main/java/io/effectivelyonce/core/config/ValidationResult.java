@@ -11,8 +11,8 @@ import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.ConfigValue;
 
 /**
- * Collects the response to {@code PUT /connector-plugins/CLASS/config/validate}: the problems that the option definitions have found, and
- * those that only the plugin can find, each under the key that causes it.
+ * Collects the response to {@code PUT /connector-plugins/CLASS/config/validate}: the problems that the option
+ * definitions have found, and those that only the plugin can find, each under the key that causes it.
  */
 public final class ValidationResult {
     private final Map<String, ConfigValue> byKey = new LinkedHashMap<>();
@@ -22,8 +22,8 @@ public final class ValidationResult {
     }
 
     /**
-     * Adds a problem to a key; a key without a definition gets a new entry, without its value. The message names the key, because
-     * {@code POST /connectors} returns only the messages.
+     * Adds a problem to a key; a key without a definition gets a new entry, without its value. The message names the
+     * key, because {@code POST /connectors} returns only the messages.
      */
     public void problem(String key, String message) {
         byKey.computeIfAbsent(key, ConfigValue::new)

@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The options of a connector, and the steps in which every connector reads and validates them. The methods that a connector supplies get
- * the parsed values of a {@linkplain #normalize normalized} configuration.
+ * The options of a connector, and the steps in which every connector reads and validates them. The methods that a
+ * connector supplies get the parsed values of a {@linkplain #normalize normalized} configuration.
  */
 public abstract class ConnectorOptions {
     private static final Logger LOG = LoggerFactory.getLogger(ConnectorOptions.class);
@@ -35,12 +35,15 @@ public abstract class ConnectorOptions {
     /** Returns the options of other vendors' connectors. */
     public abstract ForeignOptions foreign();
 
-    /** States the rules between options, which the definitions of single options can't check. Some of the values may be invalid. */
+    /**
+     * States the rules between options, which the definitions of single options can't check. Some of the values may be
+     * invalid.
+     */
     protected abstract void check(OptionValues values, OptionRules rules);
 
     /**
-     * States further rules for an otherwise valid configuration. Only validation checks them: they stop no task, because a running connector
-     * may be correct although it breaks them.
+     * States further rules for an otherwise valid configuration. Only validation checks them: they stop no task,
+     * because a running connector may be correct although it breaks them.
      */
     protected void checkOnlyInValidation(OptionValues values, OptionRules rules) {}
 
@@ -53,15 +56,16 @@ public abstract class ConnectorOptions {
     }
 
     /**
-     * Returns whether spaces or empty elements in the value of an option are significant, so that they must not be removed.
+     * Returns whether spaces or empty elements in the value of an option are significant, so that they must not be
+     * removed.
      */
     protected boolean isLiteral(String key) {
         return false;
     }
 
     /**
-     * Returns the first words, up to a dot, that are reserved for this connector. An unknown key that begins with such a
-     * word is refused; other unknown keys are only logged.
+     * Returns the first words, up to a dot, that are reserved for this connector. An unknown key that begins with such
+     * a word is refused; other unknown keys are only logged.
      */
     protected Set<String> reservedWords() {
         return definitions(Map.of()).names().stream()
@@ -71,8 +75,8 @@ public abstract class ConnectorOptions {
     }
 
     /**
-     * The configuration with resolved aliases and the canonical spelling of each value, and without options that are null in
-     * JSON.
+     * The configuration with resolved aliases and the canonical spelling of each value, and without options that are
+     * null in JSON.
      */
     public final Map<String, String> normalize(Map<String, String> configured) {
         Map<String, String> props = new TreeMap<>(configured);
@@ -100,7 +104,9 @@ public abstract class ConnectorOptions {
         return values;
     }
 
-    /** Checks each option, then their combination, and then the servers, unless {@code connection.validate} is false. */
+    /**
+     * Checks each option, then their combination, and then the servers, unless {@code connection.validate} is false.
+     */
     public final Config validate(Map<String, String> configured, UnaryOperator<Map<String, String>> serverProblems) {
         Map<String, String> props = normalize(configured);
         ValidationResult validated = new ValidationResult(definitions(props).validate(props));

@@ -29,8 +29,8 @@ public interface ServerCheck {
     Map<String, String> problems() throws InterruptedException, ExecutionException;
 
     /**
-     * Runs a check whose steps have this timeout. The whole check may take as long as three steps. If the check fails or times out,
-     * the problem is reported on the option with the server's address.
+     * Runs a check whose steps have this timeout. The whole check may take as long as three steps. If the check fails
+     * or times out, the problem is reported on the option with the server's address.
      */
     static Map<String, String> run(String addressOption, Duration stepTimeout, ServerCheck check) {
         long limitSeconds = stepTimeout.multipliedBy(3).toSeconds();

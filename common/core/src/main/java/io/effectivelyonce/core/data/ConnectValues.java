@@ -10,11 +10,13 @@ import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Struct;
 
 /**
- * Decodes bytes, which come as an array or a buffer, and decimals, which come as a BigDecimal or as a struct of Debezium.
+ * Decodes bytes, which come as an array or a buffer, and decimals, which come as a BigDecimal or as a struct of
+ * Debezium.
  */
 public final class ConnectValues {
     /**
-     * A short number can have a huge exponent: 1E+999999999 would need a gigabyte if it were written without the exponent.
+     * A short number can have a huge exponent: 1E+999999999 would need a gigabyte if it were written without the
+     * exponent.
      */
     private static final int MOST_ZEROS = 1_000;
 
@@ -25,7 +27,8 @@ public final class ConnectValues {
     }
 
     /**
-     * Returns the array itself, or a copy of the remaining bytes of a buffer. The position of the buffer does not change.
+     * Returns the array itself, or a copy of the remaining bytes of a buffer. The position of the buffer does not
+     * change.
      */
     public static byte[] bytes(Object value) {
         if (value instanceof ByteBuffer buffer) {
@@ -37,8 +40,8 @@ public final class ConnectValues {
     }
 
     /**
-     * Decodes Connect's decimal, or the struct that Debezium sends for a column without a declared scale. Returns empty for
-     * any other value.
+     * Decodes Connect's decimal, or the struct that Debezium sends for a column without a declared scale. Returns empty
+     * for any other value.
      */
     public static Optional<BigDecimal> decimal(Object value) {
         if (value instanceof Struct struct

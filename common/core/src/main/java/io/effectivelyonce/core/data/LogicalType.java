@@ -6,9 +6,9 @@ import java.util.Map;
 import org.apache.kafka.connect.data.Schema;
 
 /**
- * The meaning that the name of a schema gives its values. These are the logical types of Connect, and Debezium's types for
- * database columns. A type may come as a number, a string or a struct, depending on the source's options; {@link TimeValues}
- * and {@link ConnectValues} decode them.
+ * The meaning that the name of a schema gives its values. These are the logical types of Connect, and Debezium's types
+ * for database columns. A type may come as a number, a string or a struct, depending on the source's options;
+ * {@link TimeValues} and {@link ConnectValues} decode them.
  */
 public enum LogicalType {
     DATE("Date", "time.Date", "time.IsoDate", "time.StructuredDate"),
@@ -50,7 +50,9 @@ public enum LogicalType {
     @SuppressWarnings("ImmutableEnumChecker") // the list is unmodifiable
     private final List<String> names;
 
-    /** @param names the schema names: those of Debezium with their subpackage, and those of Connect without a package */
+    /**
+     * @param names the schema names: those of Debezium with their subpackage, and those of Connect without a package
+     */
     LogicalType(String... names) {
         this.names = List.of(names);
     }

@@ -17,8 +17,8 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 
 /**
- * Decodes dates and times in each of Debezium's {@code time.precision.mode}s. PostgreSQL's infinity becomes the {@code MAX} or {@code MIN}
- * of the Java type. An invalid value causes a {@link DateTimeException}.
+ * Decodes dates and times in each of Debezium's {@code time.precision.mode}s. PostgreSQL's infinity becomes the
+ * {@code MAX} or {@code MIN} of the Java type. An invalid value causes a {@link DateTimeException}.
  */
 public final class TimeValues {
     /** Debezium sends an infinite timestamp as nearly the largest number of microseconds or milliseconds. */
@@ -30,8 +30,8 @@ public final class TimeValues {
     private static final long FIRST_DAY = -3_000_000L;
 
     /**
-     * Up to Debezium 3.6, the date for positive infinity overflows to one of these negative numbers. The first occurs in
-     * changes; the other two occur in snapshots, depending on the time zone.
+     * Up to Debezium 3.6, the date for positive infinity overflows to one of these negative numbers. The first occurs
+     * in changes; the other two occur in snapshots, depending on the time zone.
      */
     private static final Set<Long> OVERFLOWN_DAYS = Set.of(-2_147_472_692L, -622_191_234L, -622_191_233L);
 
@@ -67,7 +67,9 @@ public final class TimeValues {
                 : ((Number) value).longValue();
     }
 
-    /** Converts a number or one of Connect's dates to a duration: an interval, or the time since midnight or since 1970. */
+    /**
+     * Converts a number or one of Connect's dates to a duration: an interval, or the time since midnight or since 1970.
+     */
     public static Duration duration(Schema schema, Object value) {
         return Duration.of(count(schema, value), unit(schema).toChronoUnit());
     }

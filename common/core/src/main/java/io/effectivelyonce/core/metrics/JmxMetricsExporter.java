@@ -19,13 +19,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Exports metrics as MBeans {@code io.effectivelyonce:type=plugins,connector=C,task=N}, with the same attributes and tags that a newer
- * worker exports.
+ * Exports metrics as MBeans {@code io.effectivelyonce:type=plugins,connector=C,task=N}, with the same attributes and
+ * tags that a newer worker exports.
  */
 final class JmxMetricsExporter implements MetricsExporter {
     private static final Logger LOG = LoggerFactory.getLogger(JmxMetricsExporter.class);
 
-    /** This map has the registered MBeans of all tasks. It must be locked while an MBean is registered or unregistered. */
+    /**
+     * This map has the registered MBeans of all tasks. It must be locked while an MBean is registered or unregistered.
+     */
     private static final Map<ObjectName, Bean> SHOWN = new HashMap<>();
 
     private final MBeanServer server = ManagementFactory.getPlatformMBeanServer();
@@ -53,8 +55,8 @@ final class JmxMetricsExporter implements MetricsExporter {
     }
 
     /**
-     * Returns the MBean of this name. Replaces one that is already registered, because it belongs to an earlier run of the task that has
-     * not ended yet.
+     * Returns the MBean of this name. Replaces one that is already registered, because it belongs to an earlier run of
+     * the task that has not ended yet.
      */
     private Bean bean(ObjectName name) throws JMException {
         Bean known = beans.get(name);

@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Exports metrics through the worker, as {@code kafka.connect:type=plugins,connector=C,task=N}. This is the only class that
- * uses an API of Kafka 4.1. On older workers it fails to link when it is first used, and not before.
+ * Exports metrics through the worker, as {@code kafka.connect:type=plugins,connector=C,task=N}. This is the only class
+ * that uses an API of Kafka 4.1. On older workers it fails to link when it is first used, and not before.
  */
 final class PluginMetricsExporter implements MetricsExporter {
     private static final Logger LOG = LoggerFactory.getLogger(PluginMetricsExporter.class);
@@ -52,9 +52,9 @@ final class PluginMetricsExporter implements MetricsExporter {
     }
 
     /**
-     * Registers a metric, and returns false if its name is in use. A worker abandons a task that doesn't stop in time, and
-     * may start the same task again. Until the abandoned run has ended, its metrics keep their names, which must not prevent
-     * the new run from starting.
+     * Registers a metric, and returns false if its name is in use. A worker abandons a task that doesn't stop in time,
+     * and may start the same task again. Until the abandoned run has ended, its metrics keep their names, which must
+     * not prevent the new run from starting.
      */
     private boolean register(MetricName name, Gauge<Number> gauge) {
         try {

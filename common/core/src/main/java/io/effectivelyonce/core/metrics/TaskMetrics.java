@@ -10,9 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The metrics of a task. From Kafka 4.1 on the worker shows them as {@code kafka.connect:type=plugins,connector=C,task=N};
- * on older workers they are {@code io.effectivelyonce:type=plugins,connector=C,task=N}, with the same names and tags. This
- * class is thread-safe.
+ * The metrics of a task. From Kafka 4.1 on the worker shows them as
+ * {@code kafka.connect:type=plugins,connector=C,task=N}; on older workers they are
+ * {@code io.effectivelyonce:type=plugins,connector=C,task=N}, with the same names and tags. This class is thread-safe.
  */
 public final class TaskMetrics implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TaskMetrics.class);
@@ -81,8 +81,8 @@ public final class TaskMetrics implements AutoCloseable {
     }
 
     /**
-     * Adds the metrics whose names were still in use by an earlier run of the same task, if that run has ended. This method
-     * must be called regularly.
+     * Adds the metrics whose names were still in use by an earlier run of the same task, if that run has ended. This
+     * method must be called regularly.
      */
     public synchronized void registerWaiting() {
         export(shown::addWaiting);

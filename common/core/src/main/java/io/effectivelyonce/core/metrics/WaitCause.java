@@ -15,7 +15,8 @@ public enum WaitCause {
     OTHER;
 
     /**
-     * Returns the cause for the status of an HTTP response. A text that is not a status means that there was no response.
+     * Returns the cause for the status of an HTTP response. A text that is not a status means that there was no
+     * response.
      */
     public static WaitCause ofHttp(String status) {
         return switch (status) {

@@ -28,8 +28,8 @@ public final class WaitingMetrics {
     }
 
     /**
-     * Registers a part of the task that can wait. The supplier returns when the wait began, in milliseconds since 1970, or 0
-     * if the part is not waiting.
+     * Registers a part of the task that can wait. The supplier returns when the wait began, in milliseconds since 1970,
+     * or 0 if the part is not waiting.
      */
     public void add(LongSupplier since) {
         add(since, () -> WaitCause.OTHER);

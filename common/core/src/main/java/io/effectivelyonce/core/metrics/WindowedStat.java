@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * Computes the average and the maximum of the values of the last 30 to 60 seconds. Both are zero if there were no values.
- * This class is thread-safe.
+ * Computes the average and the maximum of the values of the last 30 to 60 seconds. Both are zero if there were no
+ * values. This class is thread-safe.
  */
 public final class WindowedStat {
     private static final long HALF = Duration.ofSeconds(30).toNanos();

@@ -11,10 +11,13 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 
 /**
- * Accepts a selector, or a list of them, that starts at one of the allowed roots. It also accepts null and an empty value.
+ * Accepts a selector, or a list of them, that starts at one of the allowed roots. It also accepts null and an empty
+ * value.
  */
 public final class SelectorValidator implements ConfigDef.Validator {
-    /** Accepts selectors of the record's key, value and headers, which stay the same if the record is produced again. */
+    /**
+     * Accepts selectors of the record's key, value and headers, which stay the same if the record is produced again.
+     */
     public static final SelectorValidator CONTENT =
             startingAt(SelectorRoot.KEY, SelectorRoot.VALUE, SelectorRoot.HEADER);
 

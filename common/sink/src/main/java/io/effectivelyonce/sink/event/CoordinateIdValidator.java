@@ -15,9 +15,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Refuses ids that consist of a record's coordinates and are the same in several partitions, because records of one partition would be
- * taken for those of another. This happens if the ids contain the topic and a transform gives several topics the same name, or if the ids
- * leave out the topic or the partition.
+ * Refuses ids that consist of a record's coordinates and are the same in several partitions, because records of one
+ * partition would be taken for those of another. This happens if the ids contain the topic and a transform gives
+ * several topics the same name, or if the ids leave out the topic or the partition.
  */
 public final class CoordinateIdValidator {
     private static final Set<SelectorRoot> COORDINATES =
@@ -37,8 +37,8 @@ public final class CoordinateIdValidator {
     }
 
     /**
-     * Returns a validator for ids from these selectors. Returns empty if there are no selectors, or if a selector reads the
-     * content of the event.
+     * Returns a validator for ids from these selectors. Returns empty if there are no selectors, or if a selector reads
+     * the content of the event.
      *
      * @param remedy the end of the message
      */

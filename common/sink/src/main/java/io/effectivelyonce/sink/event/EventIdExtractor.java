@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Reads the event id of a record from one field, or from several that form an id only together. Only the task thread uses
- * this class.
+ * Reads the event id of a record from one field, or from several that form an id only together. Only the task thread
+ * uses this class.
  */
 public final class EventIdExtractor {
     private static final String REMEDY =
@@ -43,7 +43,8 @@ public final class EventIdExtractor {
     }
 
     /**
-     * Returns whether the ids consist only of topic, partition and offset, and so do not depend on the content of the event.
+     * Returns whether the ids consist only of topic, partition and offset, and so do not depend on the content of the
+     * event.
      */
     public boolean isOfCoordinates() {
         return ofCoordinates.isPresent();
@@ -52,7 +53,8 @@ public final class EventIdExtractor {
     /**
      * Returns the record's id; empty if one of its fields is missing, null or empty, or if no selector is configured.
      *
-     * @throws RecordException if the id is built from the record's position in Kafka, and records of another partition would get the same ids
+     * @throws RecordException if the id is built from the record's position in Kafka, and records of another partition
+     *     would get the same ids
      */
     public Optional<EventId> read(SinkRecord record) {
         ofCoordinates.ifPresent(ids -> ids.validate(record));
@@ -64,8 +66,8 @@ public final class EventIdExtractor {
     }
 
     /**
-     * Reads the id without checking that it is unique. This serves a sink that does not deduplicate by id, so that several
-     * events may have the same id.
+     * Reads the id without checking that it is unique. This serves a sink that does not deduplicate by id, so that
+     * several events may have the same id.
      */
     public Optional<EventId> select(SinkRecord record) {
         if (selectors.isEmpty()) {
@@ -94,8 +96,8 @@ public final class EventIdExtractor {
     }
 
     /**
-     * Returns the {@linkplain Selector#hint hint} of a selector for the message about a record without an id, or an empty
-     * string.
+     * Returns the {@linkplain Selector#hint hint} of a selector for the message about a record without an id, or an
+     * empty string.
      */
     public String hint(SinkRecord record) {
         return selectors.stream()

@@ -37,7 +37,9 @@ public enum EventIdType {
         }
     };
 
-    /** An index entry of PostgreSQL holds about 2,700 bytes, and the entry contains the consumer name as well as the id. */
+    /**
+     * An index entry of PostgreSQL holds about 2,700 bytes, and the entry contains the consumer name as well as the id.
+     */
     private static final int LONGEST = 1_024;
 
     private final String columnType;

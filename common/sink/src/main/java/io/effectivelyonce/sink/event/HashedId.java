@@ -7,8 +7,8 @@ import java.security.NoSuchAlgorithmException;
 import java.util.UUID;
 
 /**
- * Hashes an id that consists of several fields to a UUID, so that such ids fit into the same claims table as other ids. The
- * UUID has version 8, which allows arbitrary bits.
+ * Hashes an id that consists of several fields to a UUID, so that such ids fit into the same claims table as other ids.
+ * The UUID has version 8, which allows arbitrary bits.
  */
 final class HashedId {
     private static final long VERSION = 0xF000L;

@@ -11,11 +11,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Warns if records with different contents have the same event id, for example because the id of an order is configured as
- * the id of its events. All of these records except the first then count as duplicates.
+ * Warns if records with different contents have the same event id, for example because the id of an order is configured
+ * as the id of its events. All of these records except the first then count as duplicates.
  *
- * <p>The check compares hashes of recent records. Such a mistake affects most ids, so a sample is enough once the memory for
- * ids is full. Only the task thread uses this class.
+ * <p>The check compares hashes of recent records. Such a mistake affects most ids, so a sample is enough once the
+ * memory for ids is full. Only the task thread uses this class.
  */
 public final class SharedIdWarning {
     private static final Logger LOG = LoggerFactory.getLogger(SharedIdWarning.class);

@@ -21,8 +21,9 @@ import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Extracts the version of a record: a whole number from 0 to 2^63-2. Search servers also accept 2^63-1, but then no later version could replace the
- * document. They silently truncate 1.5 to 1, and refuse a whole request because of one negative version.
+ * Extracts the version of a record: a whole number from 0 to 2^63-2. Search servers also accept 2^63-1, but then no
+ * later version could replace the document. They silently truncate 1.5 to 1, and refuse a whole request because of one
+ * negative version.
  */
 public final class VersionExtractor {
     private static final BigInteger TOO_HIGH = BigInteger.valueOf(Long.MAX_VALUE);

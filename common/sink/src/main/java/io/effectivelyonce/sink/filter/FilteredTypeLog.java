@@ -17,7 +17,9 @@ public final class FilteredTypeLog {
     private static final Logger LOG = LoggerFactory.getLogger(FilteredTypeLog.class);
     private static final int MAX_TYPES = 50;
 
-    /** Only a type that matches this pattern is logged, because other text may be personal data or contain a line break. */
+    /**
+     * Only a type that matches this pattern is logged, because other text may be personal data or contain a line break.
+     */
     private static final Pattern TYPE_NAME = Pattern.compile("[\\p{L}\\p{N} ._:/$-]{0,120}");
 
     private final String option;

@@ -13,8 +13,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Matches the types of records against the list in one option, and warns when the records suggest that the option is
- * misspelt. Nothing else would show that, because a record that one statement skips still counts as applied. Only the task
- * thread uses this class.
+ * misspelt. Nothing else would show that, because a record that one statement skips still counts as applied. Only the
+ * task thread uses this class.
  */
 public final class TypeMatcher {
     private static final Logger LOG = LoggerFactory.getLogger(TypeMatcher.class);

@@ -10,7 +10,10 @@ public interface DedupeTable {
     /** Returns the consumer name under which the sink records events. */
     String consumer();
 
-    /** Returns the evidence for each of the ids that has a row. The result is empty if the sink has not created the table yet. */
+    /**
+     * Returns the evidence for each of the ids that has a row. The result is empty if the sink has not created the
+     * table yet.
+     */
     Map<String, Evidence> find(Collection<String> ids);
 
     /** Records an event as done without applying it, so that the sink drops it as a duplicate. */

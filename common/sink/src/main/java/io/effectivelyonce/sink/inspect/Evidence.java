@@ -7,7 +7,8 @@ import java.util.Optional;
 /**
  * What a sink's target shows of one record, with a reason that contains no value of the record.
  *
- * @param at when the sink recorded the event, if it stores that; for {@link Finding#UNCOVERED}, the time of the table's first row
+ * @param at when the sink recorded the event, if it stores that; for {@link Finding#UNCOVERED}, the time of the table's
+ *     first row
  * @param protectedUntil when the idempotency key that prevents a second effect may expire at the service
  */
 public record Evidence(Finding finding, String reason, Optional<Instant> at, Optional<Instant> protectedUntil) {

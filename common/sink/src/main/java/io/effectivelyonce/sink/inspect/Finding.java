@@ -1,6 +1,9 @@
 package io.effectivelyonce.sink.inspect;
 
-/** Classifies what a sink's target shows of a record today. The CLI combines this with dead letters, decisions and offsets. */
+/**
+ * Classifies what a sink's target shows of a record today. The CLI combines this with dead letters, decisions and
+ * offsets.
+ */
 public enum Finding {
     /** The target has the record's claim, delivery or version, so the record would be a duplicate. */
     APPLIED,
@@ -12,7 +15,9 @@ public enum Finding {
     NOT_APPLIED,
     /** The sink's table has no row for the event id, but all rows of the table are newer than the record. */
     UNCOVERED,
-    /** The target itself shows that the effect is absent: by a lower version, no document, or the status of a request. */
+    /**
+     * The target itself shows that the effect is absent: by a lower version, no document, or the status of a request.
+     */
     ABSENT,
     /** The target lacks the record's document, which another record may have deleted. */
     ABSENT_OR_DELETED,

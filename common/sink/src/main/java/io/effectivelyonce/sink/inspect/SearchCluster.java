@@ -4,7 +4,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.connect.errors.ConnectException;
 
-/** Sends requests to the Elasticsearch or OpenSearch cluster that a sink writes, with the sink's addresses and credentials. */
+/**
+ * Sends requests to the Elasticsearch or OpenSearch cluster that a sink writes, with the sink's addresses and
+ * credentials.
+ */
 @FunctionalInterface
 public interface SearchCluster {
     /**

@@ -22,8 +22,9 @@ import java.util.stream.Stream;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Tells the CLI what one sink connector would write for a record, and what its target shows of the record. An inspector connects only when
- * it needs the server, and throws a {@code ConnectException} without secrets if that fails. Not thread-safe.
+ * Tells the CLI what one sink connector would write for a record, and what its target shows of the record. An inspector
+ * connects only when it needs the server, and throws a {@code ConnectException} without secrets if that fails. Not
+ * thread-safe.
  *
  * @param <E> the type to which the sink converts a record
  */
@@ -77,7 +78,10 @@ public abstract class SinkInspector<E> implements AutoCloseable {
         return Optional.empty();
     }
 
-    /** Returns the parts of the qualified name of the table or index that gets all of a topic's records, or empty if there is none. */
+    /**
+     * Returns the parts of the qualified name of the table or index that gets all of a topic's records, or empty if
+     * there is none.
+     */
     public Optional<List<String>> targetOf(String topic) {
         return Optional.empty();
     }
@@ -163,7 +167,10 @@ public abstract class SinkInspector<E> implements AutoCloseable {
         }
     }
 
-    /** Returns the evidence for each record. A stored row counts before today's filters, because the configuration may have changed. */
+    /**
+     * Returns the evidence for each record. A stored row counts before today's filters, because the configuration may
+     * have changed.
+     */
     public final List<Evidence> lookUp(List<SinkRecord> records) {
         List<Optional<String>> eventIds = records.stream().map(this::eventId).toList();
         Map<String, Evidence> stored = table().map(table ->
@@ -182,7 +189,10 @@ public abstract class SinkInspector<E> implements AutoCloseable {
                 .toList();
     }
 
-    /** Starts a task that writes as the connector does. If it applies too old records, the caller must find those with {@link #lookUp}. */
+    /**
+     * Starts a task that writes as the connector does. If it applies too old records, the caller must find those with
+     * {@link #lookUp}.
+     */
     public final DetachedTask startTask(boolean appliesTooOld) {
         Map<String, String> changed = new HashMap<>(props);
         if (appliesTooOld) {

@@ -32,8 +32,8 @@ import org.apache.kafka.connect.errors.DataException;
  *   <li>Bytes are base64.
  *   <li>A {@code oneOf} of JSON Schema is the value of its branch.
  *   <li>A null field is null, even if its schema has a default.
- *   <li>A map with string keys becomes an object if the {@link ValueFormat} says so. Any other map becomes a list of entries, each with a
- *       {@code key} and a {@code value}. Without a schema the keys of the whole map decide.
+ *   <li>A map with string keys becomes an object if the {@link ValueFormat} says so. Any other map becomes a list of
+ *       entries, each with a {@code key} and a {@code value}. Without a schema the keys of the whole map decide.
  *   <li>NaN and infinity don't exist in JSON: such a record is invalid.
  * </ul>
  */
@@ -93,8 +93,8 @@ public final class ConnectJsonWriter {
     }
 
     /**
-     * This method calls itself for each nesting level. It makes few calls in between, so that deeply nested values don't
-     * overflow the stack.
+     * This method calls itself for each nesting level. It makes few calls in between, so that deeply nested values
+     * don't overflow the stack.
      */
     private void value(Schema schema, Object given) throws IOException {
         if (given instanceof SchemaAndValue own) { // An element of a map or list can carry its own schema.

@@ -19,8 +19,9 @@ import org.apache.kafka.connect.errors.DataException;
 import org.apache.kafka.connect.storage.Converter;
 
 /**
- * Reads JSON, with or without a schema in each record, and keeps all digits and nulls. Connect's own converter cuts whole numbers to 64 bits,
- * reads all other numbers as doubles, replaces nulls with defaults, and parses the schema of each record anew.
+ * Reads JSON, with or without a schema in each record, and keeps all digits and nulls. Connect's own converter cuts
+ * whole numbers to 64 bits, reads all other numbers as doubles, replaces nulls with defaults, and parses the schema of
+ * each record anew.
  */
 public final class ExactJsonConverter implements Converter, Versioned {
     static final String SCHEMAS = "schemas.enable";
@@ -110,8 +111,8 @@ public final class ExactJsonConverter implements Converter, Versioned {
     }
 
     /**
-     * Parses the part of the record after the schema. Returns null if that part isn't JSON, so that the caller parses the
-     * whole record and the error names the position in the whole record.
+     * Parses the part of the record after the schema. Returns null if that part isn't JSON, so that the caller parses
+     * the whole record and the error names the position in the whole record.
      */
     private Object rest(SchemaCache.Known recognised, byte[] record) {
         try {

@@ -8,8 +8,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 
 /**
- * Writes JSON in memory. The generator and the buffer are reused, because creating them takes as long as writing a small
- * document. This class is not thread-safe.
+ * Writes JSON in memory. The generator and the buffer are reused, because creating them takes as long as writing a
+ * small document. This class is not thread-safe.
  */
 public final class JsonLineBuffer {
     /** Generators from this factory write no separator between two top-level values. */
@@ -22,7 +22,9 @@ public final class JsonLineBuffer {
     private ByteArrayOutputStream lines;
     private JsonGenerator json;
 
-    /** This flag is false between begin and end, because an error would leave the generator in the middle of a value. */
+    /**
+     * This flag is false between begin and end, because an error would leave the generator in the middle of a value.
+     */
     private boolean reusable;
 
     /** Starts with an empty buffer. */

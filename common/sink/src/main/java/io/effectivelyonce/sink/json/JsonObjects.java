@@ -11,7 +11,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Reads and writes small JSON documents (settings, mappings) as maps, lists and plain values, without changing them. */
+/**
+ * Reads and writes small JSON documents (settings, mappings) as maps, lists and plain values, without changing them.
+ */
 public final class JsonObjects {
     private static final JsonFactory JSON = new JsonFactory();
     private static final ValueFormat FORMAT = new ValueFormat(true, false, UnavailableValue.NONE);

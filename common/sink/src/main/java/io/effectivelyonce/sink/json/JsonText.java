@@ -42,8 +42,8 @@ public final class JsonText {
     }
 
     /**
-     * Says where a text is not JSON, or which limit it exceeds. The parser's own messages are not used, because they quote
-     * the text.
+     * Says where a text is not JSON, or which limit it exceeds. The parser's own messages are not used, because they
+     * quote the text.
      */
     public static String problem(IOException e) {
         if (e instanceof StreamConstraintsException limit) {

@@ -20,8 +20,8 @@ final class LogicalValueFormatter {
     private LogicalValueFormatter() {}
 
     /**
-     * Returns the value as a string, number, list, map or {@link Json}; the value itself if the schema's name doesn't change
-     * its meaning.
+     * Returns the value as a string, number, list, map or {@link Json}; the value itself if the schema's name doesn't
+     * change its meaning.
      *
      * @throws DateTimeException if the value is out of range for its type
      */
@@ -47,7 +47,8 @@ final class LogicalValueFormatter {
     }
 
     /**
-     * A date field of an index accepts no year after 9999 in ISO 8601, but it accepts any time as milliseconds since 1970.
+     * A date field of an index accepts no year after 9999 in ISO 8601, but it accepts any time as milliseconds since
+     * 1970.
      */
     private static String time(LogicalType type, Schema schema, Object value, ValueFormat format) {
         String text = TemporalText.of(schema, value);
@@ -60,7 +61,9 @@ final class LogicalValueFormatter {
         return Long.toString(at.toEpochMilli());
     }
 
-    /** Formats a bit string with the highest bit first, as databases print them. Debezium sends the lowest byte first. */
+    /**
+     * Formats a bit string with the highest bit first, as databases print them. Debezium sends the lowest byte first.
+     */
     private static String bits(Schema schema, byte[] bytes) {
         int length = bytes.length * Byte.SIZE;
         String stated = schema.parameters() == null ? null : schema.parameters().get("length");

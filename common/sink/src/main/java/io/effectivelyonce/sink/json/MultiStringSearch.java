@@ -8,8 +8,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Searches for several strings at once while reading only a few of the bytes. It checks positions at a fixed distance, which is so short
- * that every occurrence of a string covers one of them. A table tells whether the bytes at a position occur in any of the strings.
+ * Searches for several strings at once while reading only a few of the bytes. It checks positions at a fixed distance,
+ * which is so short that every occurrence of a string covers one of them. A table tells whether the bytes at a position
+ * occur in any of the strings.
  */
 final class MultiStringSearch {
     private static final VarHandle FOUR_BYTES =

@@ -13,8 +13,8 @@ import java.util.Optional;
 import org.apache.kafka.connect.data.Schema;
 
 /**
- * Caches parsed schemas, and recognises the schema at the beginning of a record by its bytes. This saves time because the
- * schema is usually several times as long as the payload. This class is thread-safe.
+ * Caches parsed schemas, and recognises the schema at the beginning of a record by its bytes. This saves time because
+ * the schema is usually several times as long as the payload. This class is thread-safe.
  */
 final class SchemaCache {
     private static final JsonFactory JSON = new JsonFactory();
@@ -76,7 +76,9 @@ final class SchemaCache {
         bytes += end + 1;
     }
 
-    /** Returns the position after the schema, or -1 unless the record consists of the schema followed by the payload. */
+    /**
+     * Returns the position after the schema, or -1 unless the record consists of the schema followed by the payload.
+     */
     private static int endOfSchema(byte[] record) {
         try (JsonParser json = JSON.createParser(record)) {
             json.nextToken();

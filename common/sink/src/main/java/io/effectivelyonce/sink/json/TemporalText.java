@@ -14,8 +14,9 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.connect.data.Schema;
 
 /**
- * Formats dates and times in ISO 8601, which servers accept in fields of the type {@code date}. Years have four digits there, so
- * PostgreSQL's infinity becomes the last day of the year 9999, and minus infinity the first day of the year 1.
+ * Formats dates and times in ISO 8601, which servers accept in fields of the type {@code date}. Years have four digits
+ * there, so PostgreSQL's infinity becomes the last day of the year 9999, and minus infinity the first day of the year
+ * 1.
  */
 final class TemporalText {
     private static final Map<Temporal, String> INFINITE = Map.of(
@@ -75,8 +76,8 @@ final class TemporalText {
     }
 
     /**
-     * Formats a time with milliseconds, and with more digits only if they aren't zero. A DateTimeFormatter would take much
-     * longer.
+     * Formats a time with milliseconds, and with more digits only if they aren't zero. A DateTimeFormatter would take
+     * much longer.
      */
     private static String clock(LocalTime time) {
         String text = time.toString();

@@ -19,9 +19,9 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.data.Struct;
 
 /**
- * Recognizes the placeholder that Debezium sends instead of a large value that an update didn't change: the database doesn't log such a value again. The
- * placeholder takes a form that fits the type of the column. The value can't be taken from an earlier event, which may have been rejected or removed by
- * compaction.
+ * Recognizes the placeholder that Debezium sends instead of a large value that an update didn't change: the database
+ * doesn't log such a value again. The placeholder takes a form that fits the type of the column. The value can't be
+ * taken from an earlier event, which may have been rejected or removed by compaction.
  */
 public final class UnavailableValue {
     public static final String OPTION = "unavailable.value.placeholder";
@@ -35,7 +35,10 @@ public final class UnavailableValue {
     private final List<String> strings;
     private final MultiStringSearch inJson;
 
-    /** @param placeholder text, or {@code hex:} and hexadecimal bytes, as in Debezium's option; empty if there is no placeholder */
+    /**
+     * @param placeholder text, or {@code hex:} and hexadecimal bytes, as in Debezium's option; empty if there is no
+     *     placeholder
+     */
     public UnavailableValue(String placeholder) {
         bytes = bytesOf(placeholder);
         strings = bytes.length == 0 ? List.of() : strings(bytes);
@@ -156,8 +159,8 @@ public final class UnavailableValue {
     }
 
     /**
-     * Returns whether the list consists of the bytes of the placeholder as numbers, which is the form for a numeric array
-     * column.
+     * Returns whether the list consists of the bytes of the placeholder as numbers, which is the form for a numeric
+     * array column.
      */
     private boolean isNumbers(List<?> list) {
         if (list.size() != bytes.length) {

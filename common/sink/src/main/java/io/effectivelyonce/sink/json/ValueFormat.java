@@ -9,10 +9,10 @@ import org.apache.kafka.connect.data.Schema;
  * @param compactMaps whether maps with string keys are written as objects
  * @param numericDates whether dates and times are written as numbers instead of text
  * @param unavailable the placeholder for values that the database did not send
- * @param base64Decimals whether decimals are written as base64 of their digits, as Connect's own converter does, instead of
- *     numbers
- * @param repeatable whether a record must give the same bytes each time and in every version, as under an idempotency key:
- *     maps are written in the order of their keys, decimals keep their exponent, and years after 9999 their sign
+ * @param base64Decimals whether decimals are written as base64 of their digits, as Connect's own converter does,
+ *     instead of numbers
+ * @param repeatable whether a record must give the same bytes each time and in every version, as under an idempotency
+ *     key: maps are written in the order of their keys, decimals keep their exponent, and years after 9999 their sign
  */
 public record ValueFormat(
         boolean compactMaps,
@@ -26,7 +26,9 @@ public record ValueFormat(
         this(compactMaps, numericDates, unavailable, false, false);
     }
 
-    /** Returns the object that is written for a value, which differs from the value if the schema has a logical type. */
+    /**
+     * Returns the object that is written for a value, which differs from the value if the schema has a logical type.
+     */
     public Object form(Schema schema, Object value) {
         boolean plain = (schema == null || schema.name() == null) && !(value instanceof Date);
         return plain ? value : LogicalValueFormatter.of(schema, value, this);

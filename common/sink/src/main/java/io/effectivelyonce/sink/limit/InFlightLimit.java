@@ -14,9 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Limits the number of records that a task has in flight at its server. A server continues work that its client has given
- * up, so resending the same amount after a timeout would keep the server from ever responding in time. {@link
- * InFlightLimitRules} says when the limit falls and rises. Each task has one limit. This class is thread-safe.
+ * Limits the number of records that a task has in flight at its server. A server continues work that its client has
+ * given up, so resending the same amount after a timeout would keep the server from ever responding in time.
+ * {@link InFlightLimitRules} says when the limit falls and rises. Each task has one limit. This class is thread-safe.
  */
 public final class InFlightLimit {
     public static final Metric METRIC = Metric.of(
@@ -34,8 +34,8 @@ public final class InFlightLimit {
     private final RepeatedWarning warning = new RepeatedWarning(InstantSource.system());
 
     /**
-     * The lock is fair. Otherwise a thread that has just finished a request could always take the free capacity before the
-     * waiting threads.
+     * The lock is fair. Otherwise a thread that has just finished a request could always take the free capacity before
+     * the waiting threads.
      */
     private final Lock turn = new ReentrantLock(true);
 
@@ -44,8 +44,8 @@ public final class InFlightLimit {
     private long confirmed;
 
     /**
-     * Creates a limit for a caller that chooses the size of its requests itself, and may have {@code ceiling} records in
-     * flight.
+     * Creates a limit for a caller that chooses the size of its requests itself, and may have {@code ceiling} records
+     * in flight.
      */
     public InFlightLimit(int ceiling, TaskMetrics metrics, LongSupplier nanos) {
         this(1, ceiling, metrics, nanos);
@@ -181,8 +181,8 @@ public final class InFlightLimit {
         }
 
         /**
-         * Ends a request whose connection was lost, or to which a proxy has responded in place of the server. This counts as
-         * a timeout unless it happened within a second.
+         * Ends a request whose connection was lost, or to which a proxy has responded in place of the server. This
+         * counts as a timeout unless it happened within a second.
          */
         public void cut() {
             end(this, nanos.getAsLong() - began >= SHORTEST_TIMEOUT ? End.TIMEOUT : End.OTHER);

@@ -7,8 +7,9 @@ import java.util.Optional;
  * Computes the in-flight limit from how requests end. The limit begins at its ceiling, and follows three rules:
  *
  * <ol>
- *   <li>It falls only after failures in a row: more than half as many as requests are in flight, and more than twice as many as have ended
- *       by themselves before. Time-outs make all requests smaller. Refusals make them fewer, but no smaller than the server has accepted.
+ *   <li>It falls only after failures in a row: more than half as many as requests are in flight, and more than twice as
+ *       many as have ended by themselves before. Time-outs make all requests smaller. Refusals make them fewer, but no
+ *       smaller than the server has accepted.
  *   <li>It goes back if requests take as long as before it fell, since the rate of successes has then fallen with it.
  *   <li>Successes raise it, the more slowly the closer they come to the time-out.
  * </ol>
@@ -17,18 +18,20 @@ import java.util.Optional;
  */
 final class InFlightLimitRules {
     /**
-     * More consecutive failures than this always lower the limit, however often earlier failures have ended by themselves.
+     * More consecutive failures than this always lower the limit, however often earlier failures have ended by
+     * themselves.
      */
     private static final int MOST_TOLERATED = 16;
 
     /**
-     * After this many consecutive refusals, lowering the limit has evidently not helped, so the earlier limit is restored.
+     * After this many consecutive refusals, lowering the limit has evidently not helped, so the earlier limit is
+     * restored.
      */
     private static final int REFUSALS_TO_GO_BACK = 8;
 
     /**
-     * For this long, an accepted request proves that requests of its size are not too large. The time exceeds the wait for a
-     * quota that is renewed each minute.
+     * For this long, an accepted request proves that requests of its size are not too large. The time exceeds the wait
+     * for a quota that is renewed each minute.
      */
     private static final long ACCEPTED_FOR = Duration.ofMinutes(2).toNanos();
 
@@ -57,8 +60,8 @@ final class InFlightLimitRules {
     private Optional<Ended> lastSuccess = Optional.empty();
 
     /**
-     * This is the last successful request before the limit fell. It is empty once the limit is restored, or if the server's
-     * load had slowed that request down.
+     * This is the last successful request before the limit fell. It is empty once the limit is restored, or if the
+     * server's load had slowed that request down.
      */
     private Optional<Ended> beforeFall = Optional.empty();
 
@@ -82,8 +85,8 @@ final class InFlightLimitRules {
     }
 
     /**
-     * Returns how often failures have changed the limit. A request that began before such a change says nothing about the
-     * present limit.
+     * Returns how often failures have changed the limit. A request that began before such a change says nothing about
+     * the present limit.
      */
     long changes() {
         return changes;
@@ -117,7 +120,9 @@ final class InFlightLimitRules {
         limitAtLastSuccess = limit;
     }
 
-    /** Returns whether a request has used more than a third of the time between the fastest response and the time-out. */
+    /**
+     * Returns whether a request has used more than a third of the time between the fastest response and the time-out.
+     */
     private boolean isSlowedByLoad(Ended request) {
         return request.took() <= timeout && request.took() - fastest > (timeout - fastest) / 3;
     }
@@ -131,8 +136,8 @@ final class InFlightLimitRules {
     }
 
     /**
-     * Restores the earlier limit completely if requests are as slow as before the limit fell. Otherwise raises the limit
-     * only as far as is needed to reach the earlier throughput.
+     * Restores the earlier limit completely if requests are as slow as before the limit fell. Otherwise raises the
+     * limit only as far as is needed to reach the earlier throughput.
      */
     private void goBack(Ended before, Ended now) {
         // The earlier limit is estimated as twice the confirmed records, because requests that hang also count
@@ -167,8 +172,8 @@ final class InFlightLimitRules {
     }
 
     /**
-     * Returns how many consecutive failures leave the limit unchanged. A single failure after a success never lowers the
-     * limit, even if no other request is in flight.
+     * Returns how many consecutive failures leave the limit unchanged. A single failure after a success never lowers
+     * the limit, even if no other request is in flight.
      */
     private int failuresToTolerate(Ended request) {
         int minority = Math.max(lastSuccess.isPresent() ? 1 : 0, (request.otherRequests() + 1) / 2);

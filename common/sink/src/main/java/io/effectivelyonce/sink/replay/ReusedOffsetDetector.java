@@ -87,8 +87,8 @@ public final class ReusedOffsetDetector {
     }
 
     /**
-     * Warns that the offsets of several topics are used as versions in one target. This method must be called before the
-     * first write.
+     * Warns that the offsets of several topics are used as versions in one target. This method must be called before
+     * the first write.
      */
     public static void warnOfSeveralTopics(String target, Collection<String> topics) {
         LOG.warn(
@@ -100,18 +100,20 @@ public final class ReusedOffsetDetector {
     }
 
     /**
-     * Warns about a stale record whose version is its offset, if the record is read for the first time. No higher offset of
-     * its own partition can have been written at that point, so the stored version comes from another topic or partition.
+     * Warns about a stale record whose version is its offset, if the record is read for the first time. No higher
+     * offset of its own partition can have been written at that point, so the stored version comes from another topic
+     * or partition.
      *
-     * @param newPartition whether this task is the first to write the record's partition to a target that has other topics
+     * @param newPartition whether this task is the first to write the record's partition to a target that has other
+     *     topics
      */
     public void checkStale(SinkRecord record, boolean newPartition) {
         checkStale(record, newPartition, Optional::empty);
     }
 
     /**
-     * Works like {@link #checkStale(SinkRecord, boolean)} for a target that may treat several spellings of a key as equal.
-     * Kafka puts these spellings into different partitions.
+     * Works like {@link #checkStale(SinkRecord, boolean)} for a target that may treat several spellings of a key as
+     * equal. Kafka puts these spellings into different partitions.
      *
      * @param textKey names the columns of the record's key that hold text, if it has any
      */

@@ -5,8 +5,8 @@ import io.effectivelyonce.core.config.OptionGroup;
 import org.apache.kafka.common.config.ConfigDef;
 
 /**
- * The choices for a record that is too old. Such a record is older than the claims or other state that the sink has kept, so
- * the sink cannot know whether the record has had its effect.
+ * The choices for a record that is too old. Such a record is older than the claims or other state that the sink has
+ * kept, so the sink cannot know whether the record has had its effect.
  */
 public enum TooOldBehavior {
     /** The task stops at the record. */
@@ -35,8 +35,8 @@ public enum TooOldBehavior {
     }
 
     /**
-     * Adds the option for a sink whose default depends on other options, which the given sentences must explain. The value
-     * is empty unless the user sets it.
+     * Adds the option for a sink whose default depends on other options, which the given sentences must explain. The
+     * value is empty unless the user sets it.
      */
     public static void defineWithoutDefault(OptionGroup group, String whatIsTooOld) {
         define(group, "", ChoiceValidator.of("", "fail", "skip", "reject", "apply"), whatIsTooOld);

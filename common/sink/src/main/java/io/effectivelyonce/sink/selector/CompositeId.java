@@ -8,8 +8,8 @@ public final class CompositeId {
     private CompositeId() {}
 
     /**
-     * Joins the parts by {@code |}. Inside a part, {@code |} is escaped by a backslash, or {@code a|b} and {@code c} would be the same id
-     * as {@code a} and {@code b|c}. A single part stays as it is.
+     * Joins the parts by {@code |}. Inside a part, {@code |} is escaped by a backslash, or {@code a|b} and {@code c}
+     * would be the same id as {@code a} and {@code b|c}. A single part stays as it is.
      */
     public static String of(List<String> parts) {
         if (parts.size() == 1) {

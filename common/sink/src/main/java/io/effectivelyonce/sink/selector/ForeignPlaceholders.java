@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Finds placeholders in the syntax of other tools, which a sink would send or store as plain text. Each constant is
- * a kind of template, with the forms that have no other usual meaning in it.
+ * Finds placeholders in the syntax of other tools, which a sink would send or store as plain text. Each constant is a
+ * kind of template, with the forms that have no other usual meaning in it.
  */
 public enum ForeignPlaceholders {
     /** In a string of SQL, a name in single braces is usually an array or a JSON path. */

@@ -9,9 +9,9 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 
 /**
- * Converts an id to text. Ids are compared as text, so two different ids must never become equal. An id in a header that the
- * header converter has converted ({@code 007} becomes the number 7) is therefore refused, and so is a type whose values can
- * be written in more than one way.
+ * Converts an id to text. Ids are compared as text, so two different ids must never become equal. An id in a header
+ * that the header converter has converted ({@code 007} becomes the number 7) is therefore refused, and so is a type
+ * whose values can be written in more than one way.
  */
 public final class IdText {
     private IdText() {}
@@ -57,8 +57,8 @@ public final class IdText {
     }
 
     /**
-     * Returns the type of an event as text, so that it can be compared with the types that the configuration lists. Unlike
-     * an id, the value may also be a boolean, a decimal, or a struct, whose type is the name of its schema.
+     * Returns the type of an event as text, so that it can be compared with the types that the configuration lists.
+     * Unlike an id, the value may also be a boolean, a decimal, or a struct, whose type is the name of its schema.
      */
     public static String ofKind(Selector selector, SelectedValue selected) {
         SelectedValue found = UnionStructs.unwrap(selected);

@@ -8,8 +8,8 @@ import org.apache.kafka.connect.data.Schema;
  * Refuses text as an identity if a converter has lost bytes of it, because different keys may then have the same text.
  *
  * <p>StringConverter and the default header converter replace all bytes that aren't UTF-8 with the character U+FFFD.
- * That character is refused only in text that they may have decoded. In JSON or Avro it is what the producer
- * wrote, so a table that has it in its primary key can be copied.
+ * That character is refused only in text that they may have decoded. In JSON or Avro it is what the producer wrote, so
+ * a table that has it in its primary key can be copied.
  */
 public final class LostBytes {
     private static final char REPLACEMENT = '\uFFFD';

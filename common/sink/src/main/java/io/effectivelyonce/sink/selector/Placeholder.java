@@ -8,10 +8,10 @@ import java.util.Optional;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * A placeholder of a template, which is replaced with a part of the record. It is a selector, or {@code name} as short for
- * {@code value.name}, or {@code topic.table} for the part of the topic after its last dot, or {@code timestamp.} followed by
- * a pattern of {@link DateTimeFormatter}. A trailing {@code ?} makes the value optional; a space followed by {@code ??}
- * introduces a default.
+ * A placeholder of a template, which is replaced with a part of the record. It is a selector, or {@code name} as short
+ * for {@code value.name}, or {@code topic.table} for the part of the topic after its last dot, or {@code timestamp.}
+ * followed by a pattern of {@link DateTimeFormatter}. A trailing {@code ?} makes the value optional; a space followed
+ * by {@code ??} introduces a default.
  */
 public final class Placeholder implements RecordTemplate.Part {
     private static final String TIME = "timestamp.";
@@ -50,8 +50,8 @@ public final class Placeholder implements RecordTemplate.Part {
     }
 
     /**
-     * Reads {@code YYYY} as the calendar year, as Logstash does in {@code YYYY.MM.dd}. In Java it is the week-based year, which is already
-     * the next one on some of the last days of a year.
+     * Reads {@code YYYY} as the calendar year, as Logstash does in {@code YYYY.MM.dd}. In Java it is the week-based
+     * year, which is already the next one on some of the last days of a year.
      */
     private static DateTimeFormatter time(String pattern) {
         String calendarYear = pattern.contains("w") ? pattern : pattern.replace('Y', 'y');
@@ -98,8 +98,8 @@ public final class Placeholder implements RecordTemplate.Part {
     }
 
     /**
-     * Returns the text for all records of a topic; empty if the placeholder doesn't stand for the topic or a part of the
-     * topic.
+     * Returns the text for all records of a topic; empty if the placeholder doesn't stand for the topic or a part of
+     * the topic.
      */
     public Optional<String> ofTopic(String topic) {
         if (selector.root() != SelectorRoot.TOPIC) {
@@ -122,8 +122,8 @@ public final class Placeholder implements RecordTemplate.Part {
     }
 
     /**
-     * Returns the placeholder as it is written in a template. The default is left out, because it may be part of a secret
-     * option.
+     * Returns the placeholder as it is written in a template. The default is left out, because it may be part of a
+     * secret option.
      */
     @Override
     public String toString() {

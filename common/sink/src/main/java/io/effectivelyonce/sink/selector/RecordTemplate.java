@@ -7,8 +7,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Text with {@linkplain Placeholder placeholders}, as in {@code orders-${region}-${timestamp.yyyy-MM}}. The syntax is the
- * same in all sinks; each sink decides how the values are formatted.
+ * Text with {@linkplain Placeholder placeholders}, as in {@code orders-${region}-${timestamp.yyyy-MM}}. The syntax is
+ * the same in all sinks; each sink decides how the values are formatted.
  */
 public record RecordTemplate(List<Part> parts) {
     /** A part of a template is either literal text or a placeholder. */

@@ -5,8 +5,8 @@ import org.apache.kafka.connect.data.Schema;
 /**
  * The value that a selector found.
  *
- * @param present false if the record has no such field or header, or if the parent of the field is missing or null. A field that exists and
- *     is null is present.
+ * @param present false if the record has no such field or header, or if the parent of the field is missing or null. A
+ *     field that exists and is null is present.
  * @param schema the schema of the value; null for schemaless data
  * @param value the value; null if it is null or missing
  */

@@ -14,9 +14,9 @@ import org.apache.kafka.connect.header.Header;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Selects a part of a record: {@code key}, {@code key.id}, {@code value.order.id}, {@code value.`a.b`}, {@code header.id}, {@code topic},
- * {@code partition}, {@code offset}, {@code timestamp}, and inside {@code for.each} also {@code item} and {@code item.sku}. Works on
- * {@link Struct} and on schemaless {@link Map} alike.
+ * Selects a part of a record: {@code key}, {@code key.id}, {@code value.order.id}, {@code value.`a.b`},
+ * {@code header.id}, {@code topic}, {@code partition}, {@code offset}, {@code timestamp}, and inside {@code for.each}
+ * also {@code item} and {@code item.sku}. Works on {@link Struct} and on schemaless {@link Map} alike.
  */
 public final class Selector {
     private final SelectorRoot root;
@@ -60,8 +60,8 @@ public final class Selector {
     }
 
     /**
-     * Returns the selected value. A selector that starts at {@code item} finds nothing here, because there is no current
-     * element.
+     * Returns the selected value. A selector that starts at {@code item} finds nothing here, because there is no
+     * current element.
      */
     public SelectedValue select(SinkRecord record) {
         return select(record, SelectedValue.missing());
@@ -87,8 +87,8 @@ public final class Selector {
     }
 
     /**
-     * Returns a hint for the message about a missing value. The hint names a field or header with a similar name, or says
-     * that the converter has not parsed the record into fields.
+     * Returns a hint for the message about a missing value. The hint names a field or header with a similar name, or
+     * says that the converter has not parsed the record into fields.
      */
     public Optional<String> nearMiss(SinkRecord record, SelectedValue item) {
         for (int depth = 0; depth < path.size(); depth++) {

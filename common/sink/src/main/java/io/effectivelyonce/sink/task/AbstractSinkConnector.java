@@ -16,8 +16,8 @@ import org.apache.kafka.connect.sink.SinkConnector;
 public abstract class AbstractSinkConnector extends SinkConnector {
     /**
      * Holds the definitions that this thread last returned to Connect. Connect gets the definitions, validates a
-     * configuration on the same thread, and then shows the definitions to the user. So validation adds the options whose
-     * names depend on the configuration to the same object.
+     * configuration on the same thread, and then shows the definitions to the user. So validation adds the options
+     * whose names depend on the configuration to the same object.
      */
     private static final ThreadLocal<ConfigDef> SHOWN = new ThreadLocal<>();
 
@@ -57,8 +57,8 @@ public abstract class AbstractSinkConnector extends SinkConnector {
     }
 
     /**
-     * Keeps the keys without resolving aliases, because Connect restores the references to secrets by key before it stores
-     * the configuration of the tasks.
+     * Keeps the keys without resolving aliases, because Connect restores the references to secrets by key before it
+     * stores the configuration of the tasks.
      */
     @Override
     public final void start(Map<String, String> configured) {

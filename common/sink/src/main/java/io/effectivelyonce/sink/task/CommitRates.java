@@ -27,7 +27,10 @@ final class CommitRates {
         partitions.forEach(samples::remove);
     }
 
-    /** Returns the rate in offsets per second, or 0 if the offset has not moved and the partition has no pending records. */
+    /**
+     * Returns the rate in offsets per second, or 0 if the offset has not moved and the partition has no pending
+     * records.
+     */
     double committed(TopicPartition partition, long offset, boolean pending) {
         Sample now = new Sample(offset, System.nanoTime());
         Deque<Sample> earlier = samples.computeIfAbsent(partition, absent -> new ArrayDeque<>());

@@ -10,7 +10,8 @@ import org.apache.kafka.connect.sink.ErrantRecordReporter;
 import org.apache.kafka.connect.sink.SinkTaskContext;
 
 /**
- * The context for a task that the CLI runs, which has no worker and no consumer. It keeps the reason of the last rejection.
+ * The context for a task that the CLI runs, which has no worker and no consumer. It keeps the reason of the last
+ * rejection.
  */
 final class DetachedContext implements SinkTaskContext {
     private final Map<String, String> props;

@@ -18,12 +18,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notices records that Kafka has removed before the task got them. The consumer goes on at the partition's new beginning,
- * and Connect doesn't tell the task.
+ * Notices records that Kafka has removed before the task got them. The consumer goes on at the partition's new
+ * beginning, and Connect doesn't tell the task.
  *
- * <p>Compaction, transactions and transforms also leave gaps in the offsets. So a gap counts as a loss only if the oldest
- * offset of the partition is now higher than the start of the gap. If the task doesn't know how far the sink had read, it
- * logs that and counts nothing. Only the task thread uses this class.
+ * <p>Compaction, transactions and transforms also leave gaps in the offsets. So a gap counts as a loss only if the
+ * oldest offset of the partition is now higher than the start of the gap. If the task doesn't know how far the sink had
+ * read, it logs that and counts nothing. Only the task thread uses this class.
  */
 public final class LostRecordDetector {
     public static final Metric METRIC = Metric.of(
@@ -35,13 +35,14 @@ public final class LostRecordDetector {
     private static final long UNKNOWN = -1;
 
     /**
-     * A poll with this timeout returns before a consumer whose offset was removed gets its first records, which takes three
-     * requests.
+     * A poll with this timeout returns before a consumer whose offset was removed gets its first records, which takes
+     * three requests.
      */
     private static final int SHORT_POLL_MS = 2;
 
     /**
-     * This many short polls take about a minute, which is longer than a consumer group waits for a member that has crashed.
+     * This many short polls take about a minute, which is longer than a consumer group waits for a member that has
+     * crashed.
      */
     private static final int MAX_SHORT_POLLS = 30_000;
 
@@ -70,8 +71,9 @@ public final class LostRecordDetector {
     }
 
     /**
-     * Connect shows a partition's committed offset only to a {@code preCommit} that comes before the partition's first record. So the poll
-     * that assigns the partition has to return before that record arrives. A shorter poll delays no record.
+     * Connect shows a partition's committed offset only to a {@code preCommit} that comes before the partition's first
+     * record. So the poll that assigns the partition has to return before that record arrives. A shorter poll delays no
+     * record.
      */
     void keepPollsShortWhileUnassigned() {
         if (positions.isEmpty() && shortPolls < MAX_SHORT_POLLS) {
@@ -91,7 +93,8 @@ public final class LostRecordDetector {
     }
 
     /**
-     * Adopts Connect's positions. They also advance past records that a transform has dropped, and they go back at a rewind.
+     * Adopts Connect's positions. They also advance past records that a transform has dropped, and they go back at a
+     * rewind.
      */
     void committing(Map<TopicPartition, OffsetAndMetadata> delivered) {
         delivered.forEach((partition, next) -> {
@@ -128,8 +131,8 @@ public final class LostRecordDetector {
     }
 
     /**
-     * Logs that the task cannot tell whether records were lost. A committed offset of 0 is treated like a missing offset,
-     * because an operator sets 0 to replay from the beginning.
+     * Logs that the task cannot tell whether records were lost. A committed offset of 0 is treated like a missing
+     * offset, because an operator sets 0 to replay from the beginning.
      */
     private static void noteUnknownStart(TopicPartition partition, OffsetSpan span, Position position) {
         if (position.beginning > 0 && span.first() <= position.beginning) {
@@ -144,16 +147,16 @@ public final class LostRecordDetector {
     }
 
     /**
-     * Estimates the oldest offset of the partition. The estimate is never too high, because the consumer's position is after
-     * the last record of the batch, or further on.
+     * Estimates the oldest offset of the partition. The estimate is never too high, because the consumer's position is
+     * after the last record of the batch, or further on.
      */
     private long beginning(TopicPartition partition, OffsetSpan span) {
         return Math.max(0, span.last() + 1 - lead.apply(partition).orElse(Long.MAX_VALUE));
     }
 
     /**
-     * Notes the consumer's position after an empty poll. The offsets that the consumer has passed since the last delivered
-     * record contained no records.
+     * Notes the consumer's position after an empty poll. The offsets that the consumer has passed since the last
+     * delivered record contained no records.
      */
     void idle() {
         positions.forEach((partition, position) -> {
@@ -199,8 +202,8 @@ public final class LostRecordDetector {
     }
 
     /**
-     * Returns the offset below which the consumer is known to have passed everything; negative if nothing is known beyond
-     * the delivered records.
+     * Returns the offset below which the consumer is known to have passed everything; negative if nothing is known
+     * beyond the delivered records.
      */
     long passed(TopicPartition partition) {
         return positions.containsKey(partition) ? positions.get(partition).passed : UNKNOWN;

@@ -16,8 +16,8 @@ import org.slf4j.LoggerFactory;
  * committed offsets.
  *
  * <p>Monitoring must never affect the delivery of records, so no exception leaves this class. After an exception, the
- * observers may have missed a call and could report a loss that never happened. They therefore stay off for as long as the
- * task runs. Only the task thread uses this class.
+ * observers may have missed a call and could report a loss that never happened. They therefore stay off for as long as
+ * the task runs. Only the task thread uses this class.
  */
 final class ReadMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(ReadMonitor.class);

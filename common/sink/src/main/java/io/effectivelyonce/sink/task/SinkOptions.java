@@ -17,8 +17,8 @@ import java.util.function.Consumer;
 import org.apache.kafka.common.config.ConfigDef;
 
 /**
- * The base class for the options of a sink. It adds the options that every sink has, with their rules and warnings, to the
- * options of one sink.
+ * The base class for the options of a sink. It adds the options that every sink has, with their rules and warnings, to
+ * the options of one sink.
  */
 public abstract class SinkOptions extends ConnectorOptions {
     private static final String GROUP_PROTOCOL = "consumer.override.group.protocol";

@@ -15,7 +15,8 @@ import org.apache.kafka.common.config.ConfigDef;
 
 /**
  * A status note that a task writes into the metadata of a committed offset, such as {@code eo1 WAITING LOCK 1798178400
- * 1798178460}. It can be read from anywhere, also while the sink's server is down. It never contains anything of a record.
+ * 1798178460}. It can be read from anywhere, also while the sink's server is down. It never contains anything of a
+ * record.
  *
  * @param since when the task began to wait, or else when it started
  * @param written when the note was written, rounded down to minutes, because Connect commits whenever the text changes
@@ -26,8 +27,8 @@ public record TaskNote(State state, WaitCause cause, Instant since, Instant writ
     private static final String FORMAT = "eo1";
 
     /**
-     * The state of the task. A partition without pending records gets a note only if there is a {@link Reading} for it, or
-     * if the task has filtered or rejected all of its records.
+     * The state of the task. A partition without pending records gets a note only if there is a {@link Reading} for it,
+     * or if the task has filtered or rejected all of its records.
      */
     public enum State {
         WORKING,
@@ -50,8 +51,8 @@ public record TaskNote(State state, WaitCause cause, Instant since, Instant writ
      * The details of a note about one partition.
      *
      * @param rate the number of offsets that the task commits in a second; 0 if none
-     * @param passed an offset such that only transaction markers and aborted records lie between the committed offset and
-     *     it; 0 if that isn't known
+     * @param passed an offset such that only transaction markers and aborted records lie between the committed offset
+     *     and it; 0 if that isn't known
      * @param lost the largest gaps since the task started
      */
     public record Reading(double rate, long passed, List<Gap> lost) {

@@ -13,7 +13,10 @@ import java.util.Optional;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
-/** Adds the task's notes to the offsets that it commits. It neither changes an offset nor adds a partition to the commit. */
+/**
+ * Adds the task's notes to the offsets that it commits. It neither changes an offset nor adds a partition to the
+ * commit.
+ */
 final class TaskNoteWriter {
     private final OutcomeMetrics outcomes;
     private final WaitingMetrics waiting;

@@ -8,7 +8,10 @@ import java.util.List;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.ConfigKey;
 
-/** A committed file of the reference that is generated from a plugin's option definitions. A test of each plugin compares the two. */
+/**
+ * A committed file of the reference that is generated from a plugin's option definitions. A test of each plugin
+ * compares the two.
+ */
 abstract class OptionFile {
     private final String plugin;
     private final String extension;

@@ -31,7 +31,9 @@ class UnavailableValueTest {
 
     private final UnavailableValue unavailable = new UnavailableValue(PLACEHOLDER);
 
-    /** The strings that Debezium's PostgreSQL connector sends for columns of the types text, hstore, uuid[] and bytea. */
+    /**
+     * The strings that Debezium's PostgreSQL connector sends for columns of the types text, hstore, uuid[] and bytea.
+     */
     static Stream<String> strings() {
         return Stream.of(
                 PLACEHOLDER,

@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 
-/** Tasks with an endless backlog, whose threads use their limits as those of the sinks do. Times are seconds on a virtual clock. */
+/**
+ * Tasks with an endless backlog, whose threads use their limits as those of the sinks do. Times are seconds on a
+ * virtual clock.
+ */
 final class ModelSink {
     /** The time for a request and its response on the network. */
     private static final double ROUND_TRIP = 0.001;

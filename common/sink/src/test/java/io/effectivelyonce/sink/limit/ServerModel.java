@@ -31,7 +31,9 @@ interface ServerModel {
         };
     }
 
-    /** Has several threads behind its queue, and needs between half and one and a half times the average for a request. */
+    /**
+     * Has several threads behind its queue, and needs between half and one and a half times the average for a request.
+     */
     static ServerModel threads(int threads, double recordsPerSecond) {
         PriorityQueue<Double> freeAt = new PriorityQueue<>();
         return (now, records, random) -> {

@@ -53,7 +53,10 @@ class ServerModelsTest {
                 .toArray()[RUNS / 2];
     }
 
-    /** What was sent before the first time-outs is beyond any limit, so the time that the server needs for it is left out. */
+    /**
+     * What was sent before the first time-outs is beyond any limit, so the time that the server needs for it is left
+     * out.
+     */
     @ParameterizedTest
     @EnumSource
     void aServerWithALongQueueDoesMostlyUsefulWork(Sink sink) {

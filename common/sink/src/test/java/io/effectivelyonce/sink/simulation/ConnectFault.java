@@ -6,9 +6,14 @@ public enum ConnectFault {
     CRASH,
     /** A task is stopped and started. */
     RESTART,
-    /** A partition goes to another task. The rebalance is cooperative, or it is eager and revokes all partitions first. */
+    /**
+     * A partition goes to another task. The rebalance is cooperative, or it is eager and revokes all partitions first.
+     */
     REBALANCE,
-    /** A task's thread stands still until the group has taken its partitions away. The task then loses them, and joins the group again. */
+    /**
+     * A task's thread stands still until the group has taken its partitions away. The task then loses them, and joins
+     * the group again.
+     */
     LOST_PARTITIONS,
     /** A worker stands still, is replaced, and then goes on writing. */
     FROZEN_WORKER,
@@ -24,6 +29,8 @@ public enum ConnectFault {
     SLOW_OFFSET_COMMITS,
     /** For a while dead letters take seconds. */
     SLOW_DEAD_LETTERS,
-    /** For a while the dead letter queue fails reports: either later, or at once, which Connect passes on as a success. */
+    /**
+     * For a while the dead letter queue fails reports: either later, or at once, which Connect passes on as a success.
+     */
     REFUSED_DEAD_LETTERS
 }

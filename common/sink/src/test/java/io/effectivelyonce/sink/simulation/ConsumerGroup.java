@@ -9,7 +9,10 @@ import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
 
-/** The group's coordinator. It knows who has each partition, and requires that no committed offset passes a record without an outcome. */
+/**
+ * The group's coordinator. It knows who has each partition, and requires that no committed offset passes a record
+ * without an outcome.
+ */
 final class ConsumerGroup {
     private final FakeCluster cluster;
     private final List<TopicPartition> partitions;

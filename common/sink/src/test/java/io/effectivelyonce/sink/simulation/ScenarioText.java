@@ -8,7 +8,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Writes a scenario as one line for each of its records, and reads those back. The records hold numbers, booleans and enums. */
+/**
+ * Writes a scenario as one line for each of its records, and reads those back. The records hold numbers, booleans and
+ * enums.
+ */
 public final class ScenarioText {
     private static final Pattern VALUE = Pattern.compile("=([^,\\]]+)");
 

@@ -52,7 +52,9 @@ public record SimulateCommand<S extends Simulated<S>>(LongFunction<S> random, Fu
         return threads.submit(() -> run(new Simulation(threads), first, runs)).get() ? 0 : 1;
     }
 
-    /** Virtual threads take turns several times as fast. Before Java 24 they would keep their carrier inside a monitor. */
+    /**
+     * Virtual threads take turns several times as fast. Before Java 24 they would keep their carrier inside a monitor.
+     */
     private static ExecutorService threads() throws ReflectiveOperationException {
         return Runtime.version().feature() >= 24
                 ? (ExecutorService) Executors.class

@@ -18,6 +18,8 @@ public interface Simulated<S extends Simulated<S>> {
     /** Scenarios that each lack a part of this one, those that lack most first. */
     List<S> smaller();
 
-    /** The same scenario with another schedule, and with its faults a little earlier or later. Variant 0 is this one. */
+    /**
+     * The same scenario with another schedule, and with its faults a little earlier or later. Variant 0 is this one.
+     */
     S variant(int number);
 }

@@ -12,8 +12,9 @@ import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * A connector whose tasks run inside Kafka's own {@code WorkerSinkTask}, on simulated threads. Each task has a worker of its own, and a task
- * that ends is started again. At every offset commit, each earlier record must have an outcome or be in the dead letter queue.
+ * A connector whose tasks run inside Kafka's own {@code WorkerSinkTask}, on simulated threads. Each task has a worker
+ * of its own, and a task that ends is started again. At every offset commit, each earlier record must have an outcome
+ * or be in the dead letter queue.
  *
  * <p>Its methods are to be called inside {@link SimulatedScheduler#run}, except for the constructor and the settings.
  */
@@ -78,7 +79,9 @@ public final class SimulatedConnect {
         }
     }
 
-    /** Stops the connector and waits for its tasks, so that the caller can change the committed offsets in the cluster. */
+    /**
+     * Stops the connector and waits for its tasks, so that the caller can change the committed offsets in the cluster.
+     */
     public void stop() {
         List<SimulatedWorker> running = List.of(tasks);
         Arrays.fill(tasks, null);
@@ -99,7 +102,10 @@ public final class SimulatedConnect {
         });
     }
 
-    /** How long a fault with this choice lasts, in nanoseconds: from two milliseconds to four seconds for the choices 0 to 11. */
+    /**
+     * How long a fault with this choice lasts, in nanoseconds: from two milliseconds to four seconds for the choices 0
+     * to 11.
+     */
     public static long length(int choice) {
         return (SECOND / 500) << choice;
     }

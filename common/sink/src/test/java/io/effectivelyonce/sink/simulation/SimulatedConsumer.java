@@ -21,7 +21,10 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.connect.sink.SinkRecord;
 
-/** The consumer of a simulated task. It waits on the virtual clock, and takes part in rebalances inside {@code poll}, as Kafka's does. */
+/**
+ * The consumer of a simulated task. It waits on the virtual clock, and takes part in rebalances inside {@code poll}, as
+ * Kafka's does.
+ */
 @SuppressWarnings("UnsynchronizedOverridesSynchronized")
 final class SimulatedConsumer extends ClusterConsumer {
     private record Response(long due, Runnable callback) {}

@@ -16,8 +16,8 @@ import java.util.random.RandomGenerator;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /**
- * Runs one thread at a time, on a virtual clock. When that thread waits, the seed chooses the next among those that can go on, and if none
- * can, the clock jumps. So a seed repeats a run exactly, and an hour of waiting takes no time.
+ * Runs one thread at a time, on a virtual clock. When that thread waits, the seed chooses the next among those that can
+ * go on, and if none can, the clock jumps. So a seed repeats a run exactly, and an hour of waiting takes no time.
  */
 public final class SimulatedScheduler implements Scheduler {
     public static final long SECOND = 1_000_000_000;
@@ -84,7 +84,10 @@ public final class SimulatedScheduler implements Scheduler {
         this.threads = threads;
     }
 
-    /** Runs the work on the caller's thread, and then ends all threads that it has started. Throws what any of them has thrown. */
+    /**
+     * Runs the work on the caller's thread, and then ends all threads that it has started. Throws what any of them has
+     * thrown.
+     */
     public void run(Runnable work) {
         first.thread = Thread.currentThread();
         strands.add(first);

@@ -141,7 +141,10 @@ final class SimulatedWorker {
             open.removeAll(partitions);
         }
 
-        /** The text of the task's notes follows the real clock, and Connect commits whenever it changes. So here the seed decides that. */
+        /**
+         * The text of the task's notes follows the real clock, and Connect commits whenever it changes. So here the
+         * seed decides that.
+         */
         @Override
         public Map<TopicPartition, OffsetAndMetadata> preCommit(Map<TopicPartition, OffsetAndMetadata> offsets) {
             if (seeksBack) {

@@ -81,7 +81,10 @@ public final class Simulation {
         }
     }
 
-    /** The part of a check's message that is the same in every run: what stands before the colon, without the task's name. */
+    /**
+     * The part of a check's message that is the same in every run: what stands before the colon, without the task's
+     * name.
+     */
     public static String guarantee(AssertionError broken) {
         return broken.getMessage().replaceFirst("(?s):.*|task [A-Z]\\S*", "");
     }

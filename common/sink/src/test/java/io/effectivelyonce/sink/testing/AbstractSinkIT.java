@@ -56,7 +56,9 @@ public abstract class AbstractSinkIT {
         this.idOption = idOption;
     }
 
-    /** The sink's own options for writing the field {@code name} to the table, index or path that the template names. */
+    /**
+     * The sink's own options for writing the field {@code name} to the table, index or path that the template names.
+     */
     protected abstract Map<String, String> writingTo(String template);
 
     /** The number of effects in a table, index or path. */
@@ -132,7 +134,10 @@ public abstract class AbstractSinkIT {
         }
     }
 
-    /** If {@code put} throws a RetriableException here, Connect drops the records at the rebalance and commits their offsets. */
+    /**
+     * If {@code put} throws a RetriableException here, Connect drops the records at the rebalance and commits their
+     * offsets.
+     */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void skipsNoRecordAfterEarlyRebalance(boolean renames) {

@@ -20,9 +20,11 @@ import org.apache.kafka.connect.runtime.SinkTaskRuntime.FetchedRecord;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Kafka's {@link MockConsumer} on a {@link FakeCluster}. A subclass decides what happens in each poll and what becomes of each commit.
+ * Kafka's {@link MockConsumer} on a {@link FakeCluster}. A subclass decides what happens in each poll and what becomes
+ * of each commit.
  *
- * <p>Only one thread at a time uses it. Its methods are not synchronized, because a simulated thread must not own a monitor while it waits.
+ * <p>Only one thread at a time uses it. Its methods are not synchronized, because a simulated thread must not own a
+ * monitor while it waits.
  */
 @SuppressWarnings("UnsynchronizedOverridesSynchronized")
 public abstract class ClusterConsumer extends MockConsumer<byte[], byte[]> {
@@ -110,7 +112,10 @@ public abstract class ClusterConsumer extends MockConsumer<byte[], byte[]> {
         return cluster.nextRecord(partition, position(partition)) >= cluster.end(partition);
     }
 
-    /** Fetches from the partitions that are chosen and not paused. Records that a transform drops don't count towards the limit. */
+    /**
+     * Fetches from the partitions that are chosen and not paused. Records that a transform drops don't count towards
+     * the limit.
+     */
     protected final List<ConsumerRecord<byte[], byte[]>> fetch(int atMost, Predicate<TopicPartition> chosen) {
         List<ConsumerRecord<byte[], byte[]>> fetched = new ArrayList<>();
         Set<TopicPartition> paused = new HashSet<>(paused());

@@ -10,7 +10,10 @@ import org.slf4j.MDC;
 import org.slf4j.helpers.NOPMDCAdapter;
 import org.slf4j.spi.MDCAdapter;
 
-/** Captures the log as a worker writes it, with the context of the thread before each line. The tests' logger has no contexts. */
+/**
+ * Captures the log as a worker writes it, with the context of the thread before each line. The tests' logger has no
+ * contexts.
+ */
 final class ContextLogCapture extends NOPMDCAdapter implements AutoCloseable {
     private static final ThreadLocal<Map<String, String>> CONTEXT = new ThreadLocal<>();
 

@@ -48,7 +48,10 @@ public final class FakeCluster {
         return new TopicPartition(record.originalTopic(), record.originalKafkaPartition());
     }
 
-    /** Makes an empty partition begin at this offset, because retention has removed the earlier records before the sink was created. */
+    /**
+     * Makes an empty partition begin at this offset, because retention has removed the earlier records before the sink
+     * was created.
+     */
     public void beginAt(TopicPartition partition, long offset) {
         while (end(partition) < offset) {
             appendGap(partition);
@@ -76,8 +79,8 @@ public final class FakeCluster {
     }
 
     /**
-     * Simulates retention, which has deleted all records below this offset. A consumer with a lower position continues at the end
-     * (auto.offset.reset=latest).
+     * Simulates retention, which has deleted all records below this offset. A consumer with a lower position continues
+     * at the end (auto.offset.reset=latest).
      */
     public void expire(TopicPartition partition, long below) {
         firstOffsets.put(partition, below);

@@ -9,7 +9,9 @@ import java.util.function.Consumer;
 import org.apache.kafka.connect.sink.ErrantRecordReporter;
 import org.apache.kafka.connect.sink.SinkRecord;
 
-/** The producer of a dead letter queue, behind Connect's own reporter. The test completes, fails or refuses its reports. */
+/**
+ * The producer of a dead letter queue, behind Connect's own reporter. The test completes, fails or refuses its reports.
+ */
 public final class FakeDeadLetterQueue implements ErrantRecordReporter {
 
     public record Report(SinkRecord record, Throwable error, CompletableFuture<Void> future) {

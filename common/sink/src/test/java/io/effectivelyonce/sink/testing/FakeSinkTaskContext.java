@@ -16,9 +16,10 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.sink.SinkTaskContext;
 
 /**
- * The context of a task in a test. It supplies the configuration, the metrics and the dead letter queue, and requires that only the task's
- * thread uses it. In a {@link SinkTaskHarness} it passes every request on to Connect's own context. A test of a part of a task can use it
- * without a harness, and then pauses, rewinds and requested commits have no effect.
+ * The context of a task in a test. It supplies the configuration, the metrics and the dead letter queue, and requires
+ * that only the task's thread uses it. In a {@link SinkTaskHarness} it passes every request on to Connect's own
+ * context. A test of a part of a task can use it without a harness, and then pauses, rewinds and requested commits have
+ * no effect.
  */
 public final class FakeSinkTaskContext implements SinkTaskContext {
     private final List<DeadLetter> deadLetters = Collections.synchronizedList(new ArrayList<>());
@@ -47,7 +48,10 @@ public final class FakeSinkTaskContext implements SinkTaskContext {
         this.cluster = cluster;
     }
 
-    /** Sets where Connect sends dead letters. With null the task gets no reporter, as if there were neither a queue nor an error log. */
+    /**
+     * Sets where Connect sends dead letters. With null the task gets no reporter, as if there were neither a queue nor
+     * an error log.
+     */
     public FakeSinkTaskContext withReporter(ErrantRecordReporter other) {
         queue = other;
         return this;
@@ -128,7 +132,9 @@ public final class FakeSinkTaskContext implements SinkTaskContext {
         timeout = -1;
     }
 
-    /** The poll timeout in milliseconds that the task has set since the last {@code put} began; -1 if it has set none. */
+    /**
+     * The poll timeout in milliseconds that the task has set since the last {@code put} began; -1 if it has set none.
+     */
     public long timeout() {
         return timeout;
     }

@@ -7,7 +7,10 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.sink.SinkTask;
 import org.apache.kafka.connect.sink.SinkTaskContext;
 
-/** The task of a {@link SinkTaskHarness}. It gets the test's context, and the test gets its exceptions as they were thrown. */
+/**
+ * The task of a {@link SinkTaskHarness}. It gets the test's context, and the test gets its exceptions as they were
+ * thrown.
+ */
 final class HarnessedTask extends ObservedTask {
     private final FakeSinkTaskContext ofTest;
     private Throwable thrown;

@@ -9,7 +9,10 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.sink.SinkTask;
 import org.apache.kafka.connect.sink.SinkTaskContext;
 
-/** Passes Connect's calls on to a task. A subclass sees what the task throws, which Connect would wrap, postpone or only log. */
+/**
+ * Passes Connect's calls on to a task. A subclass sees what the task throws, which Connect would wrap, postpone or only
+ * log.
+ */
 public abstract class ObservedTask extends SinkTask {
     private final SinkTask task;
     private final Map<String, String> config;
@@ -23,7 +26,10 @@ public abstract class ObservedTask extends SinkTask {
     /** Called before Connect gets the exception. */
     protected abstract void threw(Throwable error);
 
-    /** Makes Connect see an exception from the next {@code preCommit}, after which it goes back to the committed offsets. */
+    /**
+     * Makes Connect see an exception from the next {@code preCommit}, after which it goes back to the committed
+     * offsets.
+     */
     public final void failNextPreCommit() {
         failsNextPreCommit = true;
     }

@@ -1,6 +1,8 @@
 package io.effectivelyonce.sink.testing;
 
-/** Decides how many cases an expensive random test runs. The build repeats the same cases each time, so it runs fewer. */
+/**
+ * Decides how many cases an expensive random test runs. The build repeats the same cases each time, so it runs fewer.
+ */
 public final class RandomRuns {
     private RandomRuns() {}
 

@@ -16,8 +16,9 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.sink.SinkTask;
 
 /**
- * Takes a sink's real task, with its own threads and its real server, through steps that a seed chooses. After each step, the invalid records
- * below the committed offsets must be in the dead letter queue, and the server must have an effect for each of the others.
+ * Takes a sink's real task, with its own threads and its real server, through steps that a seed chooses. After each
+ * step, the invalid records below the committed offsets must be in the dead letter queue, and the server must have an
+ * effect for each of the others.
  */
 final class RandomSteps implements AutoCloseable {
     /** The sink under test, with its server. */
@@ -168,7 +169,9 @@ final class RandomSteps implements AutoCloseable {
         }
     }
 
-    /** Only the dead letter queue may make a task fail. Connect may meet a failed report again while it stops the task. */
+    /**
+     * Only the dead letter queue may make a task fail. Connect may meet a failed report again while it stops the task.
+     */
     private void restartAfter(ConnectException failure) {
         assertThat(failure).hasRootCauseMessage("the queue is unavailable");
         try {

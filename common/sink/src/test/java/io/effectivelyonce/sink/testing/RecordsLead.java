@@ -10,7 +10,10 @@ import org.apache.kafka.common.metrics.MetricConfig;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.utils.Time;
 
-/** Publishes the metric {@code records-lead} in JMX, as a real consumer does. A task learns from it where a partition begins. */
+/**
+ * Publishes the metric {@code records-lead} in JMX, as a real consumer does. A task learns from it where a partition
+ * begins.
+ */
 final class RecordsLead implements AutoCloseable {
     private final Metrics metrics = new Metrics(
             new MetricConfig(), List.of(new JmxReporter()), Time.SYSTEM, new KafkaMetricsContext("kafka.consumer"));

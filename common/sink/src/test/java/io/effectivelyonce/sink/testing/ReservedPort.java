@@ -5,7 +5,10 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 
-/** A port that refuses connections until a server of the test listens there. No other program can use it in the meantime. */
+/**
+ * A port that refuses connections until a server of the test listens there. No other program can use it in the
+ * meantime.
+ */
 public final class ReservedPort implements AutoCloseable {
     private final Socket bound = new Socket();
 

@@ -44,7 +44,9 @@ final class ScriptedConsumer extends ClusterConsumer {
         return fetch(atMost, partition -> true);
     }
 
-    /** Fetches exactly these records. A partition that isn't assigned yet is assigned at the offset of its first record. */
+    /**
+     * Fetches exactly these records. A partition that isn't assigned yet is assigned at the offset of its first record.
+     */
     List<ConsumerRecord<byte[], byte[]>> fetch(Collection<SinkRecord> records) {
         List<TopicPartition> known = new ArrayList<>(assignment());
         int before = known.size();

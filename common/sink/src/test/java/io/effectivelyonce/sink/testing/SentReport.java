@@ -3,7 +3,9 @@ package io.effectivelyonce.sink.testing;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/** A report to a dead letter queue that is in progress when the task first checks it, and complete at the next check. */
+/**
+ * A report to a dead letter queue that is in progress when the task first checks it, and complete at the next check.
+ */
 final class SentReport implements Future<Void> {
     private boolean returned;
     private boolean done;

@@ -15,8 +15,8 @@ import org.apache.kafka.connect.header.ConnectHeaders;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Builds records as a worker delivers them to a sink task: {@code SinkRecords.topic("orders").id(id).value(value)}. {@code value} builds
- * the record, and the next one of the same topic gets the next offset.
+ * Builds records as a worker delivers them to a sink task: {@code SinkRecords.topic("orders").id(id).value(value)}.
+ * {@code value} builds the record, and the next one of the same topic gets the next offset.
  */
 public final class SinkRecords {
     /** The default partition. */

@@ -22,11 +22,12 @@ import org.apache.kafka.connect.sink.SinkTask;
 import org.awaitility.core.ConditionFactory;
 
 /**
- * Runs a sink task inside Kafka's own {@code WorkerSinkTask}, one poll at a time, so that a test can do something between the polls. Connect's
- * clock stands still, so it commits only when the test or the task requests that. What the task throws reaches the test unwrapped.
+ * Runs a sink task inside Kafka's own {@code WorkerSinkTask}, one poll at a time, so that a test can do something
+ * between the polls. Connect's clock stands still, so it commits only when the test or the task requests that. What the
+ * task throws reaches the test unwrapped.
  *
- * <p>Records come either from the test, with {@link #put}, or from the {@link FakeCluster}, with {@link #poll()}. Only the latter can
- * deliver a record again when the task requests it.
+ * <p>Records come either from the test, with {@link #put}, or from the {@link FakeCluster}, with {@link #poll()}. Only
+ * the latter can deliver a record again when the task requests it.
  */
 public final class SinkTaskHarness extends SinkTaskResults implements AutoCloseable {
     private final Supplier<? extends SinkTask> newTask;
@@ -74,7 +75,10 @@ public final class SinkTaskHarness extends SinkTaskResults implements AutoClosea
         return this;
     }
 
-    /** Revokes partitions in a cooperative rebalance: {@code preCommit} is called, the task closes them, and their offsets are committed. */
+    /**
+     * Revokes partitions in a cooperative rebalance: {@code preCommit} is called, the task closes them, and their
+     * offsets are committed.
+     */
     public void revoke(TopicPartition... partitions) {
         pollWithoutPut(() -> {
             consumer.revoke(List.of(partitions));
@@ -94,7 +98,9 @@ public final class SinkTaskHarness extends SinkTaskResults implements AutoClosea
         revoke(consumer.assignment().toArray(TopicPartition[]::new));
     }
 
-    /** Revokes partitions and assigns them again, as in an eager rebalance. Those that the task had paused stay paused. */
+    /**
+     * Revokes partitions and assigns them again, as in an eager rebalance. Those that the task had paused stay paused.
+     */
     public void revokeAndAssignAgain(TopicPartition... partitions) {
         pollWithoutPut(() -> {
             consumer.revoke(List.of(partitions));
@@ -102,7 +108,10 @@ public final class SinkTaskHarness extends SinkTaskResults implements AutoClosea
         });
     }
 
-    /** The task loses partitions, which the group has already assigned to another member. It closes them, and no offsets are committed. */
+    /**
+     * The task loses partitions, which the group has already assigned to another member. It closes them, and no offsets
+     * are committed.
+     */
     public void lose(TopicPartition... partitions) {
         pollWithoutPut(() -> consumer.lose(List.of(partitions)));
     }
@@ -147,8 +156,9 @@ public final class SinkTaskHarness extends SinkTaskResults implements AutoClosea
     }
 
     /**
-     * Delivers exactly these records in one poll. If a partition isn't assigned yet, it is assigned at the offset of the record. The current
-     * offset is that after the last record even if the task stops at one of them, so that it doesn't matter how quickly a writer fails.
+     * Delivers exactly these records in one poll. If a partition isn't assigned yet, it is assigned at the offset of
+     * the record. The current offset is that after the last record even if the task stops at one of them, so that it
+     * doesn't matter how quickly a writer fails.
      */
     public SinkTaskHarness put(Collection<SinkRecord> records) {
         requireRecordsToRewindTo();
@@ -208,7 +218,10 @@ public final class SinkTaskHarness extends SinkTaskResults implements AutoClosea
         return await().until(this::failureOfAPoll, Optional::isPresent).orElseThrow();
     }
 
-    /** Delivers these records, and returns the exception with which the task fails. A quick writer lets it fail during the delivery. */
+    /**
+     * Delivers these records, and returns the exception with which the task fails. A quick writer lets it fail during
+     * the delivery.
+     */
     public ConnectException awaitFailureAt(Collection<SinkRecord> records) {
         try {
             put(records);

@@ -23,7 +23,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Reads and writes the claims of a consumer. Ids are sent as hexadecimal literals, which no character set or collation can change. */
+/**
+ * Reads and writes the claims of a consumer. Ids are sent as hexadecimal literals, which no character set or collation
+ * can change.
+ */
 final class ClaimRows {
     private static final HexFormat HEX = HexFormat.of();
 
@@ -42,7 +45,10 @@ final class ClaimRows {
         this.consumer = literal(config.consumer());
     }
 
-    /** Inserts claims in the order of the map. INSERT IGNORE is never used, because it would make any failure look like a duplicate. */
+    /**
+     * Inserts claims in the order of the map. INSERT IGNORE is never used, because it would make any failure look like
+     * a duplicate.
+     */
     void insert(Map<EventId, Optional<LocalDate>> ids) throws SQLException {
         String head = "INSERT INTO " + config.table().sql() + " (consumer, event_id"
                 + (config.retention().isPresent() ? ", event_day" : "") + ") VALUES ";

@@ -1,8 +1,8 @@
 package io.effectivelyonce.jdbc.mysql.claims;
 
 /**
- * Builds the SQL that exchanges the timestamps of the sink's own tables as microseconds since 1970 in UTC. With JDBC's time types, the
- * drivers would apply the worker's time zone.
+ * Builds the SQL that exchanges the timestamps of the sink's own tables as microseconds since 1970 in UTC. With JDBC's
+ * time types, the drivers would apply the worker's time zone.
  */
 final class EpochMicrosSql {
     static final String TYPE = "datetime(6) DEFAULT CURRENT_TIMESTAMP(6)";

@@ -9,7 +9,10 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 
-/** Deletes expired claims by their primary keys, which it selects first. A DELETE by day would wait for every uncommitted claim. */
+/**
+ * Deletes expired claims by their primary keys, which it selects first. A DELETE by day would wait for every
+ * uncommitted claim.
+ */
 final class MySqlClaimsCleaner implements ClaimsCleaner {
     private final MySqlClaimsTable table;
     private final NamedLock lock;

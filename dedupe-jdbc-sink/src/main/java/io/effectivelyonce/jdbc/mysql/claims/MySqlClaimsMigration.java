@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Builds MySQL's script for migrating a table of event ids. MySQL commits each DDL statement, so the new table gets its final name only
- * when it has all claims.
+ * Builds MySQL's script for migrating a table of event ids. MySQL commits each DDL statement, so the new table gets its
+ * final name only when it has all claims.
  */
 final class MySqlClaimsMigration extends ClaimsMigration {
 

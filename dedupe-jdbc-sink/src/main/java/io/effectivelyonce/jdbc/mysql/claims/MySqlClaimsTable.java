@@ -59,8 +59,8 @@ public final class MySqlClaimsTable extends ClaimsTable {
     }
 
     /**
-     * Returns the CREATE TABLE for one of the sink's own tables. Consumer names and ids are binary columns, because a collation would treat
-     * different values as equal.
+     * Returns the CREATE TABLE for one of the sink's own tables. Consumer names and ids are binary columns, because a
+     * collation would treat different values as equal.
      */
     static String definition(TableName table, List<String> columns, String... key) {
         return "CREATE TABLE IF NOT EXISTS " + table.sql()
@@ -96,15 +96,18 @@ public final class MySqlClaimsTable extends ClaimsTable {
     }
 
     /**
-     * Stores the retention cutoff before any event is claimed. Otherwise a first run over old events would apply some of them, and then
-     * find the rest too old.
+     * Stores the retention cutoff before any event is claimed. Otherwise a first run over old events would apply some
+     * of them, and then find the rest too old.
      */
     @Override
     protected void complete(Connection connection) throws SQLException {
         storeCutoff(connection, "forgotten_before");
     }
 
-    /** Moves the retention cutoff forward as time passes. The cutoff never moves back, because the claims before it are already deleted. */
+    /**
+     * Moves the retention cutoff forward as time passes. The cutoff never moves back, because the claims before it are
+     * already deleted.
+     */
     void advanceCutoff(Connection connection) throws SQLException {
         storeCutoff(connection, "greatest(forgotten_before, VALUES(forgotten_before))");
     }

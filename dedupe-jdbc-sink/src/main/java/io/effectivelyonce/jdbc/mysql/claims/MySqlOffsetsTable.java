@@ -26,8 +26,8 @@ public final class MySqlOffsetsTable extends OffsetsTable {
     }
 
     /**
-     * Reads the previous offsets, and writes the new ones. No offset is lowered, because a task that has lost its partition may still be
-     * writing.
+     * Reads the previous offsets, and writes the new ones. No offset is lowered, because a task that has lost its
+     * partition may still be writing.
      */
     void update(Connection connection, OffsetUpdates offsets) throws SQLException {
         Map<TopicPartition, OptionalLong> rows = offsets.rows();

@@ -13,9 +13,9 @@ import org.apache.kafka.connect.errors.ConnectException;
 /**
  * Begins and ends the transactions of one connection, whose auto-commit is off.
  *
- * <p>A procedure can commit or roll back, also through DDL, which would separate the claims from their effects. So if a statement is a
- * CALL, the sink uses XA transactions, in which the server refuses a commit or rollback by the procedure. These transactions are committed
- * in one phase, so none outlives its connection.
+ * <p>A procedure can commit or roll back, also through DDL, which would separate the claims from their effects. So if a
+ * statement is a CALL, the sink uses XA transactions, in which the server refuses a commit or rollback by the
+ * procedure. These transactions are committed in one phase, so none outlives its connection.
  */
 public final class MySqlTransactionControl {
     private static final String NO_ROLLBACK = " (warning 1196): a view, trigger or procedure writes to a table"
@@ -42,8 +42,8 @@ public final class MySqlTransactionControl {
     /**
      * Commits the transaction.
      *
-     * @throws ConnectException if the transaction has changed a table that can't roll back; it is thrown after the commit, so that those
-     *     changes have their claims
+     * @throws ConnectException if the transaction has changed a table that can't roll back; it is thrown after the
+     *     commit, so that those changes have their claims
      */
     public void commit() throws SQLException {
         // Rolling back to a new savepoint undoes nothing, but the server warns if a table without transactions was

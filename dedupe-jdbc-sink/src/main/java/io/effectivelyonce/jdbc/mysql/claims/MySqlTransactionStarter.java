@@ -16,11 +16,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Stores offsets and claims events with plain statements. Only a successful INSERT proves that an event is new: if another session has claimed
- * an id since it was looked up, the INSERT fails, and the transaction is repeated.
+ * Stores offsets and claims events with plain statements. Only a successful INSERT proves that an event is new: if
+ * another session has claimed an id since it was looked up, the INSERT fails, and the transaction is repeated.
  */
 public final class MySqlTransactionStarter implements TransactionStarter {
-    /** After this many failed claims in a row, the claims table itself may be the cause, so a new session is opened, which checks the table. */
+    /**
+     * After this many failed claims in a row, the claims table itself may be the cause, so a new session is opened,
+     * which checks the table.
+     */
     private static final int MAX_ATTEMPTS = 50;
 
     private final Connection connection;

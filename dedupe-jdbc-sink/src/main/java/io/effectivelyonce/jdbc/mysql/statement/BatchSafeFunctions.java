@@ -4,8 +4,8 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * Lists the built-in functions and keywords that neither run the user's stored code nor use session state. The server calls its built-in
- * function even if a stored function has the same name.
+ * Lists the built-in functions and keywords that neither run the user's stored code nor use session state. The server
+ * calls its built-in function even if a stored function has the same name.
  */
 final class BatchSafeFunctions {
     private static final Set<String> KEYWORDS = words("""

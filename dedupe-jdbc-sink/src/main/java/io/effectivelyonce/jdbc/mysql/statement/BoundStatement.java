@@ -3,8 +3,8 @@ package io.effectivelyonce.jdbc.mysql.statement;
 import java.util.function.IntConsumer;
 
 /**
- * A statement with its values written in. It stands for one execution, or for several that became one multi-row INSERT or one summed
- * UPDATE.
+ * A statement with its values written in. It stands for one execution, or for several that became one multi-row INSERT
+ * or one summed UPDATE.
  *
  * @param rows checks the number of rows that the statement has affected
  */

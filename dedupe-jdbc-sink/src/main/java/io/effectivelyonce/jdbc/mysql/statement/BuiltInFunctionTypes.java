@@ -9,7 +9,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Knows the argument and result types of those built-in functions for which the server would otherwise convert a value silently. */
+/**
+ * Knows the argument and result types of those built-in functions for which the server would otherwise convert a value
+ * silently.
+ */
 final class BuiltInFunctionTypes {
     static final MySqlType DECIMAL = MySqlType.of("decimal");
     static final MySqlType DATETIME = MySqlType.of("datetime(6)");
@@ -52,7 +55,9 @@ final class BuiltInFunctionTypes {
         return Set.of(all.split("\\s+"));
     }
 
-    /** Returns the type that a function needs for its argument at this index, or nothing if the function isn't known. */
+    /**
+     * Returns the type that a function needs for its argument at this index, or nothing if the function isn't known.
+     */
     static Optional<MySqlParameter> argument(String function, int index) {
         if (COUNTS.contains(function + ":" + index)) {
             return Optional.of(OperandTypes.COUNT);
@@ -96,8 +101,8 @@ final class BuiltInFunctionTypes {
     }
 
     /**
-     * Returns the type for the amount of an INTERVAL. Only seconds may have a fraction, and a compound unit such as HOUR_MINUTE takes a
-     * text.
+     * Returns the type for the amount of an INTERVAL. Only seconds may have a fraction, and a compound unit such as
+     * HOUR_MINUTE takes a text.
      */
     static MySqlParameter amountOf(Expression unit) {
         if (unit.has(0, "MICROSECOND", "MINUTE", "HOUR", "DAY", "WEEK", "MONTH", "QUARTER", "YEAR")) {

@@ -38,8 +38,8 @@ public final class CancellableStatements {
     }
 
     /**
-     * Returns a statement timeout of two thirds of the socket timeout, so that the server ends a statement and frees its locks before the
-     * sink gives up.
+     * Returns a statement timeout of two thirds of the socket timeout, so that the server ends a statement and frees
+     * its locks before the sink gives up.
      */
     static int seconds(Connection connection) throws SQLException {
         return connection.getNetworkTimeout() / 1_500;

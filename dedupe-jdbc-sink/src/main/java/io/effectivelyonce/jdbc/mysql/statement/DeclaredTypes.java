@@ -36,8 +36,8 @@ final class DeclaredTypes {
     }
 
     /**
-     * Returns the column's type if the expression is a column. If several tables have a column of that name, their types must be of one
-     * family.
+     * Returns the column's type if the expression is a column. If several tables have a column of that name, their
+     * types must be of one family.
      */
     Optional<MySqlType> column(Expression name) {
         int last = name.size() - 1;
@@ -60,8 +60,8 @@ final class DeclaredTypes {
     }
 
     /**
-     * Returns the type of the column that an assignment sets. The target table comes first, because a subquery's table may have a column of
-     * the same name.
+     * Returns the type of the column that an assignment sets. The target table comes first, because a subquery's table
+     * may have a column of the same name.
      */
     MySqlType assigned(Expression name) {
         return tables.values().stream()
@@ -73,7 +73,10 @@ final class DeclaredTypes {
                 .orElse(MySqlType.UNKNOWN);
     }
 
-    /** Returns the types of these columns of the INSERT's table. For an empty list, returns the types of all visible columns. */
+    /**
+     * Returns the types of these columns of the INSERT's table. For an empty list, returns the types of all visible
+     * columns.
+     */
     List<MySqlType> inserted(List<String> columns) throws SQLException {
         TableReference table = tables.keySet().iterator().next();
         List<String> names = columns.isEmpty() ? visibleColumns(table.name()) : columns;
@@ -90,14 +93,18 @@ final class DeclaredTypes {
                         .toList();
     }
 
-    /** Returns each table of the statement as an entry of a FROM clause, with the alias that the expression uses for it. */
+    /**
+     * Returns each table of the statement as an entry of a FROM clause, with the alias that the expression uses for it.
+     */
     List<String> tablesFor(Expression expression) {
         return tables.keySet().stream()
                 .map(table -> table.name().sql() + " " + aliasIn(expression, table))
                 .toList();
     }
 
-    /** Returns the table's alias as the expression spells it, or an empty text if the expression doesn't use the alias. */
+    /**
+     * Returns the table's alias as the expression spells it, or an empty text if the expression doesn't use the alias.
+     */
     private static String aliasIn(Expression expression, TableReference table) {
         return IntStream.range(0, expression.size())
                 .filter(i -> expression.has(i + 1, "."))
@@ -114,8 +121,8 @@ final class DeclaredTypes {
     }
 
     /**
-     * Returns the parameter types of a stored routine, or none if there is no such routine. A user who may execute the routine can read
-     * them.
+     * Returns the parameter types of a stored routine, or none if there is no such routine. A user who may execute the
+     * routine can read them.
      */
     List<MySqlType> parameters(String routine, boolean procedure) throws SQLException {
         return procedure

@@ -24,14 +24,18 @@ import java.util.stream.Stream;
 /**
  * Follows parameters through the columns of derived tables and of common table expressions.
  *
- * <p>An item of a subquery that has an alias gets the type that the statement needs where it uses the alias. For all other forms, such as
- * column lists, unions and {@code SELECT *}, the server is asked which columns carry the parameter.
+ * <p>An item of a subquery that has an alias gets the type that the statement needs where it uses the alias. For all
+ * other forms, such as column lists, unions and {@code SELECT *}, the server is asked which columns carry the
+ * parameter.
  */
 final class DerivedColumns {
     /** Sends a whole number as its digits, so that 7 matches neither the text 007 nor the seventh member of an enum. */
     private static final MySqlParameter AS_DIGITS = new MySqlParameter(BuiltInFunctionTypes.TEXT, Use.EQUALS);
 
-    /** Stands for the columns of a subquery that the server can't describe by itself, such as one that refers to an outer table. */
+    /**
+     * Stands for the columns of a subquery that the server can't describe by itself, such as one that refers to an
+     * outer table.
+     */
     private static final Destination UNPROVEN = new Destination(Flow.CONVERTED, TOWARDS_INTEGER);
 
     /** A column that may carry a parameter, and the type that the statement needs of that column. */
@@ -77,7 +81,9 @@ final class DerivedColumns {
                         < table.with().size();
     }
 
-    /** Records a query with {@code *} among its items, and the type that the statement needs for each of its columns. */
+    /**
+     * Records a query with {@code *} among its items, and the type that the statement needs for each of its columns.
+     */
     void addStarQuery(Part query, List<MySqlParameter> expected) {
         starQueries.put(query, expected);
     }
@@ -86,7 +92,9 @@ final class DerivedColumns {
         return Optional.ofNullable(expectedByName.get(MySqlStatementFootprint.folded(name)));
     }
 
-    /** Returns how to bind a parameter to which the statement's text gives no type, going by the columns that carry it. */
+    /**
+     * Returns how to bind a parameter to which the statement's text gives no type, going by the columns that carry it.
+     */
     MySqlParameter trace(int parameter) throws SQLException {
         List<Destination> destinations = destinations(parameter);
         // A parameter stands in one place, so once it has shown up in a column, the columns that prove nothing can be
@@ -140,8 +148,11 @@ final class DerivedColumns {
                 .anyMatch(token -> token.parameter() == parameter);
     }
 
-    /** Returns how to bind a parameter that probably goes into a time, text or enum column, so that the server can't silently change its
-     * value. The binding rejects no value that the server would store exactly. Empty for other types. */
+    /**
+     * Returns how to bind a parameter that probably goes into a time, text or enum column, so that the server can't
+     * silently change its value. The binding rejects no value that the server would store exactly. Empty for other
+     * types.
+     */
     private static Optional<MySqlParameter> safeFor(MySqlType type) {
         if (type.isTime()) {
             return Optional.of(new MySqlParameter(type, Use.TIME));

@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Divides the configured statements into groups that can't affect each other. A batch may then run one group after the other, each in the
- * order of events, so that the executions of a statement become adjacent and can be combined. The groups are valid only if no statement has
- * hidden side effects.
+ * Divides the configured statements into groups that can't affect each other. A batch may then run one group after the
+ * other, each in the order of events, so that the executions of a statement become adjacent and can be combined. The
+ * groups are valid only if no statement has hidden side effects.
  */
 final class IndependentStatementGroups {
     /** This array maps each statement's position to the position of the first statement in its group. */
@@ -45,8 +45,8 @@ final class IndependentStatementGroups {
     }
 
     /**
-     * Returns whether the statement may delete or change a key. That may cascade to other tables, through foreign keys that the catalog
-     * hides from this user.
+     * Returns whether the statement may delete or change a key. That may cascade to other tables, through foreign keys
+     * that the catalog hides from this user.
      */
     private static boolean mayCascade(MySqlStatementFootprint footprint) {
         TableStatement statement = footprint.plain().orElseThrow();

@@ -9,8 +9,8 @@ import io.effectivelyonce.sql.Token;
 import java.util.List;
 
 /**
- * An INSERT whose row of values can be repeated for many events. The server inserts the rows one after the other, and checks the
- * constraints for each.
+ * An INSERT whose row of values can be repeated for many events. The server inserts the rows one after the other, and
+ * checks the constraints for each.
  */
 record MultiRowInsert(String head, SqlTemplate row, String tail) {
     static MultiRowInsert of(TableStatement statement) throws NotCombinableException {
@@ -27,7 +27,10 @@ record MultiRowInsert(String head, SqlTemplate row, String tail) {
                 new SqlTemplate(insert.onConflict()).with(List.of()));
     }
 
-    /** Returns the INSERT for these rows, each of which is the template {@link #row} filled with the values of one event. */
+    /**
+     * Returns the INSERT for these rows, each of which is the template {@link #row} filled with the values of one
+     * event.
+     */
     String sql(List<String> rows) {
         return head + String.join(",", rows) + tail;
     }

@@ -20,16 +20,21 @@ import java.util.Set;
 import java.util.StringJoiner;
 
 /**
- * Sends many statements in one round trip. The server runs them in order and stops at the first error, so nothing runs after a deadlock has
- * rolled back the claims. The server keeps only the last statement's warnings, so SHOW WARNINGS follows each statement for which an invalid
- * value might be only a warning.
+ * Sends many statements in one round trip. The server runs them in order and stops at the first error, so nothing runs
+ * after a deadlock has rolled back the claims. The server keeps only the last statement's warnings, so SHOW WARNINGS
+ * follows each statement for which an invalid value might be only a warning.
  */
 final class MultiStatementSender {
 
-    /** This many bytes are reserved for the separator, the time limit and the SHOW WARNINGS that are added to each statement. */
+    /**
+     * This many bytes are reserved for the separator, the time limit and the SHOW WARNINGS that are added to each
+     * statement.
+     */
     private static final int OVERHEAD = 80;
 
-    /** More statements in one round trip would save no time, and MySQL applies one time limit to all of them together. */
+    /**
+     * More statements in one round trip would save no time, and MySQL applies one time limit to all of them together.
+     */
     private static final int MAX_STATEMENTS = 1_000;
 
     private final Connection connection;
@@ -76,7 +81,10 @@ final class MultiStatementSender {
         return OVERHEAD + MySqlValues.sqlSize(each.sql());
     }
 
-    /** Returns whether the next statement of an event may call ROW_COUNT(), whose value a SHOW WARNINGS between the two would overwrite. */
+    /**
+     * Returns whether the next statement of an event may call ROW_COUNT(), whose value a SHOW WARNINGS between the two
+     * would overwrite.
+     */
     private boolean needsCount(BoundStatement one, BoundStatement next) {
         return showsWarnings(one)
                 && next.statement().mayReadCount()

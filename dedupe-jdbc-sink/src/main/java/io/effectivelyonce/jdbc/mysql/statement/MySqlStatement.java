@@ -24,7 +24,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** One configured statement, prepared for one connection. It turns the statement's executions into SQL with literal values. */
+/**
+ * One configured statement, prepared for one connection. It turns the statement's executions into SQL with literal
+ * values.
+ */
 final class MySqlStatement {
     private final Connection connection;
     private final StatementConfig config;
@@ -114,7 +117,10 @@ final class MySqlStatement {
         return mariaDb ? insert.isPresent() : config.sql().verb().matches("INSERT|REPLACE|UPDATE|DELETE");
     }
 
-    /** Returns whether a routine or trigger that this statement runs might call ROW_COUNT() to read the previous statement's count. */
+    /**
+     * Returns whether a routine or trigger that this statement runs might call ROW_COUNT() to read the previous
+     * statement's count.
+     */
     boolean mayReadCount() {
         return runsUnknownCode;
     }
@@ -159,8 +165,8 @@ final class MySqlStatement {
     }
 
     /**
-     * Returns the statement's name for an error message. If the server could not convert a value, the name includes advice to cast the
-     * untyped parameters.
+     * Returns the statement's name for an error message. If the server could not convert a value, the name includes
+     * advice to cast the untyped parameters.
      */
     String nameFor(SQLException thrown) {
         return untyped().isEmpty()

@@ -43,8 +43,8 @@ record MySqlStatementFootprint(
     }
 
     /**
-     * Returns the reasons for which this statement may read or change more than its text shows. Any such reason keeps all statements from
-     * being combined or reordered.
+     * Returns the reasons for which this statement may read or change more than its text shows. Any such reason keeps
+     * all statements from being combined or reordered.
      */
     Stream<BatchRestriction> batchRestrictions() {
         List<BatchRestriction> found = new ArrayList<>();
@@ -56,7 +56,10 @@ record MySqlStatementFootprint(
         return Stream.concat(found.stream(), tables.stream().flatMap(TableCatalogEntry::batchRestrictions));
     }
 
-    /** Describes how the statement may use session state or run the user's stored code. The text is worded to follow the statement's name. */
+    /**
+     * Describes how the statement may use session state or run the user's stored code. The text is worded to follow the
+     * statement's name.
+     */
     private Optional<String> unknownCode() {
         if (all.has(0, "CALL")) {
             return Optional.of("calls a procedure");
@@ -85,7 +88,9 @@ record MySqlStatementFootprint(
                 .find();
     }
 
-    /** Returns the names in a part of the statement, in lower case because the server ignores the case of column names. */
+    /**
+     * Returns the names in a part of the statement, in lower case because the server ignores the case of column names.
+     */
     static Set<String> names(Expression part) {
         return part.names().stream().map(MySqlStatementFootprint::folded).collect(Collectors.toSet());
     }

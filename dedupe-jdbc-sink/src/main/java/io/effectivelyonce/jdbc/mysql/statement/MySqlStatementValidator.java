@@ -17,7 +17,10 @@ public final class MySqlStatementValidator {
 
     private MySqlStatementValidator() {}
 
-    /** Returns an error message with its remedy if the statement is unsafe. Throws an SQLException if the server refuses the statement. */
+    /**
+     * Returns an error message with its remedy if the statement is unsafe. Throws an SQLException if the server refuses
+     * the statement.
+     */
     public static Optional<String> problem(Connection connection, StatementConfig statement) throws SQLException {
         Expression all = statement.sql().expression();
         if (all.has(afterVerb(all), "IGNORE")) {

@@ -29,9 +29,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Runs the configured statements on one connection. Executions are combined or reordered only where the statements' text and the catalog
- * prove that harmless. All other executions get a statement each, in the order of events. JDBC batches aren't used, because they hide
- * warnings and go on after a deadlock has rolled back the claims.
+ * Runs the configured statements on one connection. Executions are combined or reordered only where the statements'
+ * text and the catalog prove that harmless. All other executions get a statement each, in the order of events. JDBC
+ * batches aren't used, because they hide warnings and go on after a deadlock has rolled back the claims.
  */
 public final class MySqlStatements implements Statements {
     private final Connection connection;
@@ -136,7 +136,10 @@ public final class MySqlStatements implements Statements {
         return bound;
     }
 
-    /** Fails the attempt if a table was altered, because the values were converted or rejected according to the old column types. */
+    /**
+     * Fails the attempt if a table was altered, because the values were converted or rejected according to the old
+     * column types.
+     */
     private void requireUnaltered(List<StatementRun> runs) throws DatabaseException {
         if (altered(runs)) {
             throw DatabaseException.outdated("a statement's parameters have other types than before");

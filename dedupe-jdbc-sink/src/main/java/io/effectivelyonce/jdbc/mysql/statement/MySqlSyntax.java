@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Splits expressions into their operands, following the precedence of MySQL's operators. It assumes that the server has accepted the
- * statement.
+ * Splits expressions into their operands, following the precedence of MySQL's operators. It assumes that the server has
+ * accepted the statement.
  */
 final class MySqlSyntax {
     private static final String[] COMPARISON = {"=", "<", ">", "!"};
@@ -37,7 +37,9 @@ final class MySqlSyntax {
                 .toList();
     }
 
-    /** Returns whether a comparison tests only for equality or inequality, as BETWEEN does if its limits are the same. */
+    /**
+     * Returns whether a comparison tests only for equality or inequality, as BETWEEN does if its limits are the same.
+     */
     static boolean isEquality(Expression all) {
         List<Expression> operands = compared(all);
         if (operands.size() == 3 && operands.get(1).sameAs(operands.get(2))) {
@@ -50,7 +52,10 @@ final class MySqlSyntax {
         return signs.toString().matches("(<=>|<>|!=|=)+");
     }
 
-    /** The characters {@code <} and {@code >} are tokens of their own, so those in JSON arrows and bit shifts must be excluded. */
+    /**
+     * The characters {@code <} and {@code >} are tokens of their own, so those in JSON arrows and bit shifts must be
+     * excluded.
+     */
     private static boolean compares(Expression all, int at) {
         boolean doubled = all.has(at, "<", ">") && isDoubled(all, at);
         return all.has(at, COMPARISON) && !doubled && !(all.has(at, ">") && all.has(at - 1, "-"));
@@ -72,8 +77,8 @@ final class MySqlSyntax {
     }
 
     /**
-     * Parses the expression as a function call if the whole expression is one. The name is in lower case, unless a database name qualifies
-     * it.
+     * Parses the expression as a function call if the whole expression is one. The name is in lower case, unless a
+     * database name qualifies it.
      */
     static Optional<Call> call(Expression all) {
         int open = all.has(0, "(") ? 0 : all.has(1, ".") ? 3 : 1;

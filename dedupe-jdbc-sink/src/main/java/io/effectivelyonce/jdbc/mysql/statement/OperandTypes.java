@@ -14,12 +14,17 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 
-/** Derives the type that an operand must have from the other operands and from the type that is expected of the result. */
+/**
+ * Derives the type that an operand must have from the other operands and from the type that is expected of the result.
+ */
 final class OperandTypes {
     private static final MySqlType BIGINT = MySqlType.of("bigint");
     static final MySqlParameter COUNT = new MySqlParameter(BIGINT, Use.PASSED);
 
-    /** A factor may have a fraction even if the product goes into an integer column, because the product may still be whole. */
+    /**
+     * A factor may have a fraction even if the product goes into an integer column, because the product may still be
+     * whole.
+     */
     static final MySqlParameter FACTOR = new MySqlParameter(DECIMAL, Use.DIRECT);
 
     private final DeclaredTypes catalog;
@@ -30,7 +35,10 @@ final class OperandTypes {
         this.probe = probe;
     }
 
-    /** Returns the values of a row constructor or the items of a subquery. Any other expression counts as a row of one value. */
+    /**
+     * Returns the values of a row constructor or the items of a subquery. Any other expression counts as a row of one
+     * value.
+     */
     static List<Expression> columns(Expression row) {
         return MySqlSyntax.call(row)
                 .filter(call -> call.name().isEmpty() || call.name().equals("row"))
@@ -51,8 +59,8 @@ final class OperandTypes {
     }
 
     /**
-     * Returns the type for the operands of an equality test. If no column or known function gives a type, the server is asked for the type
-     * of an operand.
+     * Returns the type for the operands of an equality test. If no column or known function gives a type, the server is
+     * asked for the type of an operand.
      */
     MySqlParameter equal(List<Expression> operands) throws SQLException {
         MySqlParameter known = compared(operands);
@@ -71,8 +79,8 @@ final class OperandTypes {
     }
 
     /**
-     * Returns the type for a parameter that is compared by {@code <}, {@code >} or BETWEEN. A number stays a number even if the other side
-     * is a text, because the text 10 is less than the text 9.
+     * Returns the type for a parameter that is compared by {@code <}, {@code >} or BETWEEN. A number stays a number
+     * even if the other side is a text, because the text 10 is less than the text 9.
      */
     MySqlParameter ordered(List<Expression> operands) throws SQLException {
         MySqlParameter equal = equal(operands);
@@ -101,7 +109,10 @@ final class OperandTypes {
                 && operands.stream().flatMap(each -> each.calls().stream()).anyMatch(BuiltInFunctionTypes::returnsText);
     }
 
-    /** An operand that consists only of parameters, literals and functions has no type of its own, because its type depends on the record. */
+    /**
+     * An operand that consists only of parameters, literals and functions has no type of its own, because its type
+     * depends on the record.
+     */
     private static boolean hasOwnType(Expression operand) {
         return operand.tokens().stream().noneMatch(Token::isParameter)
                 || !operand.calls().containsAll(operand.names());
@@ -114,8 +125,8 @@ final class OperandTypes {
     }
 
     /**
-     * Returns the type for the arguments of GREATEST, LEAST and ABS. An argument may exceed the column's range, because it need not be the
-     * result.
+     * Returns the type for the arguments of GREATEST, LEAST and ABS. An argument may exceed the column's range, because
+     * it need not be the result.
      */
     MySqlParameter extreme(List<Expression> arguments, MySqlParameter expected) {
         if (expected.use() == Use.EQUALS) {
@@ -141,7 +152,10 @@ final class OperandTypes {
         return new MySqlParameter(ofAmount(type), expected.use() == Use.BRANCH ? Use.BRANCH : Use.DIRECT);
     }
 
-    /** An amount that is added to a column may be negative or exceed the column's range, but an integer column would round a fraction. */
+    /**
+     * An amount that is added to a column may be negative or exceed the column's range, but an integer column would
+     * round a fraction.
+     */
     private static MySqlType ofAmount(MySqlType column) {
         return switch (column.family()) {
             case INTEGER -> BIGINT;
@@ -151,8 +165,8 @@ final class OperandTypes {
     }
 
     /**
-     * A value that is compared with a column must not be cut to fit that column, so it gets the widest type of the family. Booleans and
-     * bits keep their type, and so do floats, which equal only a float.
+     * A value that is compared with a column must not be cut to fit that column, so it gets the widest type of the
+     * family. Booleans and bits keep their type, and so do floats, which equal only a float.
      */
     private static MySqlType ofComparison(MySqlType column) {
         return switch (column.family()) {

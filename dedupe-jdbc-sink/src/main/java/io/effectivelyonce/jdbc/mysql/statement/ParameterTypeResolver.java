@@ -18,11 +18,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Derives the types of a statement's parameters, which MySQL doesn't report. Without the types the server would convert values silently:
- * the number 7 equals the text 007, 1.5 is stored as 2, and a time loses its offset.
+ * Derives the types of a statement's parameters, which MySQL doesn't report. Without the types the server would convert
+ * values silently: the number 7 equals the text 007, 1.5 is stored as 2, and a time loses its offset.
  *
- * <p>Each expression is visited with the type that its context expects. That type is passed from a column, comparison, routine or cast down
- * to the parameters. If the type is lost on the way, {@link MySqlParameter} sends the value in a safe form or rejects the record.
+ * <p>Each expression is visited with the type that its context expects. That type is passed from a column, comparison,
+ * routine or cast down to the parameters. If the type is lost on the way, {@link MySqlParameter} sends the value in a
+ * safe form or rejects the record.
  */
 final class ParameterTypeResolver {
     private static final String[] CLAUSES = {
@@ -311,7 +312,10 @@ final class ParameterTypeResolver {
         }
     }
 
-    /** Visits a name, a literal or an expression of unknown form. Parentheses inside an unknown form may still contain known forms. */
+    /**
+     * Visits a name, a literal or an expression of unknown form. Parentheses inside an unknown form may still contain
+     * known forms.
+     */
     private void other(Expression part, MySqlParameter expected) throws SQLException {
         if (part.size() == 1 || (part.size() == 3 && part.has(1, "."))) {
             derived.addUse(part.last().name(), expected);
@@ -329,8 +333,8 @@ final class ParameterTypeResolver {
     }
 
     /**
-     * Returns the type for the operands of an unknown form. A predicate such as LIKE stores no operand, and bitwise operators round their
-     * operands.
+     * Returns the type for the operands of an unknown form. A predicate such as LIKE stores no operand, and bitwise
+     * operators round their operands.
      */
     private static MySqlParameter insideOf(Expression form, MySqlParameter expected) {
         if (form.contains("COLLATE")) {
@@ -345,7 +349,8 @@ final class ParameterTypeResolver {
     /**
      * Visits the parts of a CASE expression.
      *
-     * @param parts the operand of CASE, which may be empty, then tests and results in turn, and then the result of ELSE, if there is one
+     * @param parts the operand of CASE, which may be empty, then tests and results in turn, and then the result of
+     *     ELSE, if there is one
      */
     private void branches(List<Expression> parts, MySqlParameter expected) throws SQLException {
         List<Expression> tests = new ArrayList<>();

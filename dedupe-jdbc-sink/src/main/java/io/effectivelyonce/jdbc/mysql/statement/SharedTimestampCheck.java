@@ -11,8 +11,8 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
- * Checks whether combined executions may all get the same value from {@code now(6)}. That is harmless only if the time is merely stored,
- * and no key or statement reads it.
+ * Checks whether combined executions may all get the same value from {@code now(6)}. That is harmless only if the time
+ * is merely stored, and no key or statement reads it.
  */
 final class SharedTimestampCheck {
     private SharedTimestampCheck() {}
@@ -84,8 +84,8 @@ final class SharedTimestampCheck {
     }
 
     /**
-     * Returns whether an upsert's assignment only copies the value that would have been inserted, as {@code VALUES(at)} and {@code new.at}
-     * do.
+     * Returns whether an upsert's assignment only copies the value that would have been inserted, as {@code VALUES(at)}
+     * and {@code new.at} do.
      */
     private static boolean isCopy(Expression value) {
         return (value.size() == 4 && value.has(0, "VALUES", "VALUE")) || (value.size() == 3 && value.has(1, "."));

@@ -11,8 +11,8 @@ import java.sql.SQLException;
 import java.util.regex.Pattern;
 
 /**
- * Reads the result of SHOW CREATE TABLE. For a user who has grants only on columns the server refuses that statement, and the result is an
- * empty text.
+ * Reads the result of SHOW CREATE TABLE. For a user who has grants only on columns the server refuses that statement,
+ * and the result is an empty text.
  */
 public final class ShowCreateTable {
     private static final Pattern NEXT_NUMBER = Pattern.compile(" AUTO_INCREMENT=\\d+");
@@ -20,8 +20,8 @@ public final class ShowCreateTable {
     private ShowCreateTable() {}
 
     /**
-     * Reads the definition in a plain SQL mode, because modes such as ANSI change the quotes and leave out attributes. The session's mode
-     * is restored afterwards for the user's statements.
+     * Reads the definition in a plain SQL mode, because modes such as ANSI change the quotes and leave out attributes.
+     * The session's mode is restored afterwards for the user's statements.
      */
     public static String full(Connection connection, TableName table) throws SQLException {
         Sql.run(

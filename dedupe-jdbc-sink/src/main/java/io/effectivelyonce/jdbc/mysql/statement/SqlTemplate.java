@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** A piece of SQL that is split at its parameters in advance, so that each execution only has to insert its literals. */
+/**
+ * A piece of SQL that is split at its parameters in advance, so that each execution only has to insert its literals.
+ */
 final class SqlTemplate {
     /** This list has the SQL before each parameter, and then the SQL after the last parameter. */
     private final List<String> texts = new ArrayList<>();

@@ -30,16 +30,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * An UPDATE that adds amounts to the columns of a table without triggers, so that its executions on one row can be replaced by sums.
- * {@link IncrementSums} computes the sums.
+ * An UPDATE that adds amounts to the columns of a table without triggers, so that its executions on one row can be
+ * replaced by sums. {@link IncrementSums} computes the sums.
  */
 final class SummedUpdate {
     private static final String OPERAND = "(`[^`]+`|-?[0-9.]+)";
     private static final String LIMIT = OPERAND + " [<>]=? " + OPERAND;
 
     /**
-     * Matches a CHECK constraint, without its parentheses, that only sets limits. Such a constraint accepts every value between two values
-     * that it accepts.
+     * Matches a CHECK constraint, without its parentheses, that only sets limits. Such a constraint accepts every value
+     * between two values that it accepts.
      */
     private static final Pattern LIMITS = Pattern.compile(".* check " + LIMIT + "( and " + LIMIT + ")*,?");
 
@@ -49,19 +49,22 @@ final class SummedUpdate {
     private final Set<String> changed;
 
     /**
-     * This is false for MariaDB, which can add a CHECK without testing existing rows. A sum might then lift such a row over a limit that
-     * the first amount alone would have violated.
+     * This is false for MariaDB, which can add a CHECK without testing existing rows. A sum might then lift such a row
+     * over a limit that the first amount alone would have violated.
      */
     private final boolean rowsFulfilChecks;
 
-    /** This array has the number of decimal places that each parameter may have as an amount, or -1 if the parameter is not an amount. */
+    /**
+     * This array has the number of decimal places that each parameter may have as an amount, or -1 if the parameter is
+     * not an amount.
+     */
     private final int[] scales;
 
     private final Set<Token> constants = new HashSet<>();
 
     /**
-     * This map has the column type for each parameter that selects the row. Executions that differ in these parameters change different
-     * rows.
+     * This map has the column type for each parameter that selects the row. Executions that differ in these parameters
+     * change different rows.
      */
     private final Map<Integer, MySqlType> key = new TreeMap<>();
 
@@ -184,8 +187,8 @@ final class SummedUpdate {
     }
 
     /**
-     * Returns the summed statements that replace these executions, or nothing if an amount can't be summed. They are sorted by key, so that
-     * all tasks lock rows in the same order.
+     * Returns the summed statements that replace these executions, or nothing if an amount can't be summed. They are
+     * sorted by key, so that all tasks lock rows in the same order.
      *
      * @param rows the parameter values of each execution
      */
@@ -210,7 +213,9 @@ final class SummedUpdate {
                         order.sorted(sums, keyValue).stream().map(sql::with).toList());
     }
 
-    /** Maps the literal of each key value to a normal form. Values that match the same rows get the same normal form. */
+    /**
+     * Maps the literal of each key value to a normal form. Values that match the same rows get the same normal form.
+     */
     private static Map<String, String> comparable(Map<String, Object> values, MySqlType type, Collations collations)
             throws SQLException {
         if (type.family() == MySqlType.Family.DATE) {

@@ -26,8 +26,10 @@ import java.util.stream.Stream;
  *
  * @param type the table's type as in {@code information_schema.TABLES}
  * @param showsTriggers whether the user has the grant TRIGGER, without which the list of triggers may be incomplete
- * @param definition the lines of SHOW CREATE TABLE in lower case; empty for a view, and for a user with grants on columns only
- * @param version a text that changes when the table is altered; it is read first, so that no later change can go unnoticed
+ * @param definition the lines of SHOW CREATE TABLE in lower case; empty for a view, and for a user with grants on
+ *     columns only
+ * @param version a text that changes when the table is altered; it is read first, so that no later change can go
+ *     unnoticed
  */
 public record TableCatalogEntry(
         TableName name,
@@ -38,8 +40,8 @@ public record TableCatalogEntry(
         String version) {
 
     /**
-     * Matches a call such as {@code now(6)}, which returns fractions of a second. Whole seconds don't matter, because events that are
-     * written one by one also share a second.
+     * Matches a call such as {@code now(6)}, which returns fractions of a second. Whole seconds don't matter, because
+     * events that are written one by one also share a second.
      */
     static final Pattern CLOCK =
             Pattern.compile("(?i)\\b(now|sysdate|curtime|(current_|local|utc_)time(stamp)?)\\(0*[1-6]");
@@ -53,7 +55,9 @@ public record TableCatalogEntry(
     private static final Pattern CALL_OR_VARIABLE = Pattern.compile("\\w++(?=\\()|@");
     private static final Pattern PARENT = Pattern.compile("references (?:`(?:[^`]|``)+`\\.)?`((?:[^`]|``)+)`");
 
-    /** Reads a table's entry. Returns nothing if there is no such table, as for the name of a common table expression. */
+    /**
+     * Reads a table's entry. Returns nothing if there is no such table, as for the name of a common table expression.
+     */
     public static Optional<TableCatalogEntry> read(Connection connection, TableName name, MySqlGrants grants)
             throws SQLException {
         Optional<String> type =
@@ -72,7 +76,10 @@ public record TableCatalogEntry(
                 version));
     }
 
-    /** Returns the reasons, such as triggers, for which no write to this table may be combined with the writes of other events. */
+    /**
+     * Returns the reasons, such as triggers, for which no write to this table may be combined with the writes of other
+     * events.
+     */
     public Stream<BatchRestriction> batchRestrictions() {
         List<BatchRestriction> found = new ArrayList<>();
         if (type.equals("SYSTEM VERSIONED")) {
@@ -90,7 +97,10 @@ public record TableCatalogEntry(
         return found.stream();
     }
 
-    /** A column default is harmless if it calls only batch-safe functions. That also excludes sequences, which the server prints as calls. */
+    /**
+     * A column default is harmless if it calls only batch-safe functions. That also excludes sequences, which the
+     * server prints as calls.
+     */
     private static boolean hasHarmlessDefault(String line) {
         return DEFAULT.matcher(QUOTED.matcher(line).replaceAll("''"))
                 .results()
@@ -98,7 +108,10 @@ public record TableCatalogEntry(
                 .allMatch(word -> BatchSafeFunctions.contains(word.group()));
     }
 
-    /** Returns whether the catalog proves that a write does nothing but change the table's rows and follow its foreign keys. */
+    /**
+     * Returns whether the catalog proves that a write does nothing but change the table's rows and follow its foreign
+     * keys.
+     */
     public boolean isPlain() {
         return showsTriggers
                 && !definition.isEmpty()
@@ -115,7 +128,10 @@ public record TableCatalogEntry(
         return columns(line -> !line.matches(".* invisible( .*|,)?"));
     }
 
-    /** Returns whether the server may change the column by itself when the row is updated, by ON UPDATE or because it is generated. */
+    /**
+     * Returns whether the server may change the column by itself when the row is updated, by ON UPDATE or because it is
+     * generated.
+     */
     boolean changesOnUpdate(String column) {
         return columns(line -> line.contains(" on update ") || line.contains(" generated always "))
                 .contains(column);
@@ -131,8 +147,8 @@ public record TableCatalogEntry(
     }
 
     /**
-     * Returns a restriction if a unique key or a generated column uses one of these timestamp columns. All rows of one statement get the
-     * same time, so such a key would treat them as one row.
+     * Returns a restriction if a unique key or a generated column uses one of these timestamp columns. All rows of one
+     * statement get the same time, so such a key would treat them as one row.
      */
     Optional<BatchRestriction> keyedTime(Set<String> timedColumns) {
         return timedColumns.stream()
@@ -141,7 +157,10 @@ public record TableCatalogEntry(
                 .map(column -> ownStatements("a key or a generated column of " + name + " has the time in " + column));
     }
 
-    /** Returns the lines of the table's definition that refer to this column: keys, constraints, partitioning and the expressions of columns. */
+    /**
+     * Returns the lines of the table's definition that refer to this column: keys, constraints, partitioning and the
+     * expressions of columns.
+     */
     Stream<String> linesThatUse(String column) {
         return definition.stream()
                 .skip(1)
@@ -162,7 +181,10 @@ public record TableCatalogEntry(
         return line.contains(" check (") && !line.contains(" generated always ");
     }
 
-    /** Returns the table's name in lower case and without its database, so that two names that may mean the same table are equal. */
+    /**
+     * Returns the table's name in lower case and without its database, so that two names that may mean the same table
+     * are equal.
+     */
     String simpleName() {
         return name.parts().get(name.parts().size() - 1).toLowerCase(Locale.ROOT);
     }

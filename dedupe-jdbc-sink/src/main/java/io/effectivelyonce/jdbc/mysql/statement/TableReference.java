@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A name that stands where a statement names tables. It may also be a common table expression, which only the catalog can tell.
+ * A name that stands where a statement names tables. It may also be a common table expression, which only the catalog
+ * can tell.
  *
  * @param alias the word after the name, which may be an alias
  */

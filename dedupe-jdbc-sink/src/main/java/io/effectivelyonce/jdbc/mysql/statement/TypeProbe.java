@@ -23,8 +23,8 @@ import java.util.function.IntFunction;
 /**
  * Asks the server for the types of parts of a statement, with queries that return no row.
  *
- * <p>To learn where a parameter goes, the probe writes a long decimal in its place, the tracer. A result column that is too narrow for the
- * tracer doesn't pass the parameter on.
+ * <p>To learn where a parameter goes, the probe writes a long decimal in its place, the tracer. A result column that is
+ * too narrow for the tracer doesn't pass the parameter on.
  */
 final class TypeProbe {
     private static final int TRACER_DIGITS = 59;
@@ -83,14 +83,16 @@ final class TypeProbe {
         fromClauses.add(tables);
     }
 
-    /** Returns whether the server compares a whole number with a text as two doubles. MariaDB compares them as decimals. */
+    /**
+     * Returns whether the server compares a whole number with a text as two doubles. MariaDB compares them as decimals.
+     */
     boolean comparesTextsAsDoubles() {
         return !mariaDb;
     }
 
     /**
-     * Returns a text type or a number type for the expression, or json for any other type. The result is empty if the server can't tell the
-     * type, or if the type depends only on parameters.
+     * Returns a text type or a number type for the expression, or json for any other type. The result is empty if the
+     * server can't tell the type, or if the type depends only on parameters.
      */
     Optional<MySqlType> typeOf(Expression expression) throws SQLException {
         return resultOf(expression, "NULL")
@@ -98,7 +100,9 @@ final class TypeProbe {
                 .map(column -> family(column.type()));
     }
 
-    /** Returns false only if the server proves that the expression's result is too narrow to be one of its arguments. */
+    /**
+     * Returns false only if the server proves that the expression's result is too narrow to be one of its arguments.
+     */
     boolean mayPassOnArgument(Expression expression) throws SQLException {
         return resultOf(expression, TRACER).map(Column::mayHoldTracer).orElse(true);
     }
@@ -142,7 +146,10 @@ final class TypeProbe {
         return text(part.with(), literals) + " (" + prefix + " " + text(part.body(), literals) + ")";
     }
 
-    /** MySQL fills a derived table of one row even for LIMIT 0, so NULL replaces each call of a stored function, which might write. */
+    /**
+     * MySQL fills a derived table of one row even for LIMIT 0, so NULL replaces each call of a stored function, which
+     * might write.
+     */
     private String text(Expression part, IntFunction<String> literals) throws SQLException {
         StringBuilder text = new StringBuilder();
         int at = 0;

@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A column together with all columns that foreign keys link to it, directly or indirectly, as far as the user can see them. */
+/**
+ * A column together with all columns that foreign keys link to it, directly or indirectly, as far as the user can see
+ * them.
+ */
 final class ForeignKeyColumns {
     private static final String LINKS = """
             SELECT constraint_name, table_schema, table_name, column_name, referenced_table_schema, referenced_table_name, referenced_column_name
@@ -97,8 +100,8 @@ final class ForeignKeyColumns {
     }
 
     /**
-     * Returns the statements that restore the foreign keys. They don't check existing rows, because a replicated child row may have
-     * arrived before its parent.
+     * Returns the statements that restore the foreign keys. They don't check existing rows, because a replicated child
+     * row may have arrived before its parent.
      */
     List<String> addForeignKeysSql() {
         List<String> statements = new ArrayList<>();

@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Normalizes keys so that they are equal in Java if MySQL's collation treats them as equal, like {@code Abc} and {@code abc}. */
+/**
+ * Normalizes keys so that they are equal in Java if MySQL's collation treats them as equal, like {@code Abc} and
+ * {@code abc}.
+ */
 final class KeyNormalizer {
     private KeyNormalizer() {}
 

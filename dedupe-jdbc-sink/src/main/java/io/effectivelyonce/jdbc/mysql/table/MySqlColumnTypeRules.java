@@ -13,7 +13,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.data.Schema;
 
-/** Chooses, checks and widens column types on MySQL. JSON is stored as text, because MySQL's JSON type rounds numbers to doubles. */
+/**
+ * Chooses, checks and widens column types on MySQL. JSON is stored as text, because MySQL's JSON type rounds numbers to
+ * doubles.
+ */
 final class MySqlColumnTypeRules implements ColumnTypeRules {
     private static final String TEXT = "longtext CHARACTER SET utf8mb4";
     private static final String BLOB = "longblob";
@@ -71,8 +74,8 @@ final class MySqlColumnTypeRules implements ColumnTypeRules {
     }
 
     /**
-     * The result is also empty if no type holds both the new value and the existing rows. The encoder then refuses the value, or warns of
-     * lost digits.
+     * The result is also empty if no type holds both the new value and the existing rows. The encoder then refuses the
+     * value, or warns of lost digits.
      */
     @Override
     public Optional<String> neededType(SelectedValue value, ColumnShape column) {
@@ -95,7 +98,10 @@ final class MySqlColumnTypeRules implements ColumnTypeRules {
                 .findFirst();
     }
 
-    /** MySQL's decimal needs a fixed scale, so a decimal column that the sink has created must be altered when the field's scale rises. */
+    /**
+     * MySQL's decimal needs a fixed scale, so a decimal column that the sink has created must be altered when the
+     * field's scale rises.
+     */
     @Override
     public boolean growsWith(Schema field, ColumnShape column) {
         return column.type().name().equals("decimal")
@@ -127,7 +133,10 @@ final class MySqlColumnTypeRules implements ColumnTypeRules {
         };
     }
 
-    /** Returns the same and the wider types with the character set utf8mb4, which has an equivalent for each collation of utf8mb3. */
+    /**
+     * Returns the same and the wider types with the character set utf8mb4, which has an equivalent for each collation
+     * of utf8mb3.
+     */
     private static Stream<String> withAllCharacters(MySqlType type, Schema field) {
         if (type.family() != MySqlType.Family.TEXT || type.charset().equals("utf8mb4")) {
             return Stream.empty();
@@ -141,7 +150,8 @@ final class MySqlColumnTypeRules implements ColumnTypeRules {
     }
 
     /**
-     * Returns decimal types with rising scales. They begin at the source field's scale, because each change of the type copies the table.
+     * Returns decimal types with rising scales. They begin at the source field's scale, because each change of the type
+     * copies the table.
      */
     private static Stream<String> decimals(int fewestPlaces, Schema field) {
         return IntStream.rangeClosed(

@@ -21,13 +21,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The guard table in MySQL and MariaDB, which stores the versions of deleted rows. {@code table_name} is the target table's name in SQL.
- * It includes the database only if that differs from the guard table's, so that a dump can be restored under any name. {@code row_key} is
- * a JSON array of the key's encoded values, and is only for people to read.
+ * The guard table in MySQL and MariaDB, which stores the versions of deleted rows. {@code table_name} is the target
+ * table's name in SQL. It includes the database only if that differs from the guard table's, so that a dump can be
+ * restored under any name. {@code row_key} is a JSON array of the key's encoded values, and is only for people to read.
  *
- * <p>A version is found by {@code key_hash}, the SHA-256 of the key's values in UTF-8, each preceded by its length in bytes and a colon.
- * If {@link KeyNormalizer} changes the key, the version is stored under both hashes: the normalized key finds other spellings, and the
- * original key outlasts a change of the collation. The row with the empty hash serves as the lock for its target table.
+ * <p>A version is found by {@code key_hash}, the SHA-256 of the key's values in UTF-8, each preceded by its length in
+ * bytes and a colon. If {@link KeyNormalizer} changes the key, the version is stored under both hashes: the normalized
+ * key finds other spellings, and the original key outlasts a change of the collation. The row with the empty hash
+ * serves as the lock for its target table.
  */
 final class MySqlDeletedRowsTable extends DeletedRowsTable {
     private static final int MOST_ROWS = 500;
@@ -59,8 +60,8 @@ final class MySqlDeletedRowsTable extends DeletedRowsTable {
     }
 
     /**
-     * Locks the target table's lock row, and inserts that row if it is missing, which locks it exclusively. The row's date in the year
-     * 9999 keeps it from being deleted together with old versions.
+     * Locks the target table's lock row, and inserts that row if it is missing, which locks it exclusively. The row's
+     * date in the year 9999 keeps it from being deleted together with old versions.
      */
     @Override
     public void lock(TableDefinition table, boolean exclusive) throws SQLException {

@@ -10,7 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Reads whether rows exist and which versions they have, and locks them if asked to. The rows have one table and the same key columns. */
+/**
+ * Reads whether rows exist and which versions they have, and locks them if asked to. The rows have one table and the
+ * same key columns.
+ */
 final class MySqlRowStateReader {
     /** MariaDB turns a list of 1,000 values into a join, which would lock the rows in another order. */
     private static final int MOST_LISTED_VALUES = 999;
@@ -23,7 +26,10 @@ final class MySqlRowStateReader {
         this.version = versionColumn.map(BoundSql::quoted).orElse("NULL");
     }
 
-    /** Returns the states in the order of the changes. Rows are locked in the order of their keys, so that tasks rarely deadlock. */
+    /**
+     * Returns the states in the order of the changes. Rows are locked in the order of their keys, so that tasks rarely
+     * deadlock.
+     */
     List<RowState> read(List<EncodedChange> rows, boolean lock) throws SQLException {
         EncodedChange first = rows.get(0);
         RowStatementBuilder statements = new RowStatementBuilder(

@@ -29,9 +29,9 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Reads, locks and writes the rows of MySQL tables for table mode. Rows are written in the order of their events, and adjacent rows with
- * the same columns share a statement unless the table has a trigger. {@link LockedRowBatching} makes the one
- * exception to that order.
+ * Reads, locks and writes the rows of MySQL tables for table mode. Rows are written in the order of their events, and
+ * adjacent rows with the same columns share a statement unless the table has a trigger. {@link LockedRowBatching} makes
+ * the one exception to that order.
  */
 final class MySqlRowStore implements RowStore {
     private static final int MOST_INSERTS = 5_000;
@@ -88,7 +88,9 @@ final class MySqlRowStore implements RowStore {
         }
     }
 
-    /** Returns a value that no other write in the same statement may have, or null if this write can join any statement. */
+    /**
+     * Returns a value that no other write in the same statement may have, or null if this write can join any statement.
+     */
     private Object onceInStatement(WritePlanner.Step step) {
         TableDefinition table = step.row().definition();
         if (!catalog.sharesStatements(table)) {
@@ -183,8 +185,8 @@ final class MySqlRowStore implements RowStore {
     }
 
     /**
-     * Returns whether a duplicate key error means that another session has inserted one of the rows, which couldn't be locked while it was
-     * missing. If all rows are still missing, the duplicate is in another unique key.
+     * Returns whether a duplicate key error means that another session has inserted one of the rows, which couldn't be
+     * locked while it was missing. If all rows are still missing, the duplicate is in another unique key.
      */
     private boolean wasInsertedMeanwhile(SQLException error, RowWrite form, List<List<Object>> rows)
             throws SQLException {
@@ -206,8 +208,8 @@ final class MySqlRowStore implements RowStore {
     }
 
     /**
-     * Rejects a record that lacks a required column if other records had that column. If no record had it, a migration has probably added
-     * the column, and the record isn't at fault.
+     * Rejects a record that lacks a required column if other records had that column. If no record had it, a migration
+     * has probably added the column, and the record isn't at fault.
      */
     private void rejectIfOthersHaveColumn(RowWrite form) {
         Set<String> given = MySqlTableCatalog.inAnyCase(form.columns());
@@ -228,7 +230,10 @@ final class MySqlRowStore implements RowStore {
         return true;
     }
 
-    /** Even a single row depends on the table's definition, which decides how each value is converted and whether an upsert is safe. */
+    /**
+     * Even a single row depends on the table's definition, which decides how each value is converted and whether an
+     * upsert is safe.
+     */
     @Override
     public boolean dependsOnDefinition(int rows) {
         return true;

@@ -24,7 +24,10 @@ import java.util.regex.Pattern;
 final class MySqlSchemaEvolver extends SchemaEvolver {
     private static final Pattern NOW = Pattern.compile("(?i)( DEFAULT| ON UPDATE) current_timestamp(\\(\\d?\\))?");
 
-    /** These SQL modes are strict but allow zero dates, so that a table with zero dates in its rows or defaults can be altered. */
+    /**
+     * These SQL modes are strict but allow zero dates, so that a table with zero dates in its rows or defaults can be
+     * altered.
+     */
     private static final String MODES =
             "SET SESSION sql_mode = 'STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO,NO_ENGINE_SUBSTITUTION'";
 
@@ -56,8 +59,8 @@ final class MySqlSchemaEvolver extends SchemaEvolver {
     }
 
     /**
-     * Repeats the column's attributes, because MODIFY drops every attribute that it doesn't name. A CURRENT_TIMESTAMP default gets the new
-     * precision, as the server requires.
+     * Repeats the column's attributes, because MODIFY drops every attribute that it doesn't name. A CURRENT_TIMESTAMP
+     * default gets the new precision, as the server requires.
      */
     @Override
     protected String widenColumnSql(TableDefinition table, String column, String type) {

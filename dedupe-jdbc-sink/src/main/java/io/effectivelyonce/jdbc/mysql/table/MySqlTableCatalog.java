@@ -31,7 +31,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** Reads the definitions of target tables from MySQL's catalog. As in the server, the case of column names doesn't matter. */
+/**
+ * Reads the definitions of target tables from MySQL's catalog. As in the server, the case of column names doesn't
+ * matter.
+ */
 final class MySqlTableCatalog implements TableCatalog {
 
     private final Connection connection;
@@ -105,7 +108,10 @@ final class MySqlTableCatalog implements TableCatalog {
         return columns.stream().filter(wanted).map(Column::name).toList();
     }
 
-    /** Returns the column's type and attributes from the lines of CREATE TABLE, or an empty text if the column isn't found. */
+    /**
+     * Returns the column's type and attributes from the lines of CREATE TABLE, or an empty text if the column isn't
+     * found.
+     */
     private static String definitionOf(String column, List<String> createTable) {
         String start = "  " + BoundSql.quoted(column) + " ";
         return createTable.stream()
@@ -173,7 +179,10 @@ final class MySqlTableCatalog implements TableCatalog {
         return batching.getOrDefault(table.sql(), LockedRowBatching.UNKNOWN);
     }
 
-    /** Returns whether several rows of the table may be written with one statement, according to the last call of {@link #batchRestriction}. */
+    /**
+     * Returns whether several rows of the table may be written with one statement, according to the last call of
+     * {@link #batchRestriction}.
+     */
     boolean sharesStatements(TableDefinition table) {
         return sharing.getOrDefault(table.sql(), false);
     }

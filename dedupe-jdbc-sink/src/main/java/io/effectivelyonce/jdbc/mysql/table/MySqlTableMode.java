@@ -15,7 +15,10 @@ import java.util.Optional;
 public final class MySqlTableMode {
     private MySqlTableMode() {}
 
-    /** Returns the parts for one connection. The factory opens the separate connections on which tables are created and altered. */
+    /**
+     * Returns the parts for one connection. The factory opens the separate connections on which tables are created and
+     * altered.
+     */
     public static TableModeContext on(
             Connection connection,
             ConnectionFactory others,

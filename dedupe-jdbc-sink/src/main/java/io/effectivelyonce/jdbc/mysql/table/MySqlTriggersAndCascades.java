@@ -12,7 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds the foreign keys and triggers that can make a replicated table differ from its source table, where they have already acted. */
+/**
+ * Finds the foreign keys and triggers that can make a replicated table differ from its source table, where they have
+ * already acted.
+ */
 public final class MySqlTriggersAndCascades {
     private static final String CASCADES =
             "SELECT concat('foreign key ', CONSTRAINT_NAME) FROM information_schema.REFERENTIAL_CONSTRAINTS"
@@ -21,8 +24,8 @@ public final class MySqlTriggersAndCascades {
     private MySqlTriggersAndCascades() {}
 
     /**
-     * Switches foreign keys off for the session if the tables are configured as replicas, and returns a warning about the triggers and
-     * cascades that still act.
+     * Switches foreign keys off for the session if the tables are configured as replicas, and returns a warning about
+     * the triggers and cascades that still act.
      */
     public static Optional<String> apply(Connection connection, TableConfig config) throws SQLException {
         if (config.replica()) {

@@ -16,12 +16,13 @@ import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 
 /**
- * Builds MySQL statements for any number of rows with the same columns. The server handles the rows in the given order, each with its
- * triggers and constraints, so the result is the same as with one statement per row.
+ * Builds MySQL statements for any number of rows with the same columns. The server handles the rows in the given order,
+ * each with its triggers and constraints, so the result is the same as with one statement per row.
  */
 final class RowStatementBuilder {
     /**
-     * The row limit for a statement that finds rows by key. It is low because the server compares each row with each key of the statement.
+     * The row limit for a statement that finds rows by key. It is low because the server compares each row with each
+     * key of the statement.
      */
     static final int MOST_KEYS = 64;
 
@@ -68,7 +69,9 @@ final class RowStatementBuilder {
         return size;
     }
 
-    /** Returns an upper bound for the bytes that a row adds to an UPDATE, DELETE or SELECT, which repeat the row's key. */
+    /**
+     * Returns an upper bound for the bytes that a row adds to an UPDATE, DELETE or SELECT, which repeat the row's key.
+     */
     long sizeWithKeys(List<Object> row) {
         return size(row) + (row.size() + 1) * (size(row.subList(0, keyColumns)) + (long) COMPARISON * keyColumns);
     }
@@ -92,9 +95,9 @@ final class RowStatementBuilder {
     }
 
     /**
-     * Builds an upsert, which is safe only for a table with one unique key, because MySQL matches any unique key. The count of affected
-     * rows can't tell a new row from a stale one. So a version that isn't higher causes a deliberate overflow error, which {@link
-     * #foundHigherVersion} recognizes.
+     * Builds an upsert, which is safe only for a table with one unique key, because MySQL matches any unique key. The
+     * count of affected rows can't tell a new row from a stale one. So a version that isn't higher causes a deliberate
+     * overflow error, which {@link #foundHigherVersion} recognizes.
      */
     BoundSql upsert(List<List<Object>> rows, Optional<String> versionColumn) {
         return insert(rows).add(onDuplicateKey(versionColumn));
@@ -144,7 +147,10 @@ final class RowStatementBuilder {
         return inOrder(where(new BoundSql("DELETE FROM " + table), rows), rows);
     }
 
-    /** Builds a query that returns, for each row that exists, the position of its key in the list and the value of an expression. */
+    /**
+     * Builds a query that returns, for each row that exists, the position of its key in the list and the value of an
+     * expression.
+     */
     BoundSql select(List<List<Object>> rows, String expression) {
         return where(index(new BoundSql("SELECT "), rows).add(", " + expression + " FROM " + table), rows);
     }

@@ -11,7 +11,10 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
-/** Runs MySQL statements with a timeout, and splits lists of rows so that each statement fits into {@code max_allowed_packet}. */
+/**
+ * Runs MySQL statements with a timeout, and splits lists of rows so that each statement fits into
+ * {@code max_allowed_packet}.
+ */
 final class SqlRunner {
     private final Connection connection;
 

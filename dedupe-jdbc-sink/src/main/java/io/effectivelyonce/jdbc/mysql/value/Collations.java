@@ -16,7 +16,10 @@ public record Collations(Connection connection, PacketLimit packets) {
     /** This many bytes are reserved for the function calls around each value in the query. */
     private static final int EXPRESSION = 300;
 
-    /** Returns whether two different texts are always different values in the column, which is not so if it ignores case or trailing spaces. */
+    /**
+     * Returns whether two different texts are always different values in the column, which is not so if it ignores case
+     * or trailing spaces.
+     */
     public static boolean isExact(MySqlType type) {
         return type.family() != MySqlType.Family.TEXT
                 || (!pads(type) && type.collation().endsWith("_bin"));
@@ -27,8 +30,8 @@ public record Collations(Connection connection, PacketLimit packets) {
     }
 
     /**
-     * Maps each text to a normal form that is the same for all texts that the column treats as equal. The versions of deleted rows are
-     * stored under these forms.
+     * Maps each text to a normal form that is the same for all texts that the column treats as equal. The versions of
+     * deleted rows are stored under these forms.
      */
     public Map<String, String> comparable(Collection<String> texts, MySqlType type) throws SQLException {
         Map<String, String> forms = new HashMap<>();

@@ -55,7 +55,9 @@ final class MySqlBytesEncoder {
                 && UUID_TEXT.matcher(text).matches();
     }
 
-    /** Returns the geometry in the server's internal format: the spatial reference id, followed by well-known binary. */
+    /**
+     * Returns the geometry in the server's internal format: the spatial reference id, followed by well-known binary.
+     */
     private static byte[] geometry(byte[] wkb, Object srid) {
         return ByteBuffer.allocate(Integer.BYTES + wkb.length)
                 .order(ByteOrder.LITTLE_ENDIAN)

@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * Encodes values for numeric columns. Ranges are checked here, because the server doesn't check the range of a key that it only searches
- * for.
+ * Encodes values for numeric columns. Ranges are checked here, because the server doesn't check the range of a key that
+ * it only searches for.
  */
 final class MySqlNumberEncoder {
     private static final int MAX_DIGITS = 65;
@@ -137,7 +137,10 @@ final class MySqlNumberEncoder {
         return type.length() < 0 && number.scale() <= places && number.precision() <= MAX_DIGITS ? number : kept;
     }
 
-    /** A value for a float column is sent as the double that the stored float equals, because the server compares floats as doubles. */
+    /**
+     * A value for a float column is sent as the double that the stored float equals, because the server compares floats
+     * as doubles.
+     */
     private static String floating(BigDecimal number, MySqlType type, Consumer<String> warnings) {
         boolean single = type.name().equals("float");
         double kept = single ? number.floatValue() : number.doubleValue();

@@ -28,31 +28,38 @@ public record MySqlParameter(MySqlType type, Use use, String placeholder) {
     private static final MySqlType JSON = MySqlType.of("json");
     private static final MySqlType DATETIME = MySqlType.of("datetime(6)");
 
-    /** No numeric or time column accepts this text, so the server refuses the record if it takes the branch that uses the value. */
+    /**
+     * No numeric or time column accepts this text, so the server refuses the record if it takes the branch that uses
+     * the value.
+     */
     private static final String UNFIT = "a value that does not fit its column";
 
     /** Says how the parameter's value reaches its column, comparison or function. */
     public enum Use {
         /** The value is stored in a column, or compared with a column. */
         DIRECT,
-        /** The value passes through a function, a routine or a cast, which may turn text into bytes or bytes into text. */
+        /**
+         * The value passes through a function, a routine or a cast, which may turn text into bytes or bytes into text.
+         */
         PASSED,
         /** The value passes through a branch of IF or CASE, which the server may not take. */
         BRANCH,
-        /** The value is read as a time. The sink converts texts in ISO 8601, and leaves all other values to the server. */
+        /**
+         * The value is read as a time. The sink converts texts in ISO 8601, and leaves all other values to the server.
+         */
         TIME,
         /** The value becomes a member of a JSON object or an element of a JSON array. */
         JSON_VALUE,
         /** The value goes into JSON through another function, whose result the server treats as a number or a text. */
         TOWARDS_JSON,
         /**
-         * The value is tested for equality with an expression that is not a column. The type is that of the expression, if the server has
-         * reported it.
+         * The value is tested for equality with an expression that is not a column. The type is that of the expression,
+         * if the server has reported it.
          */
         EQUALS,
         /**
-         * The value is compared by {@code <} or {@code >} with an expression that may be a text. If the value is a number, the server turns
-         * both into doubles.
+         * The value is compared by {@code <} or {@code >} with an expression that may be a text. If the value is a
+         * number, the server turns both into doubles.
          */
         AS_DOUBLE,
         /** The value may be rounded to an integer by an expression that the sink can't analyse. */
@@ -60,8 +67,8 @@ public record MySqlParameter(MySqlType type, Use use, String placeholder) {
     }
 
     /**
-     * JSON text that the statement must parse in the parameter's place. As a plain literal, a boolean would become a number and a document
-     * would become a string.
+     * JSON text that the statement must parse in the parameter's place. As a plain literal, a boolean would become a
+     * number and a document would become a string.
      */
     public record Json(String text) {
         @Override
@@ -98,7 +105,10 @@ public record MySqlParameter(MySqlType type, Use use, String placeholder) {
         return type.name().isEmpty() && use != Use.JSON_VALUE && use != Use.TOWARDS_JSON;
     }
 
-    /** Returns the description for the operands of an expression of unknown form. Only the danger of rounding to an integer carries over. */
+    /**
+     * Returns the description for the operands of an expression of unknown form. Only the danger of rounding to an
+     * integer carries over.
+     */
     public MySqlParameter throughUnknownForm() {
         return becomesInteger() ? TOWARDS_INTEGER : UNKNOWN;
     }
@@ -112,7 +122,10 @@ public record MySqlParameter(MySqlType type, Use use, String placeholder) {
         return type.name().isEmpty() && (use == Use.DIRECT || use == Use.PASSED || use == Use.BRANCH);
     }
 
-    /** Converts the record's timestamp, which Connect provides in milliseconds, to a time or a number, as this parameter needs it. */
+    /**
+     * Converts the record's timestamp, which Connect provides in milliseconds, to a time or a number, as this parameter
+     * needs it.
+     */
     public SelectedValue timestamp(SelectedValue millis) {
         return MySqlValues.timestamp(millis, use == Use.DIRECT || type.isNumber() ? type : MySqlType.UNKNOWN);
     }
@@ -151,7 +164,10 @@ public record MySqlParameter(MySqlType type, Use use, String placeholder) {
         }
     }
 
-    /** Sends a number as a text if NULLIF compares it with a text, because the number 0 would equal any text that is no number. */
+    /**
+     * Sends a number as a text if NULLIF compares it with a text, because the number 0 would equal any text that is no
+     * number.
+     */
     private Object besidePlaceholder(Object bound) {
         return placeholder.startsWith("'") && bound instanceof Number number ? plain(number) : bound;
     }

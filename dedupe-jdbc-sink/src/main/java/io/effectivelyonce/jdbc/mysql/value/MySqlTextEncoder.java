@@ -118,8 +118,8 @@ final class MySqlTextEncoder {
     }
 
     /**
-     * Length and character set are checked here. The server would silently cut off trailing spaces, and its error for a key with an
-     * unsupported character would look like a fault of the table.
+     * Length and character set are checked here. The server would silently cut off trailing spaces, and its error for a
+     * key with an unsupported character would look like a fault of the table.
      */
     private static String fitting(String text, MySqlType type) {
         boolean tooLong = type.length() >= 0

@@ -20,8 +20,8 @@ import java.util.regex.Pattern;
 import org.apache.kafka.connect.data.Schema;
 
 /**
- * Encodes dates and times as text in UTC, because drivers shift Java's time types by the worker's time zone. Fractional digits that the
- * column lacks are cut off, because MySQL would round 23:59:59.7 to the next day.
+ * Encodes dates and times as text in UTC, because drivers shift Java's time types by the worker's time zone. Fractional
+ * digits that the column lacks are cut off, because MySQL would round 23:59:59.7 to the next day.
  */
 final class MySqlTimeEncoder {
     private static final String ZONE = " ?(Z|[+-]\\d\\d(?::?\\d\\d)?)?";

@@ -22,9 +22,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * The type of a MySQL column, which also encodes values for that column. Equal values are encoded as the same text, also after the column
- * was widened, unless only a collation makes them equal. The versions of deleted rows are stored under these texts, so the encoding must
- * not change.
+ * The type of a MySQL column, which also encodes values for that column. Equal values are encoded as the same text,
+ * also after the column was widened, unless only a collation makes them equal. The versions of deleted rows are stored
+ * under these texts, so the encoding must not change.
  *
  * @param declared the type as in CREATE TABLE
  * @param length the length or precision; -1 if the type has none
@@ -47,7 +47,10 @@ public record MySqlType(
     private static final Pattern LABEL = Pattern.compile("'((?:[^']|'')*+)'");
     private static final int DIGITS_OF_LONG = 18;
 
-    /** This type stands for a parameter whose column isn't known. The value's type in the record then decides how the value is sent. */
+    /**
+     * This type stands for a parameter whose column isn't known. The value's type in the record then decides how the
+     * value is sent.
+     */
     public static final MySqlType UNKNOWN = of("");
 
     /** A group of column types whose values are encoded in the same way. */
@@ -74,7 +77,10 @@ public record MySqlType(
         return of(column.declared(), column.collation(), column.notNull());
     }
 
-    /** Returns the types of a table's columns by their names, ignoring case. The map is empty if the table doesn't exist. */
+    /**
+     * Returns the types of a table's columns by their names, ignoring case. The map is empty if the table doesn't
+     * exist.
+     */
     public static Map<String, MySqlType> ofColumns(Connection connection, TableName table) throws SQLException {
         Map<String, MySqlType> types = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         new MySqlTableDescription(connection, table).columns().forEach(column -> types.put(column.name(), of(column)));
@@ -148,8 +154,8 @@ public record MySqlType(
     }
 
     /**
-     * Turns an encoded value into the object that is sent. Numbers are not sent as text, because the server would then compare them as
-     * doubles.
+     * Turns an encoded value into the object that is sent. Numbers are not sent as text, because the server would then
+     * compare them as doubles.
      */
     public Object parameter(String encoded) {
         if (encoded == null) {
@@ -175,7 +181,10 @@ public record MySqlType(
         }
     }
 
-    /** Returns the column's type after an ALTER TABLE to another type. The column keeps its collation unless the new type names one. */
+    /**
+     * Returns the column's type after an ALTER TABLE to another type. The column keeps its collation unless the new
+     * type names one.
+     */
     public MySqlType changedTo(String other) {
         String[] parts = other.split(" COLLATE ", 2);
         return of(parts[0], parts.length == 2 ? parts[1] : collation, false);

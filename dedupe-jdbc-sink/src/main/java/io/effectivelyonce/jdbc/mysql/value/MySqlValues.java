@@ -16,8 +16,8 @@ import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.data.Timestamp;
 
 /**
- * Converts record values to statement parameters. A value gets the type of its column if that is known, and otherwise keeps the type that
- * it has in the record.
+ * Converts record values to statement parameters. A value gets the type of its column if that is known, and otherwise
+ * keeps the type that it has in the record.
  */
 public final class MySqlValues {
     private static final MySqlType INTEGER = MySqlType.of("bigint");
@@ -39,7 +39,8 @@ public final class MySqlValues {
     private MySqlValues() {}
 
     /**
-     * Converts a value to the object from which its SQL literal is written: null, a Long, a BigDecimal, a Double, a String or bytes.
+     * Converts a value to the object from which its SQL literal is written: null, a Long, a BigDecimal, a Double, a
+     * String or bytes.
      *
      * @throws RecordException if the type can't represent the value
      */
@@ -48,7 +49,10 @@ public final class MySqlValues {
         return used.parameter(encoder.of(value, used, name));
     }
 
-    /** Converts the record's timestamp, which Connect provides in milliseconds, to a time, unless the column holds numbers or text. */
+    /**
+     * Converts the record's timestamp, which Connect provides in milliseconds, to a time, unless the column holds
+     * numbers or text.
+     */
     public static SelectedValue timestamp(SelectedValue millis, MySqlType type) {
         return type.isNumber() || type.family() == MySqlType.Family.TEXT
                 ? millis
@@ -63,7 +67,10 @@ public final class MySqlValues {
         return value instanceof Long ? OVERHEAD : sqlSize(MySqlLiterals.of(value));
     }
 
-    /** Returns an upper bound for the bytes that a piece of SQL and its separator take. Only long pieces are measured exactly. */
+    /**
+     * Returns an upper bound for the bytes that a piece of SQL and its separator take. Only long pieces are measured
+     * exactly.
+     */
     public static long sqlSize(String sql) {
         return 1 + (sql.length() <= SHORT ? 3L * sql.length() : sql.getBytes(StandardCharsets.UTF_8).length);
     }
@@ -77,7 +84,10 @@ public final class MySqlValues {
         return text.substring(0, end);
     }
 
-    /** Returns the value inside a union struct or inside Debezium's struct for a decimal. Any other value is returned as it is. */
+    /**
+     * Returns the value inside a union struct or inside Debezium's struct for a decimal. Any other value is returned as
+     * it is.
+     */
     static SelectedValue unwrapped(SelectedValue value) {
         return value.value() instanceof Struct struct
                 ? ConnectValues.decimal(struct)

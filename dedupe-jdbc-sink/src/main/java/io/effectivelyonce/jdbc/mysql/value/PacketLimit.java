@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 
 /**
- * Keeps statements within the server's {@code max_allowed_packet}. The server closes the connection after a longer statement, which would
- * look like an endless outage.
+ * Keeps statements within the server's {@code max_allowed_packet}. The server closes the connection after a longer
+ * statement, which would look like an endless outage.
  *
  * @param bytes the value of {@code max_allowed_packet}
  */

@@ -16,8 +16,8 @@ public final class ServerWarnings {
     private ServerWarnings() {}
 
     /**
-     * Returns the first warning with this cause from the statement that has just run. That takes a round trip only if the server has
-     * announced warnings.
+     * Returns the first warning with this cause from the statement that has just run. That takes a round trip only if
+     * the server has announced warnings.
      */
     public static Optional<SQLWarning> find(Statement statement, FailureCause cause) throws SQLException {
         return Stream.iterate(statement.getWarnings(), Objects::nonNull, SQLWarning::getNextWarning)
@@ -26,8 +26,8 @@ public final class ServerWarnings {
     }
 
     /**
-     * Throws the warning about a value that the server could not convert, if there is one. For example, MariaDB deletes the row 7 when it
-     * is given the text 7x, and only warns.
+     * Throws the warning about a value that the server could not convert, if there is one. For example, MariaDB deletes
+     * the row 7 when it is given the text 7x, and only warns.
      */
     public static void throwMisread(Statement statement) throws SQLException {
         Optional<SQLWarning> misread = find(statement, FailureCause.MISREAD_VALUE);

@@ -5,8 +5,8 @@ import java.math.BigDecimal;
 import java.util.regex.Pattern;
 
 /**
- * Converts the values of parameters to which no column gives a type, so that the server neither rounds a value nor matches a wrong row with
- * it.
+ * Converts the values of parameters to which no column gives a type, so that the server neither rounds a value nor
+ * matches a wrong row with it.
  */
 final class UntypedValues {
     /** The server compares a number and a text as doubles, which keep this many digits. */
@@ -22,8 +22,9 @@ final class UntypedValues {
     private UntypedValues() {}
 
     /**
-     * Converts a value for an equality test. A whole number is sent as a text of digits unless the other side is a number, because the
-     * number 7 would equal the text 007. A short fraction stays a number, because 1.5 and 1.50 are the same amount.
+     * Converts a value for an equality test. A whole number is sent as a text of digits unless the other side is a
+     * number, because the number 7 would equal the text 007. A short fraction stays a number, because 1.5 and 1.50 are
+     * the same amount.
      *
      * @param other the type of the other side; unknown if the server could not report it
      */

@@ -46,7 +46,10 @@ final class ClaimsTableValidator {
         this.database = database;
     }
 
-    /** Returns the table's first problem, or nothing if it has none. The text is worded to follow the table's name in a message. */
+    /**
+     * Returns the table's first problem, or nothing if it has none. The text is worded to follow the table's name in a
+     * message.
+     */
     Optional<String> problem(Connection connection) throws SQLException {
         TableName table = config.table();
         List<Column> columns = new PostgresTableDescription(connection, table.sql()).columns();

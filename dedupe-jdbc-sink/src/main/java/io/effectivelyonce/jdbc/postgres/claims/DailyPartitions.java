@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Manages the partitions of a claims table, one for each UTC day. A new partition is created as a separate table and then attached, because
- * {@code PARTITION OF} would have to wait for open transactions that write claims.
+ * Manages the partitions of a claims table, one for each UTC day. A new partition is created as a separate table and
+ * then attached, because {@code PARTITION OF} would have to wait for open transactions that write claims.
  */
 final class DailyPartitions {
     private static final String PARTITIONS = """
@@ -47,8 +47,8 @@ final class DailyPartitions {
     }
 
     /**
-     * Creates the missing partitions for these days. Must be called outside of transactions, because each partition is committed
-     * separately, and tasks that need the same partition wait for each other.
+     * Creates the missing partitions for these days. Must be called outside of transactions, because each partition is
+     * committed separately, and tasks that need the same partition wait for each other.
      */
     void createMissing(Connection connection, Collection<LocalDate> days) throws SQLException {
         if (allKnown(days)) {
@@ -71,7 +71,10 @@ final class DailyPartitions {
         return days.stream().allMatch(day -> known.stream().anyMatch(partition -> partition.holds(day)));
     }
 
-    /** Returns the first day of the oldest partition, or nothing if there is none. A partition without a lower bound doesn't count. */
+    /**
+     * Returns the first day of the oldest partition, or nothing if there is none. A partition without a lower bound
+     * doesn't count.
+     */
     Optional<LocalDate> oldest(Connection connection) throws SQLException {
         return partitions(connection).stream()
                 .map(Partition::from)

@@ -15,8 +15,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Moves the retention cutoff, deletes the claims from before that day, and creates the partitions of the next days. Each step is a short
- * transaction that only one task runs at a time. A step that would have to wait for a lock gives up, and the next run continues.
+ * Moves the retention cutoff, deletes the claims from before that day, and creates the partitions of the next days.
+ * Each step is a short transaction that only one task runs at a time. A step that would have to wait for a lock gives
+ * up, and the next run continues.
  */
 final class PostgresClaimsCleaner implements ClaimsCleaner {
     private static final int DAYS_AHEAD = 2;
@@ -112,7 +113,10 @@ final class PostgresClaimsCleaner implements ClaimsCleaner {
         return all;
     }
 
-    /** Drops a partition unless it has recent claims. The lock on the partition waits for uncommitted claims, so that the test misses none. */
+    /**
+     * Drops a partition unless it has recent claims. The lock on the partition waits for uncommitted claims, so that
+     * the test misses none.
+     */
     private static void drop(Connection connection, DailyPartitions.Partition day) throws SQLException {
         Sql.run(connection, "LOCK TABLE " + day.name() + " IN SHARE MODE");
         if (!Catalog.isTrue(connection, "SELECT EXISTS (SELECT FROM " + day.name() + " WHERE " + RECENT + ")")) {
@@ -121,8 +125,8 @@ final class PostgresClaimsCleaner implements ClaimsCleaner {
     }
 
     /**
-     * Deletes in batches that go through the table once in physical order, so that no batch scans the rows that an earlier batch has
-     * deleted.
+     * Deletes in batches that go through the table once in physical order, so that no batch scans the rows that an
+     * earlier batch has deleted.
      */
     private boolean deleteClaims(Connection connection, LocalDate before) throws SQLException {
         Batch batch = new Batch();

@@ -25,9 +25,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The claims table in PostgreSQL: {@code (consumer text, event_id uuid|text, [event_day date,] processed_at timestamptz default now(),
- * primary key (event_id, consumer[, event_day]))}. The column event_day exists if claims expire or the table is partitioned, and is part of
- * the key only if the table is partitioned.
+ * The claims table in PostgreSQL: {@code (consumer text, event_id uuid|text, [event_day date,] processed_at timestamptz
+ * default now(), primary key (event_id, consumer[, event_day]))}. The column event_day exists if claims expire or the
+ * table is partitioned, and is part of the key only if the table is partitioned.
  */
 public final class PostgresClaimsTable extends ClaimsTable {
 
@@ -85,26 +85,32 @@ public final class PostgresClaimsTable extends ClaimsTable {
     }
 
     /**
-     * The retention cutoff is read after the claims, because only then does it show whether a claim succeeded just because an older claim
-     * was deleted.
+     * The retention cutoff is read after the claims, because only then does it show whether a claim succeeded just
+     * because an older claim was deleted.
      */
     private String thenCutoffQuery() {
         return cutoffTable.map(table -> "; " + table.cutoffQuery()).orElse("");
     }
 
-    /** Returns the query for the retention cutoff with this SQL expression for the consumer, or nothing if claims are kept forever. */
+    /**
+     * Returns the query for the retention cutoff with this SQL expression for the consumer, or nothing if claims are
+     * kept forever.
+     */
     public Optional<String> cutoffQuery(String consumerSql) {
         return cutoffTable.map(table -> table.cutoffQuery(consumerSql));
     }
 
-    /** Returns the SQL of {@link #lookUp}, followed by the query for the retention cutoff. Its parameters are those of {@link #claim}. */
+    /**
+     * Returns the SQL of {@link #lookUp}, followed by the query for the retention cutoff. Its parameters are those of
+     * {@link #claim}.
+     */
     String lookUpWithCutoff() {
         return lookUp() + thenCutoffQuery();
     }
 
     /**
-     * Returns the query that selects the ids that already have a claim. Its parameters are the consumer, the ids and, if claims expire,
-     * their days.
+     * Returns the query that selects the ids that already have a claim. Its parameters are the consumer, the ids and,
+     * if claims expire, their days.
      */
     String lookUp() {
         if (config.retention().isEmpty()) {

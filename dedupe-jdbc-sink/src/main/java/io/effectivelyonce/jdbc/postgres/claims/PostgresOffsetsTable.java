@@ -18,8 +18,8 @@ import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * The offsets table in PostgreSQL: {@code (consumer text, topic text, partition int, next_offset bigint,
- * updated_at timestamptz, primary key (consumer, topic, partition))}. All records below {@code next_offset} were applied, rejected
+ * The offsets table in PostgreSQL: {@code (consumer text, topic text, partition int, next_offset bigint, updated_at
+ * timestamptz, primary key (consumer, topic, partition))}. All records below {@code next_offset} were applied, rejected
  * or filtered.
  */
 public final class PostgresOffsetsTable extends OffsetsTable {
@@ -46,8 +46,8 @@ public final class PostgresOffsetsTable extends OffsetsTable {
     }
 
     /**
-     * Returns the statement that stores the rows of a query, whose columns are consumer, topic, partition and offset. The statement never
-     * lowers an offset, because a task that has lost its partition may still be writing.
+     * Returns the statement that stores the rows of a query, whose columns are consumer, topic, partition and offset.
+     * The statement never lowers an offset, because a task that has lost its partition may still be writing.
      */
     public String raise(String query) {
         return upsert(query, "excluded.next_offset") + " WHERE held.next_offset < excluded.next_offset";
@@ -61,7 +61,8 @@ public final class PostgresOffsetsTable extends OffsetsTable {
     }
 
     /**
-     * Writes a number to bookkeeping rows that hold no partition's offset, and returns the numbers that those rows have afterwards.
+     * Writes a number to bookkeeping rows that hold no partition's offset, and returns the numbers that those rows have
+     * afterwards.
      *
      * @param ifPresent the SQL for the new number of a row that already exists, and which that SQL calls {@code held}
      */
@@ -127,7 +128,10 @@ public final class PostgresOffsetsTable extends OffsetsTable {
                 + config.table().sql() + " WHERE consumer = ? AND topic LIKE ?";
     }
 
-    /** Returns the arguments of {@link #update()}. If {@code writes} is false, the arguments make that statement only read the rows. */
+    /**
+     * Returns the arguments of {@link #update()}. If {@code writes} is false, the arguments make that statement only
+     * read the rows.
+     */
     List<Object> arguments(Connection connection, OffsetUpdates offsets, boolean writes) throws SQLException {
         Map<TopicPartition, OptionalLong> rows = offsets.rows();
         return List.of(

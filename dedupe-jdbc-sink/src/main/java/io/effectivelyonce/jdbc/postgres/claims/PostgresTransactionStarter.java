@@ -29,14 +29,16 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Begins a PostgreSQL transaction: applies the settings, stores offsets, claims events and reads the retention cutoff. Everything is sent
- * as one message, because a transaction pooler could pass separate messages to different server connections.
+ * Begins a PostgreSQL transaction: applies the settings, stores offsets, claims events and reads the retention cutoff.
+ * Everything is sent as one message, because a transaction pooler could pass separate messages to different server
+ * connections.
  */
 public final class PostgresTransactionStarter implements TransactionStarter {
     /**
-     * Makes the server check deferrable constraints after each statement of a batch. If they were checked at commit, an event could be
-     * accepted only because of a later event in its batch, or make the whole batch fail. An event that violates a constraint only
-     * temporarily therefore fails in a batch. That event is then written alone, in a transaction that checks the constraints at commit.
+     * Makes the server check deferrable constraints after each statement of a batch. If they were checked at commit, an
+     * event could be accepted only because of a later event in its batch, or make the whole batch fail. An event that
+     * violates a constraint only temporarily therefore fails in a batch. That event is then written alone, in a
+     * transaction that checks the constraints at commit.
      */
     private static final String CONSTRAINTS_IMMEDIATE = "; SET CONSTRAINTS ALL IMMEDIATE";
 
@@ -97,7 +99,9 @@ public final class PostgresTransactionStarter implements TransactionStarter {
         this.consumer = writing.consumer;
     }
 
-    /** Returns an instance that only reads offsets and claims. For that instance, an id that has no claim counts as new. */
+    /**
+     * Returns an instance that only reads offsets and claims. For that instance, an id that has no claim counts as new.
+     */
     public TransactionStarter withoutWrites() {
         return new PostgresTransactionStarter(this);
     }
@@ -231,7 +235,9 @@ public final class PostgresTransactionStarter implements TransactionStarter {
         return claims.orElseThrow().type().parse(row.getString(1));
     }
 
-    /** Reads the retention cutoff from the results. The query for the cutoff follows the claims only if claims expire. */
+    /**
+     * Reads the retention cutoff from the results. The query for the cutoff follows the claims only if claims expire.
+     */
     private Optional<LocalDate> cutoff(MultiStatementResult results) throws SQLException {
         List<LocalDate> cutoffs = new ArrayList<>();
         if (claims.orElseThrow().retention().isPresent()) {
@@ -259,7 +265,10 @@ public final class PostgresTransactionStarter implements TransactionStarter {
         return arguments;
     }
 
-    /** Returns the arguments of the claim statement, followed by the argument of the query for the retention cutoff if claims expire. */
+    /**
+     * Returns the arguments of the claim statement, followed by the argument of the query for the retention cutoff if
+     * claims expire.
+     */
     private List<Object> withCutoffQuery(Map<EventId, Optional<LocalDate>> ids) throws SQLException {
         List<Object> arguments = arguments(ids);
         claims.filter(config -> config.retention().isPresent()).ifPresent(config -> arguments.add(config.consumer()));

@@ -12,15 +12,15 @@ import java.time.LocalDate;
 import java.util.Optional;
 
 /**
- * The table that lets all tasks agree on the retention cutoff. For each consumer it contains the day before which claims may have been
- * deleted.
+ * The table that lets all tasks agree on the retention cutoff. For each consumer it contains the day before which
+ * claims may have been deleted.
  *
- * <p>The cutoff is committed <em>before</em> the first claim of an earlier day is deleted, and a task reads the cutoff <em>after</em> it
- * has claimed, in the same transaction. So a claim that succeeded only because an older claim was deleted is always noticed, even if the
- * workers' clocks differ or the retention was changed.
+ * <p>The cutoff is committed <em>before</em> the first claim of an earlier day is deleted, and a task reads the cutoff
+ * <em>after</em> it has claimed, in the same transaction. So a claim that succeeded only because an older claim was
+ * deleted is always noticed, even if the workers' clocks differ or the retention was changed.
  *
- * <p>Daily partitions contain the claims of all consumers. With them the cutoff is stored under an empty consumer name, and applies to all
- * consumers.
+ * <p>Daily partitions contain the claims of all consumers. With them the cutoff is stored under an empty consumer name,
+ * and applies to all consumers.
  */
 final class RetentionCutoffTable {
     private static final String ALL_CONSUMERS = "";
@@ -51,8 +51,8 @@ final class RetentionCutoffTable {
     }
 
     /**
-     * Returns the query for the retention cutoff, whose only parameter is the consumer. The query gives null if no claims were ever due for
-     * deletion.
+     * Returns the query for the retention cutoff, whose only parameter is the consumer. The query gives null if no
+     * claims were ever due for deletion.
      */
     String cutoffQuery() {
         return cutoffQuery("?");
@@ -65,14 +65,17 @@ final class RetentionCutoffTable {
     }
 
     /**
-     * Stores the retention cutoff before any event is claimed. Otherwise a first run over old events would apply some of them, and then
-     * find the rest too old.
+     * Stores the retention cutoff before any event is claimed. Otherwise a first run over old events would apply some
+     * of them, and then find the rest too old.
      */
     void begin(Connection connection) throws SQLException {
         move(connection, "NOTHING");
     }
 
-    /** Moves the retention cutoff forward as time passes. The cutoff never moves back, because the claims before it are already deleted. */
+    /**
+     * Moves the retention cutoff forward as time passes. The cutoff never moves back, because the claims before it are
+     * already deleted.
+     */
     void advance(Connection connection) throws SQLException {
         move(
                 connection,
@@ -91,7 +94,10 @@ final class RetentionCutoffTable {
         Sql.execute(connection, insert, key(), keep.toMillis());
     }
 
-    /** Returns the cutoff that this connector's own retention has stored. The connector deletes only claims from before that day. */
+    /**
+     * Returns the cutoff that this connector's own retention has stored. The connector deletes only claims from before
+     * that day.
+     */
     Optional<LocalDate> ownCutoff(Connection connection) throws SQLException {
         String query = "SELECT forgotten_before::text FROM " + table.sql() + " WHERE consumer = ?";
         return retention.keep().isEmpty()

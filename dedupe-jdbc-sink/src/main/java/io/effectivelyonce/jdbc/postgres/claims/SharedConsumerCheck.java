@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Finds other connectors that claim events under the same consumer name, usually because a configuration was copied. An event that two such
- * connectors read is applied by only one of them. The connectors are found by their sessions' application names, which contain the consumer
- * and the connector.
+ * Finds other connectors that claim events under the same consumer name, usually because a configuration was copied. An
+ * event that two such connectors read is applied by only one of them. The connectors are found by their sessions'
+ * application names, which contain the consumer and the connector.
  */
 public final class SharedConsumerCheck {
     private static final String OTHERS = """
@@ -34,7 +34,10 @@ public final class SharedConsumerCheck {
         this.shared = JdbcSinkConfig.applicationName(consumer, consumer);
     }
 
-    /** Returns a warning if there are connectors that the previous check didn't find. Must be called between transactions. */
+    /**
+     * Returns a warning if there are connectors that the previous check didn't find. Must be called between
+     * transactions.
+     */
     public Optional<String> warning(Connection connection) throws SQLException {
         Set<String> others = new TreeSet<>(Sql.texts(connection, OTHERS, name, shared, shared));
         boolean known = lastFound.containsAll(others);

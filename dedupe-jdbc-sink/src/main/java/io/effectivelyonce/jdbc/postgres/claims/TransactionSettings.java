@@ -11,21 +11,22 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The PostgreSQL settings that each of the sink's transactions applies with SET LOCAL, because behind a pooler other clients share the
- * session.
+ * The PostgreSQL settings that each of the sink's transactions applies with SET LOCAL, because behind a pooler other
+ * clients share the session.
  */
 public final class TransactionSettings {
     /**
-     * Transactions use READ COMMITTED, whatever the database's default is. At a higher level, a claim that waited for another transaction's
-     * claim of the same event would fail instead of finding the duplicate.
+     * Transactions use READ COMMITTED, whatever the database's default is. At a higher level, a claim that waited for
+     * another transaction's claim of the same event would fail instead of finding the duplicate.
      */
     private static final String ISOLATION = "SET TRANSACTION ISOLATION LEVEL READ COMMITTED";
 
     /**
-     * This query returns each setting with its current value, and with the value to which it has to be changed, if any. The timeouts end a
-     * transaction that hangs, because its locks block the task that took over its partitions. A stricter timeout of the role or the server
-     * is kept. An existing statement timeout is never lowered, because a statement that needs longer would never succeed. Without
-     * synchronous_commit, a crash of the server could lose a transaction whose offsets were already committed to Kafka.
+     * This query returns each setting with its current value, and with the value to which it has to be changed, if any.
+     * The timeouts end a transaction that hangs, because its locks block the task that took over its partitions. A
+     * stricter timeout of the role or the server is kept. An existing statement timeout is never lowered, because a
+     * statement that needs longer would never succeed. Without synchronous_commit, a crash of the server could lose a
+     * transaction whose offsets were already committed to Kafka.
      */
     private static final String SETTINGS = """
             SELECT name, setting, CASE

@@ -18,8 +18,8 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 
 /**
- * Encodes values whose schema name defines their meaning: Debezium's semantic types, and the unions of the Avro and Protobuf
- * converters. Integers for a numeric column are left as they are.
+ * Encodes values whose schema name defines their meaning: Debezium's semantic types, and the unions of the Avro and
+ * Protobuf converters. Integers for a numeric column are left as they are.
  */
 final class LogicalTypeEncoder {
 
@@ -72,9 +72,9 @@ final class LogicalTypeEncoder {
     }
 
     /**
-     * Converts Debezium's bytes to a bit string. Debezium sends the lowest byte first, and omits the bytes above the highest bit that is
-     * set, while the server reads the highest bit first. The length in the schema is that of the source column, which may be unlimited, so
-     * the value is padded only up to a limit.
+     * Converts Debezium's bytes to a bit string. Debezium sends the lowest byte first, and omits the bytes above the
+     * highest bit that is set, while the server reads the highest bit first. The length in the schema is that of the
+     * source column, which may be unlimited, so the value is padded only up to a limit.
      */
     private static String bits(byte[] littleEndian, Schema schema) {
         BitSet set = BitSet.valueOf(littleEndian);

@@ -33,8 +33,8 @@ final class NumberEncoder {
     }
 
     /**
-     * Returns whether the number is a date written as eight digits, such as 20261130. Read as days since 1970, that number would be in the
-     * year 57000.
+     * Returns whether the number is a date written as eight digits, such as 20261130. Read as days since 1970, that
+     * number would be in the year 57000.
      */
     private static boolean isCalendarDate(Number number) {
         return (number instanceof Long || number instanceof Integer)
@@ -53,7 +53,9 @@ final class NumberEncoder {
                 + ", because its unit is unknown; use a converter that keeps schemas, or " + remedy);
     }
 
-    /** Removes a zero fraction or an exponent from a whole number, because the server's integer types accept neither. */
+    /**
+     * Removes a zero fraction or an exponent from a whole number, because the server's integer types accept neither.
+     */
     private static String whole(String text) {
         if (text.indexOf('.') < 0 && text.indexOf('E') < 0) {
             return text;

@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Represents the type of a parameter, as the server describes the statement. For a domain it is the base type, which determines how values
- * are encoded.
+ * Represents the type of a parameter, as the server describes the statement. For a domain it is the base type, which
+ * determines how values are encoded.
  *
  * @param name the type's name in the server's catalog; the name of an array type begins with an underscore
  */
@@ -24,7 +24,9 @@ public record PostgresType(String name) implements ColumnType {
     private static final Set<String> NUMBERS =
             Set.of("int2", "int4", "int8", "numeric", "float4", "float8", "oid", "money");
 
-    /** Returns the base type of each type, with its position; for an array, the array type of the elements' base type. */
+    /**
+     * Returns the base type of each type, with its position; for an array, the array type of the elements' base type.
+     */
     private static final String BASE_TYPES = """
             WITH RECURSIVE given AS (
                 SELECT place, type.oid, typtype, typbasetype, typname, typcategory, typelem
@@ -51,7 +53,8 @@ public record PostgresType(String name) implements ColumnType {
     }
 
     /**
-     * Returns the quoted type name for use in SQL. Without quotes, a name such as {@code bit} is an SQL keyword with another meaning.
+     * Returns the quoted type name for use in SQL. Without quotes, a name such as {@code bit} is an SQL keyword with
+     * another meaning.
      *
      * @param driversName the driver's type name, which is already quoted if it has a schema
      */

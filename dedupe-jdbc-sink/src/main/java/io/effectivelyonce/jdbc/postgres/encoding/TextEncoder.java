@@ -7,7 +7,9 @@ import java.time.DateTimeException;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 
-/** Encodes strings for the PostgreSQL types that would misread them. For all other types, a string is sent unchanged. */
+/**
+ * Encodes strings for the PostgreSQL types that would misread them. For all other types, a string is sent unchanged.
+ */
 final class TextEncoder {
     private static final String FIRST_DAY = "1970-01-01T";
 
@@ -33,7 +35,10 @@ final class TextEncoder {
         };
     }
 
-    /** Refuses a string that is too long for the types {@code name} and {@code "char"}, which would truncate it without an error. */
+    /**
+     * Refuses a string that is too long for the types {@code name} and {@code "char"}, which would truncate it without
+     * an error.
+     */
     private static String requireLength(String text, int bytes, PostgresType type) {
         if (text.getBytes(StandardCharsets.UTF_8).length > bytes) {
             throw new RecordException("a string is too long for the type \"" + type.name() + "\", which keeps " + bytes
@@ -43,8 +48,8 @@ final class TextEncoder {
     }
 
     /**
-     * Refuses a string for a bytea column unless it is in PostgreSQL's escape syntax. The server would store base64 characters as they are,
-     * and not the bytes that they encode.
+     * Refuses a string for a bytea column unless it is in PostgreSQL's escape syntax. The server would store base64
+     * characters as they are, and not the bytes that they encode.
      */
     private static String requireBytes(String text) {
         if (text.isEmpty() || text.charAt(0) == '\\') {
@@ -57,8 +62,8 @@ final class TextEncoder {
     }
 
     /**
-     * Converts a time with an offset to UTC for a column without time zone, because the server would ignore the offset. Logical types are
-     * stored in UTC there too.
+     * Converts a time with an offset to UTC for a column without time zone, because the server would ignore the offset.
+     * Logical types are stored in UTC there too.
      */
     private static String withoutOffset(String text, PostgresType type) {
         int time = text.length() > 10 && text.charAt(4) == '-' && text.charAt(7) == '-' ? 11 : 0;
@@ -92,7 +97,10 @@ final class TextEncoder {
         return (character >= '0' && character <= '9') || character == ':' || character == '.' || character == ' ';
     }
 
-    /** Returns whether the rest of the text needs no conversion, because it means UTC or is not a time zone at all, such as BC or PM. */
+    /**
+     * Returns whether the rest of the text needs no conversion, because it means UTC or is not a time zone at all, such
+     * as BC or PM.
+     */
     private static boolean isUtc(String text, int from) {
         return switch (text.substring(from)) {
             case "Z", "z", "UTC", "GMT", "+00", "+00:00", "+0000", "BC", "AD", "AM", "PM", "+00 BC", "Z BC" -> true;

@@ -17,8 +17,8 @@ import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.data.Timestamp;
 
 /**
- * Encodes a value for a PostgreSQL type. Values are sent as text of unspecified type, so the server converts them to the type that it
- * expects, and numbers keep every digit.
+ * Encodes a value for a PostgreSQL type. Values are sent as text of unspecified type, so the server converts them to
+ * the type that it expects, and numbers keep every digit.
  */
 public final class ValueEncoder {
     private ValueEncoder() {}
@@ -68,7 +68,10 @@ public final class ValueEncoder {
         return value instanceof Date ? TimeEncoder.of(schema, value) : value.toString();
     }
 
-    /** Converts the record's timestamp, which Connect provides in milliseconds, to a time if the column has a date or timestamp type. */
+    /**
+     * Converts the record's timestamp, which Connect provides in milliseconds, to a time if the column has a date or
+     * timestamp type.
+     */
     public static SelectedValue timestamp(SelectedValue millis, PostgresType type) {
         return type.time() ? SelectedValue.of(Timestamp.SCHEMA, millis.value()) : millis;
     }

@@ -7,8 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Detects dates that end with the year, such as 04/03/2026. They can be ambiguous, because the server reads the first number as the month
- * unless its DateStyle says otherwise.
+ * Detects dates that end with the year, such as 04/03/2026. They can be ambiguous, because the server reads the first
+ * number as the month unless its DateStyle says otherwise.
  */
 final class YearLastDates {
     private static final Pattern YEAR_LAST =
@@ -20,8 +20,8 @@ final class YearLastDates {
     /**
      * Returns the text with a dotted date such as 15.07.2025 rewritten in ISO 8601.
      *
-     * @throws RecordException if a dotted date can be read in two ways, because its authors usually mean the day first and the server would
-     *     not
+     * @throws RecordException if a dotted date can be read in two ways, because its authors usually mean the day first
+     *     and the server would not
      */
     static String withoutDots(String text) {
         Matcher date = find(text);
@@ -46,8 +46,8 @@ final class YearLastDates {
     }
 
     /**
-     * Returns whether the value has a date with slashes or hyphens that can be read in two ways. Such a date is not refused, because it is
-     * often meant month first.
+     * Returns whether the value has a date with slashes or hyphens that can be read in two ways. Such a date is not
+     * refused, because it is often meant month first.
      */
     static boolean dependsOnDateStyle(Object value, PostgresType type) {
         if (value instanceof String text) {
@@ -70,14 +70,19 @@ final class YearLastDates {
         return date.lookingAt() ? date : null;
     }
 
-    /** Rules out ISO 8601 and most other text quickly, because running the regular expression on every string would be slow. */
+    /**
+     * Rules out ISO 8601 and most other text quickly, because running the regular expression on every string would be
+     * slow.
+     */
     private static boolean mayEndWithYear(String text) {
         return text.length() > 5
                 && text.charAt(0) <= '9'
                 && (text.charAt(0) == ' ' || text.charAt(1) < '0' || text.charAt(2) < '0');
     }
 
-    /** Returns whether day and month could be swapped. With a two-digit year, the first number could also be the year. */
+    /**
+     * Returns whether day and month could be swapped. With a two-digit year, the first number could also be the year.
+     */
     private static boolean isAmbiguous(Matcher date) {
         int first = Integer.parseInt(date.group(1));
         int second = Integer.parseInt(date.group(3));

@@ -18,9 +18,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Proves that the expressions of a statement neither read nor write other rows. They may call only immutable functions of the server and
- * its extensions, the functions behind built-in operators and casts, and the functions that this class lists. Functions are matched by
- * name, so all overloads must be harmless.
+ * Proves that the expressions of a statement neither read nor write other rows. They may call only immutable functions
+ * of the server and its extensions, the functions behind built-in operators and casts, and the functions that this
+ * class lists. Functions are matched by name, so all overloads must be harmless.
  */
 public final class CalledFunctions {
     /** Names the clock as a source of values that reveal the order of executions, like a sequence. */
@@ -38,7 +38,10 @@ public final class CalledFunctions {
                     + "jsonb_build_object,length,make_timestamptz,overlaps,plainto_tsquery,quote_literal,quote_nullable,row_to_json,"
                     + "timestamptz,timezone,to_char,to_date,to_json,to_jsonb,to_number,to_timestamp,to_tsquery,to_tsvector,unaccent";
 
-    /** These functions give the same value to all executions in a transaction, whether the executions are combined or not. */
+    /**
+     * These functions give the same value to all executions in a transaction, whether the executions are combined or
+     * not.
+     */
     private static final List<String> SAME_IN_TRANSACTION =
             List.of("now", "transaction_timestamp", "age", "txid_current", "pg_current_xact_id");
 
@@ -48,8 +51,8 @@ public final class CalledFunctions {
     private static final Pattern CALL = Pattern.compile("(\\w+)\"?\\(");
 
     /**
-     * This condition is true if the function {@code p} belongs to the server or to an extension. Objects with an OID below 16384 are built
-     * in.
+     * This condition is true if the function {@code p} belongs to the server or to an extension. Objects with an OID
+     * below 16384 are built in.
      */
     private static final String SHIPPED =
             "(p.oid < 16384 OR EXISTS (SELECT FROM pg_depend WHERE classid = 'pg_proc'::regclass AND objid = p.oid AND deptype = 'e'))";
@@ -61,9 +64,9 @@ public final class CalledFunctions {
                 AND p.oid IN (SELECT oprcode::oid FROM pg_operator UNION ALL SELECT castfunc FROM pg_cast)))""".formatted(SHIPPED, FORMATTING, String.join(",", RISING), String.join(",", RANDOM));
 
     /**
-     * Selects the reasons why a statement's calls are not known to be harmless. A statement can use a user-defined operator or cast without
-     * naming its function, so all such operators and casts count. {@link ReachedTables} has checked the domains of the
-     * table's own columns.
+     * Selects the reasons why a statement's calls are not known to be harmless. A statement can use a user-defined
+     * operator or cast without naming its function, so all such operators and casts count. {@link ReachedTables} has
+     * checked the domains of the table's own columns.
      */
     private static final String OBSTACLE = """
             SELECT 'it calls function ' || proname FROM pg_proc p
@@ -121,8 +124,8 @@ public final class CalledFunctions {
     }
 
     /**
-     * Returns the names of the functions that the statement may call. In {@code row.name}, a name that is not a column may be a function
-     * that is called with the row.
+     * Returns the names of the functions that the statement may call. In {@code row.name}, a name that is not a column
+     * may be a function that is called with the row.
      */
     private static Set<String> mayCall(TableStatement statement, Set<String> columns) {
         Set<String> functions = collect(statement, Expression::qualifiedNames);

@@ -2,7 +2,10 @@ package io.effectivelyonce.jdbc.postgres.statement;
 
 import java.util.regex.Pattern;
 
-/** Defines the one canonical way to write each value of a key type. Two different canonical texts are always different keys. */
+/**
+ * Defines the one canonical way to write each value of a key type. Two different canonical texts are always different
+ * keys.
+ */
 public enum CanonicalKeyFormat {
     INTEGER("0|-?[1-9][0-9]*"),
     UUID("[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}"),

@@ -12,19 +12,21 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Detects migrations by a digest of the catalog rows of some tables and functions. The digest is read before the tables' definitions are
- * read, and compared after a transaction has written to the tables. The transaction's locks then block migrations until it ends, so an
- * equal digest proves that the definitions were valid for its writes.
+ * Detects migrations by a digest of the catalog rows of some tables and functions. The digest is read before the
+ * tables' definitions are read, and compared after a transaction has written to the tables. The transaction's locks
+ * then block migrations until it ends, so an equal digest proves that the definitions were valid for its writes.
  *
- * @param digests for the SQL name of each table, a digest of the ids of the transactions that wrote the table's catalog rows
+ * @param digests for the SQL name of each table, a digest of the ids of the transactions that wrote the table's catalog
+ *     rows
  * @param functions the names of the functions whose definitions are part of each digest
  */
 public record CatalogVersion(Map<String, String> digests, List<String> functions) {
     /**
-     * Computes the digests without locking the tables, which pg_partition_tree would do. A foreign key of another table appears as a
-     * trigger, and if that key cascades, the other table is included. The array parameters are wrapped in subqueries, so that the server
-     * keeps one plan. Domains, functions and the role's exemption from row security can change without a lock on the
-     * table, but a change that a write has seen is committed, and so the later comparison sees it too.
+     * Computes the digests without locking the tables, which pg_partition_tree would do. A foreign key of another table
+     * appears as a trigger, and if that key cascades, the other table is included. The array parameters are wrapped in
+     * subqueries, so that the server keeps one plan. Domains, functions and the role's exemption from row security can
+     * change without a lock on the table, but a change that a write has seen is committed, and so the later comparison
+     * sees it too.
      */
     private static final String DIGESTS =
             """
@@ -58,7 +60,10 @@ public record CatalogVersion(Map<String, String> digests, List<String> functions
                 UNION ALL SELECT oid, xmin FROM pg_proc WHERE proname = ANY ((SELECT ?::text[])::name[])) AS entries)
             FROM unnest((SELECT ?::text[])) AS name, to_regclass(name) AS named""".formatted(RowOrder.SLOTS_OF_ALL_TABLES, TimestampTrigger.FROM_FUNCTIONS_WITH_SAME_NAME);
 
-    /** SQL has no conditional COMMIT, so this query makes a cast fail for an altered table, and the server then skips the COMMIT. */
+    /**
+     * SQL has no conditional COMMIT, so this query makes a cast fail for an altered table, and the server then skips
+     * the COMMIT.
+     */
     private static final String CHECK_AND_COMMIT =
             "SELECT ('table ' || name || ' was altered, so the sink repeats its transaction')::int FROM (" + DIGESTS
                     + ") AS now (name, digest) WHERE name || ' ' || digest <> ALL ((SELECT ?::text[])::text[]); COMMIT";
@@ -84,8 +89,8 @@ public record CatalogVersion(Map<String, String> digests, List<String> functions
     }
 
     /**
-     * Returns a statement that commits the transaction, or fails if this version is outdated. Doing both in one message saves each
-     * transaction a round trip.
+     * Returns a statement that commits the transaction, or fails if this version is outdated. Doing both in one message
+     * saves each transaction a round trip.
      */
     PreparedStatement commitIfCurrent(Connection connection) throws SQLException {
         List<String> expected = digests.entrySet().stream()

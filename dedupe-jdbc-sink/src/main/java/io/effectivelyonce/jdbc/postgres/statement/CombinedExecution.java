@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends consecutive executions of one statement in the fastest way that the statement's plan and the arguments allow: as COPY, with arrays
- * or as sums.
+ * Sends consecutive executions of one statement in the fastest way that the statement's plan and the arguments allow:
+ * as COPY, with arrays or as sums.
  */
 final class CombinedExecution {
     private static final Logger LOG = LoggerFactory.getLogger(CombinedExecution.class);
@@ -33,7 +33,10 @@ final class CombinedExecution {
     private final StatementPlan plan;
     private final OptimisticWrites optimistic = new OptimisticWrites();
 
-    /** Is true once records have spelled one key in two ways, such as 1 and 01. The statement is then no longer sent with arrays. */
+    /**
+     * Is true once records have spelled one key in two ways, such as 1 and 01. The statement is then no longer sent
+     * with arrays.
+     */
     private boolean ambiguousKeys;
 
     CombinedExecution(Connection connection, StatementExecutor executor, StatementPlan plan, LockTimeout lockTimeout) {
@@ -44,10 +47,11 @@ final class CombinedExecution {
     }
 
     /**
-     * Runs the executions with the same result as one by one, or fails. The combined statement may fail although each execution alone would
-     * succeed.
+     * Runs the executions with the same result as one by one, or fails. The combined statement may fail although each
+     * execution alone would succeed.
      *
-     * @return an empty list if the executions have run; otherwise all executions, in the order in which they have to run row by row
+     * @return an empty list if the executions have run; otherwise all executions, in the order in which they have to
+     *     run row by row
      */
     List<List<String>> run(List<? extends RowToInsert> rows) throws SQLException, DatabaseException {
         if (plan.copy().isPresent() && !plan.hasOnConflict() && rows.size() >= CopyInsert.FEW) {
@@ -90,9 +94,9 @@ final class CombinedExecution {
     }
 
     /**
-     * Returns whether executions may overtake executions with other keys. That usually needs canonical keys. An unconditional upsert with
-     * arrays is the exception: its first SQL statement contains each key text once, and the server refuses that statement if two texts name
-     * the same row.
+     * Returns whether executions may overtake executions with other keys. That usually needs canonical keys. An
+     * unconditional upsert with arrays is the exception: its first SQL statement contains each key text once, and the
+     * server refuses that statement if two texts name the same row.
      */
     private boolean mayMove(RowKey key, List<List<String>> rows) {
         TableStatement statement = plan.footprint().orElseThrow().statement();

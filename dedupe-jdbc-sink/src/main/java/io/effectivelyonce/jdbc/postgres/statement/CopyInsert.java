@@ -15,11 +15,12 @@ import org.postgresql.copy.CopyIn;
 import org.postgresql.copy.CopyManager;
 
 /**
- * Inserts many rows with one COPY. That costs the server about half as much as an INSERT from arrays, but needs one more round trip.
+ * Inserts many rows with one COPY. That costs the server about half as much as an INSERT from arrays, but needs one
+ * more round trip.
  *
- * <p>Each value is read by the input function of its column's type, like a bound parameter. COPY is not used in
- * the two cases in which it differs from an INSERT. In an interval column that is declared with fields, it reads a bare
- * number in the unit of the smallest field. And it doesn't check the null in an omitted column against its domain.
+ * <p>Each value is read by the input function of its column's type, like a bound parameter. COPY is not used in the two
+ * cases in which it differs from an INSERT. In an interval column that is declared with fields, it reads a bare number
+ * in the unit of the smallest field. And it doesn't check the null in an omitted column against its domain.
  */
 public final class CopyInsert {
     /** Fewer rows than this aren't worth the additional round trip. */
@@ -49,7 +50,8 @@ public final class CopyInsert {
     /**
      * Creates a COPY that keeps the order of the rows, or returns empty if it could differ from an INSERT.
      *
-     * @param table the SQL name of a table for which the caller has proved that one COPY has the same result as single inserts
+     * @param table the SQL name of a table for which the caller has proved that one COPY has the same result as single
+     *     inserts
      */
     public static Optional<CopyInsert> of(Connection connection, String table, List<String> columns)
             throws SQLException {
@@ -70,8 +72,8 @@ public final class CopyInsert {
     }
 
     /**
-     * Inserts the rows. They are sorted by key first, unless their original order matters. They are sent in chunks, so that the server works
-     * while the next chunk is encoded.
+     * Inserts the rows. They are sorted by key first, unless their original order matters. They are sent in chunks, so
+     * that the server works while the next chunk is encoded.
      */
     public void run(List<? extends RowToInsert> given) throws SQLException {
         List<? extends RowToInsert> rows = order.isPresent() ? order.get().sorted(given) : given;

@@ -20,14 +20,16 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Replaces successive executions on one row that differ only in the amounts they add with one execution that adds the sums.
+ * Replaces successive executions on one row that differ only in the amounts they add with one execution that adds the
+ * sums.
  *
- * <p>The result is the same, because nothing reads the intermediate values, and sums of integers and decimals are exact. Only amounts with
- * the same sign are summed, so each intermediate value lies between the first value and the last. A type or a check that only sets limits
- * would therefore refuse an intermediate value only if it also refuses the last value.
+ * <p>The result is the same, because nothing reads the intermediate values, and sums of integers and decimals are
+ * exact. Only amounts with the same sign are summed, so each intermediate value lies between the first value and the
+ * last. A type or a check that only sets limits would therefore refuse an intermediate value only if it also refuses
+ * the last value.
  *
- * <p>A summed execution has one more argument, which is the number of executions that it replaces. Constant amounts are multiplied by that
- * number.
+ * <p>A summed execution has one more argument, which is the number of executions that it replaces. Constant amounts are
+ * multiplied by that number.
  */
 final class IncrementAggregator {
     private static final int ANY_SCALE = 1000;
@@ -37,8 +39,8 @@ final class IncrementAggregator {
     private static final Pattern LIMITS = Pattern.compile("CHECK " + LIMIT + "( AND " + LIMIT + ")*");
 
     /**
-     * An upsert also checks the row that it would insert, which holds the amount itself. Only the check "not negative" gives the same
-     * result for each amount as for the sum.
+     * An upsert also checks the row that it would insert, which holds the amount itself. Only the check "not negative"
+     * gives the same result for each amount as for the sum.
      */
     private static final Pattern NOT_NEGATIVE =
             Pattern.compile("CHECK \\(\\((\\w+|\"\\w+\") >= (0|\\(0\\)::numeric)\\)\\)");
@@ -47,7 +49,9 @@ final class IncrementAggregator {
     private final TableStatement statement;
     private final RowKey key;
 
-    /** Holds, for each parameter, the decimal places that an amount may have, or -1 if the parameter is not an amount. */
+    /**
+     * Holds, for each parameter, the decimal places that an amount may have, or -1 if the parameter is not an amount.
+     */
     private final int[] scales;
 
     private final Set<Token> constants = new HashSet<>();
@@ -126,8 +130,8 @@ final class IncrementAggregator {
     }
 
     /**
-     * Returns the amount of an upsert, which must add the same value that it would insert. The update is rewritten to take the amount from
-     * EXCLUDED, so that only the inserted value has to be summed.
+     * Returns the amount of an upsert, which must add the same value that it would insert. The update is rewritten to
+     * take the amount from EXCLUDED, so that only the inserted value has to be summed.
      */
     private Expression insertedAmount(String column, TableStatement.Increment increment) throws NotCombinableException {
         Expression inserted = footprint.inserted().get(column);
@@ -168,7 +172,8 @@ final class IncrementAggregator {
     }
 
     /**
-     * Returns the indexes of the parameters that are neither amounts nor the key. Executions that differ in such a parameter aren't summed.
+     * Returns the indexes of the parameters that are neither amounts nor the key. Executions that differ in such a
+     * parameter aren't summed.
      */
     IntStream others() {
         return IntStream.range(0, scales.length)
@@ -186,8 +191,8 @@ final class IncrementAggregator {
     }
 
     /**
-     * Returns the summed executions, each at the position of the first execution that it replaces. Returns empty if an amount isn't a plain
-     * number or a key contains a null.
+     * Returns the summed executions, each at the position of the first execution that it replaces. Returns empty if an
+     * amount isn't a plain number or a key contains a null.
      */
     Optional<List<List<String>>> aggregate(List<List<String>> rows) {
         return rows.stream().anyMatch(key::hasNull) ? Optional.empty() : IncrementSums.of(rows, scales, key::of);

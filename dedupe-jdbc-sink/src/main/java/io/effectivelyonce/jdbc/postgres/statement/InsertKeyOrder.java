@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Sorts rows that are inserted together by the table's key. Random keys are spread over the index, but adjacent keys share pages, which
- * saves the server a fifth of its work.
+ * Sorts rows that are inserted together by the table's key. Random keys are spread over the index, but adjacent keys
+ * share pages, which saves the server a fifth of its work.
  *
  * <p>Rows are sorted only if nobody can see the order of insertion afterwards ({@link StatementFootprint#showsOrder}).
  *
@@ -28,7 +28,10 @@ record InsertKeyOrder(int place) {
                 .map(name -> new InsertKeyOrder(columns.indexOf(name)));
     }
 
-    /** Returns the rows in this order. Only their keys are encoded for the sort, because the server is idle until the first rows arrive. */
+    /**
+     * Returns the rows in this order. Only their keys are encoded for the sort, because the server is idle until the
+     * first rows arrive.
+     */
     <R extends RowToInsert> List<R> sorted(List<R> rows) {
         return new KeySort(List.of(new KeySort.Column(place, KeyType.TEXT))).sorted(rows, RowToInsert::textValue);
     }

@@ -9,13 +9,13 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Turns a statement into a branch of a PL/pgSQL loop. The loop reads an array of texts, which contains for each execution the label of its
- * branch and then its arguments. So values are bound, and never become a part of the SQL.
+ * Turns a statement into a branch of a PL/pgSQL loop. The loop reads an array of texts, which contains for each
+ * execution the label of its branch and then its arguments. So values are bound, and never become a part of the SQL.
  */
 public final class LoopStatement {
     /**
-     * Declares the variables that the branches use, at the beginning of a DO block. A block has no parameters, so it reads its input from a
-     * setting.
+     * Declares the variables that the branches use, at the beginning of a DO block. A block has no parameters, so it
+     * reads its input from a setting.
      */
     public static final String DECLARATIONS = """
             #variable_conflict use_column
@@ -55,8 +55,8 @@ public final class LoopStatement {
     }
 
     /**
-     * Creates one of the sink's own statements, which returns no rows. Its parameters are all texts, and its SQL names them with {@link
-     * #variable}.
+     * Creates one of the sink's own statements, which returns no rows. Its parameters are all texts, and its SQL names
+     * them with {@link #variable}.
      */
     public static LoopStatement own(String command, int parameters, ExpectedRows rows) {
         return new LoopStatement(command, false, Collections.nCopies(parameters, "text"), rows);
@@ -108,7 +108,10 @@ public final class LoopStatement {
         return branch(label, counted());
     }
 
-    /** Returns a branch that exits the loop {@code "loop events"} if the number of affected rows is not the expected one. */
+    /**
+     * Returns a branch that exits the loop {@code "loop events"} if the number of affected rows is not the expected
+     * one.
+     */
     public String checking(int label) {
         String exit = " EXIT \"loop events\" WHEN \"loop count\" ";
         return branch(
@@ -128,8 +131,8 @@ public final class LoopStatement {
     }
 
     /**
-     * Returns a branch that assigns the arguments to typed variables. They are not cast, because a cast would truncate a text that is too
-     * long for a domain.
+     * Returns a branch that assigns the arguments to typed variables. They are not cast, because a cast would truncate
+     * a text that is too long for a domain.
      */
     private String branch(int label, String body) {
         String declarations = SqlFragments.joined(

@@ -37,7 +37,8 @@ import java.util.stream.Collectors;
 import org.postgresql.PGStatement;
 
 /**
- * Runs the configured statements on one PostgreSQL connection, with the parameter types and plans that were determined when it was opened.
+ * Runs the configured statements on one PostgreSQL connection, with the parameter types and plans that were determined
+ * when it was opened.
  */
 public final class PostgresStatements implements Statements {
     /** Selects the tables whose names occur among the words of a statement. */
@@ -47,14 +48,15 @@ public final class PostgresStatements implements Statements {
                 AND has_schema_privilege(relnamespace, 'USAGE')""";
 
     /**
-     * Returns true if one of the names is that of a function or procedure that is not built in, and that a migration can therefore replace.
+     * Returns true if one of the names is that of a function or procedure that is not built in, and that a migration
+     * can therefore replace.
      */
     private static final String NAMES_ROUTINE =
             "SELECT EXISTS (SELECT FROM pg_proc WHERE proname = ANY (?::text[]::name[]) AND oid >= 16384)";
 
     /**
-     * These types store a value unchanged or refuse it. Other types can drop a part of a value without an error, as a date drops the time
-     * of day.
+     * These types store a value unchanged or refuse it. Other types can drop a part of a value without an error, as a
+     * date drops the time of day.
      */
     private static final Set<String> LOSSLESS_TYPES = Set.of(
             "bool",
@@ -78,8 +80,8 @@ public final class PostgresStatements implements Statements {
     private final CatalogVersion version;
 
     /**
-     * Is true if even a single event needs a round trip to check for migrations, because a value encoded for an outdated type might be
-     * stored wrongly without an error.
+     * Is true if even a single event needs a round trip to check for migrations, because a value encoded for an
+     * outdated type might be stored wrongly without an error.
      */
     private final boolean checksSingleEvents;
 
@@ -213,7 +215,10 @@ public final class PostgresStatements implements Statements {
         }
     }
 
-    /** Returns a statement that commits the transaction, or fails if the tables have been altered since the statements were planned. */
+    /**
+     * Returns a statement that commits the transaction, or fails if the tables have been altered since the statements
+     * were planned.
+     */
     public PreparedStatement commitIfCurrent() throws SQLException {
         return version.commitIfCurrent(connection);
     }

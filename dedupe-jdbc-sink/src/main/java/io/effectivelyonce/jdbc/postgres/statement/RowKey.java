@@ -16,16 +16,17 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Lists the parameters that identify the rows which an execution changes. Different texts can mean one value, as {@code 1} and {@code 01}
- * do. So two executions are known to change different rows only if their keys are in the {@link CanonicalKeyFormat}.
+ * Lists the parameters that identify the rows which an execution changes. Different texts can mean one value, as
+ * {@code 1} and {@code 01} do. So two executions are known to change different rows only if their keys are in the
+ * {@link CanonicalKeyFormat}.
  */
 record RowKey(List<Part> parts) {
     /** @param parameter the index of the parameter that supplies the column's value */
     record Part(String column, int parameter, CanonicalKeyFormat form) {}
 
     /**
-     * Returns a key such that executions with different keys don't affect each other. The key has no parts if all executions may change the
-     * same row.
+     * Returns a key such that executions with different keys don't affect each other. The key has no parts if all
+     * executions may change the same row.
      */
     static RowKey ofIndependentRows(StatementFootprint footprint) throws NotCombinableException {
         TableStatement statement = footprint.statement();
@@ -57,8 +58,8 @@ record RowKey(List<Part> parts) {
     }
 
     /**
-     * Returns whether updating an existing row may use a column's default, through the keyword DEFAULT or through a sequence or clock value
-     * in EXCLUDED.
+     * Returns whether updating an existing row may use a column's default, through the keyword DEFAULT or through a
+     * sequence or clock value in EXCLUDED.
      */
     private static boolean readsDefaults(StatementFootprint footprint) {
         Set<String> names = CalledFunctions.collect(footprint.statement(), Expression::names);
@@ -123,7 +124,10 @@ record RowKey(List<Part> parts) {
         return !parts.isEmpty() && !forms().contains(CanonicalKeyFormat.UNKNOWN);
     }
 
-    /** Returns the key of an execution as one text. Its parts are joined with the NUL character, which no value can contain. */
+    /**
+     * Returns the key of an execution as one text. Its parts are joined with the NUL character, which no value can
+     * contain.
+     */
     String of(List<String> arguments) {
         return parts.size() == 1
                 ? String.valueOf(arguments.get(parts.get(0).parameter()))

@@ -1,13 +1,13 @@
 package io.effectivelyonce.jdbc.postgres.statement;
 
 /**
- * Provides SQL conditions that tell whether the order in which different rows are inserted into a table can matter, and whether one
- * statement for many rows has the same result as one statement for each row.
+ * Provides SQL conditions that tell whether the order in which different rows are inserted into a table can matter, and
+ * whether one statement for many rows has the same result as one statement for each row.
  */
 public final class RowOrder {
     /**
-     * This FROM clause provides the table as {@code c}, and as {@code family} the OIDs of the table, its partitions and the tables that
-     * inherit from it.
+     * This FROM clause provides the table as {@code c}, and as {@code family} the OIDs of the table, its partitions and
+     * the tables that inherit from it.
      */
     public static final String FROM_TABLE = " FROM pg_class c CROSS JOIN LATERAL"
             + " (SELECT ARRAY(WITH RECURSIVE below (member) AS (SELECT c.oid UNION SELECT inhrelid FROM pg_inherits"
@@ -17,15 +17,18 @@ public final class RowOrder {
     public static final String IMMEDIATE_KEYS =
             "NOT EXISTS (SELECT FROM pg_index WHERE indrelid = ANY (family) AND (indisexclusion OR NOT indimmediate))";
 
-    /** This condition is true if the table has at most one unique key. With a second key, changes of different rows may conflict. */
+    /**
+     * This condition is true if the table has at most one unique key. With a second key, changes of different rows may
+     * conflict.
+     */
     public static final String ONE_KEY = """
             NOT EXISTS (SELECT FROM pg_index WHERE indrelid = ANY (family) AND (indisunique OR indisexclusion)
                         GROUP BY indrelid HAVING count(*) > 1)
             """;
 
     /**
-     * This condition is true if a unique index compares texts by another collation than its column does, so that only a write shows which
-     * keys are equal.
+     * This condition is true if a unique index compares texts by another collation than its column does, so that only a
+     * write shows which keys are equal.
      */
     public static final String OTHER_COLLATION = """
             EXISTS (SELECT FROM pg_index, unnest(indkey::int2[], indcollation::oid[]) AS part (number, rules), pg_attribute, pg_collation o
@@ -38,8 +41,8 @@ public final class RowOrder {
             " FROM pg_replication_slots WHERE database = current_database() AND plugin <> 'pgoutput'";
 
     /**
-     * This condition is true if logical decoding may read the table. Its consumers see each change, in the order in which the sink wrote
-     * the changes.
+     * This condition is true if logical decoding may read the table. Its consumers see each change, in the order in
+     * which the sink wrote the changes.
      */
     public static final String DECODED = """
             (EXISTS (SELECT FROM pg_publication, pg_get_publication_tables(pubname::text) AS member

@@ -14,22 +14,24 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Runs executions of any of the statements in their order, in a DO block within the current transaction. The server then parses and plans
- * each statement once for many executions, even behind a pooler. A DO block has no parameters or results, so the arguments are bound to a
- * setting of the transaction, and the block returns the numbers of affected rows in the same setting.
+ * Runs executions of any of the statements in their order, in a DO block within the current transaction. The server
+ * then parses and plans each statement once for many executions, even behind a pooler. A DO block has no parameters or
+ * results, so the arguments are bound to a setting of the transaction, and the block returns the numbers of affected
+ * rows in the same setting.
  */
 final class ServerLoop {
     /** Fewer executions than this don't make up for the time to compile the block. */
     static final int FEW = 50;
 
     /**
-     * Limits the executions in one block, because each block plans its statements anew. A sequential scan that was planned for a small
-     * table gets slow, as each update adds a row version to the table.
+     * Limits the executions in one block, because each block plans its statements anew. A sequential scan that was
+     * planned for a small table gets slow, as each update adds a row version to the table.
      */
     private static final int MOST_EXECUTIONS = 2_000;
 
     /**
-     * The loop ends after a tenth of a second, because {@code statement_timeout} is meant for one execution but applies to the whole block.
+     * The loop ends after a tenth of a second, because {@code statement_timeout} is meant for one execution but applies
+     * to the whole block.
      */
     private static final String BLOCK = LoopStatement.DECLARATIONS + """
                 "loop counts" int[] := '{}';
@@ -57,7 +59,10 @@ final class ServerLoop {
                 + "; SELECT current_setting('effectively_once.loop')::int[]";
     }
 
-    /** Creates the loop and tries it on the server. It must be called outside of transactions, because the server may refuse the block. */
+    /**
+     * Creates the loop and tries it on the server. It must be called outside of transactions, because the server may
+     * refuse the block.
+     */
     static ServerLoop of(Connection connection, List<StatementExecutor> statements)
             throws SQLException, NotCombinableException {
         List<String> readers = ServerLoopCheck.readersOfClientStatement(connection);
@@ -92,7 +97,10 @@ final class ServerLoop {
         }
     }
 
-    /** Sends one block, which runs at least the first execution. Returns the number of affected rows for each execution that has run. */
+    /**
+     * Sends one block, which runs at least the first execution. Returns the number of affected rows for each execution
+     * that has run.
+     */
     private Integer[] send(List<Execution> executions) throws SQLException {
         StringBuilder input = new StringBuilder("{");
         for (int i = 0; i < executions.size() && input.length() < LoopStatement.MOST_CHARACTERS; i++) {

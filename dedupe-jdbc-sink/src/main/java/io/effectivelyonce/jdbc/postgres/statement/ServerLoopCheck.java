@@ -18,15 +18,17 @@ import java.util.Optional;
 
 /** Checks whether a loop on the server can run the events, or whether the sink has to send each event separately. */
 public final class ServerLoopCheck {
-    /** This condition is true if a parsed expression has the OID of {@code reader}, or a source has its name as a word. */
+    /**
+     * This condition is true if a parsed expression has the OID of {@code reader}, or a source has its name as a word.
+     */
     private static final String CALLS_READER = """
             (strpos(tree, concat(':funcid ', reader, ' ')) > 0 OR CASE WHEN strpos(source, lower(name)) > 0
                 THEN compiled OR name ~ '[^[:alnum:]_]' OR lower(name) = ANY (regexp_split_to_array(source, '[^[:alnum:]_]+')) END)""";
 
     /**
      * Selects the functions that read the client's statement, and so would return the same value for all events of a
-     * loop. These are two built-in functions, and the functions of extensions that call one of the others. The source of
-     * a compiled function is only the name of its symbol, so any part of that name counts.
+     * loop. These are two built-in functions, and the functions of extensions that call one of the others. The source
+     * of a compiled function is only the name of its symbol, so any part of that name counts.
      */
     private static final String READERS = """
             WITH RECURSIVE functions AS MATERIALIZED (
@@ -70,14 +72,20 @@ public final class ServerLoopCheck {
         return Catalog.uncompiled(connection, READERS + "SELECT name FROM readers", row -> row.getString(1));
     }
 
-    /** Refuses a loop if any code in the database could behave differently in a loop than in statements that a client sends. */
+    /**
+     * Refuses a loop if any code in the database could behave differently in a loop than in statements that a client
+     * sends.
+     */
     static void refuseIfCodeCouldNotice(Connection connection) throws SQLException, NotCombinableException {
         Optional<String> use = Catalog.uncompiled(connection, USER_OF_READER, row -> row.getString(1)).stream()
                 .findFirst();
         refuseIf(use.isPresent(), use.orElse(""));
     }
 
-    /** Sends a trial DO block, and refuses the loop if the server refuses the block. It must be called outside of transactions. */
+    /**
+     * Sends a trial DO block, and refuses the loop if the server refuses the block. It must be called outside of
+     * transactions.
+     */
     static void refuseIfFails(Sql.Work block) throws SQLException, NotCombinableException {
         try {
             block.run();
@@ -91,8 +99,8 @@ public final class ServerLoopCheck {
     }
 
     /**
-     * Decides how events that may not share a transaction are committed: by a loop on the server if possible, and otherwise by the sink. It
-     * must be called between transactions, and the caller rolls back afterwards.
+     * Decides how events that may not share a transaction are committed: by a loop on the server if possible, and
+     * otherwise by the sink. It must be called between transactions, and the caller rolls back afterwards.
      *
      * @param reason why the events may not share a transaction
      * @param storesOffsets whether there is an offsets table, whose write makes the events of a message durable

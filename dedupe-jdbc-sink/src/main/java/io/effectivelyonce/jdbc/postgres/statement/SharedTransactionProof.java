@@ -17,12 +17,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Proves that events have the same result in a shared transaction as in separate transactions. They may run only plain statements on plain
- * tables, and call only functions that {@link CalledFunctions} lists as harmless. The transaction's time, such as {@code now()}, may be
- * stored in a column, but no statement or constraint may read that column.
+ * Proves that events have the same result in a shared transaction as in separate transactions. They may run only plain
+ * statements on plain tables, and call only functions that {@link CalledFunctions} lists as harmless. The transaction's
+ * time, such as {@code now()}, may be stored in a column, but no statement or constraint may read that column.
  *
- * <p>Deferred constraints need no proof. A batch checks them after each statement, and if a check fails, the batch is split until the event
- * has a transaction of its own.
+ * <p>Deferred constraints need no proof. A batch checks them after each statement, and if a check fails, the batch is
+ * split until the event has a transaction of its own.
  */
 public final class SharedTransactionProof {
     private static final Set<String> TRANSACTION_TIME = Set.of("now", "transaction_timestamp");
@@ -36,7 +36,9 @@ public final class SharedTransactionProof {
 
     private SharedTransactionProof() {}
 
-    /** Returns a clause that says why the events of these statements may not share a transaction, or empty if they may. */
+    /**
+     * Returns a clause that says why the events of these statements may not share a transaction, or empty if they may.
+     */
     static Optional<String> obstacle(Connection connection, List<StatementPlan> plans) throws SQLException {
         SharedTransactionProof proof = new SharedTransactionProof();
         for (StatementPlan plan : plans) {
@@ -54,8 +56,9 @@ public final class SharedTransactionProof {
     }
 
     /**
-     * Returns a clause that says why the events of a table in table mode may not share a transaction, or empty if they may. Unique keys
-     * need no proof here: the records supply the key that identifies a row, and a conflict in another key splits the batch.
+     * Returns a clause that says why the events of a table in table mode may not share a transaction, or empty if they
+     * may. Unique keys need no proof here: the records supply the key that identifies a row, and a conflict in another
+     * key splits the batch.
      */
     public static Optional<String> obstacle(ReachedTables reached) {
         SharedTransactionProof proof = new SharedTransactionProof();

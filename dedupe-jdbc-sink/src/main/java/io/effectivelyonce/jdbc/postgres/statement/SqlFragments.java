@@ -15,14 +15,17 @@ public final class SqlFragments {
     private SqlFragments() {}
 
     /**
-     * Returns a subquery for rows that are passed as one text array for each column. In a select list, unnest doesn't have to store all
-     * elements first.
+     * Returns a subquery for rows that are passed as one text array for each column. In a select list, unnest doesn't
+     * have to store all elements first.
      */
     public static String rows(int columns, String alias) {
         return "(SELECT " + listed(columns, i -> "unnest(?::text[]) AS c" + i) + ") AS " + alias;
     }
 
-    /** Returns a FROM item like that of {@link #rows}, which also has the number of each row, counted from 1, as {@code ord}. */
+    /**
+     * Returns a FROM item like that of {@link #rows}, which also has the number of each row, counted from 1, as
+     * {@code ord}.
+     */
     public static String numberedRows(int columns, String alias) {
         return "unnest(" + listed(columns, i -> "?::text[]") + ") WITH ORDINALITY AS " + alias + "("
                 + listed(columns, i -> "c" + i) + ", ord)";
@@ -36,7 +39,10 @@ public final class SqlFragments {
         return IntStream.range(0, count).mapToObj(each).collect(Collectors.joining(separator));
     }
 
-    /** Returns one text array for each column of these rows, followed by the further arguments. There must be at least one row. */
+    /**
+     * Returns one text array for each column of these rows, followed by the further arguments. There must be at least
+     * one row.
+     */
     public static <R> Object[] arguments(
             Connection connection, List<R> rows, Function<R, List<String>> columnsOf, Object... more)
             throws SQLException {

@@ -16,14 +16,14 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Runs the executions of one transaction with as few round trips as possible. Executions of the same statement are made consecutive ({@link
- * StatementGroups}) and combined. Executions that have to run row by row go to the {@link ServerLoop}, or, if the loop can't be used, into
- * messages with several statements.
+ * Runs the executions of one transaction with as few round trips as possible. Executions of the same statement are made
+ * consecutive ({@link StatementGroups}) and combined. Executions that have to run row by row go to the
+ * {@link ServerLoop}, or, if the loop can't be used, into messages with several statements.
  */
 final class StatementBatcher {
     /**
-     * Limits the statements in one message. More would save little, because such a message is parsed each time, and the driver waits for
-     * results every 64 kB anyway.
+     * Limits the statements in one message. More would save little, because such a message is parsed each time, and the
+     * driver waits for results every 64 kB anyway.
      */
     private static final int MAX_COMBINED = 64;
 
@@ -43,8 +43,8 @@ final class StatementBatcher {
     private Object running = "no statement";
 
     /**
-     * @param alone whether the executions belong to a single event. Each statement is then sent separately, so that an error names the
-     *     statement that failed.
+     * @param alone whether the executions belong to a single event. Each statement is then sent separately, so that an
+     *     error names the statement that failed.
      */
     StatementBatcher(PostgresStatements statements, LockTimeout lockTimeout, BatchOrder order, boolean alone) {
         this.statements = statements;

@@ -23,7 +23,9 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.postgresql.PGStatement;
 
-/** Executes one configured statement on one connection, with the parameter types that the server has reported for it. */
+/**
+ * Executes one configured statement on one connection, with the parameter types that the server has reported for it.
+ */
 public final class StatementExecutor {
     private final StatementConfig statement;
     private final String sql;
@@ -55,7 +57,9 @@ public final class StatementExecutor {
         this.combined = new CombinedExecution(connection, this, plan, lockTimeout);
     }
 
-    /** Lets the server describe the statement, which reveals missing tables and columns before any record is written. */
+    /**
+     * Lets the server describe the statement, which reveals missing tables and columns before any record is written.
+     */
     public static void describe(Connection connection, StatementConfig statement) throws SQLException {
         returnsRows(connection, statement.sql().driverText());
     }
@@ -70,8 +74,8 @@ public final class StatementExecutor {
     }
 
     /**
-     * Returns whether the server now gives the parameters other types. A line break is appended to the SQL, because the driver caches
-     * descriptions by their SQL.
+     * Returns whether the server now gives the parameters other types. A line break is appended to the SQL, because the
+     * driver caches descriptions by their SQL.
      */
     boolean altered(Connection connection) throws SQLException {
         try (PreparedStatement current = connection.prepareStatement(sql() + "\n")) {
@@ -89,9 +93,9 @@ public final class StatementExecutor {
     }
 
     /**
-     * Returns whether the statement has a result set. To describe a statement, the driver prepares it on the server under a name, and
-     * doesn't deallocate it. Behind a pooler, another client may get the same server connection and use the same name. So the statement is
-     * described and deallocated in one transaction.
+     * Returns whether the statement has a result set. To describe a statement, the driver prepares it on the server
+     * under a name, and doesn't deallocate it. Behind a pooler, another client may get the same server connection and
+     * use the same name. So the statement is described and deallocated in one transaction.
      */
     private static boolean returnsRows(Connection connection, String sql) throws SQLException {
         boolean autocommit = connection.getAutoCommit();
@@ -173,7 +177,10 @@ public final class StatementExecutor {
         return encoder;
     }
 
-    /** Binds the arguments after the first {@code offset} parameters, which belong to earlier statements of the same message. */
+    /**
+     * Binds the arguments after the first {@code offset} parameters, which belong to earlier statements of the same
+     * message.
+     */
     static void bind(PreparedStatement target, int offset, List<String> bound) throws SQLException {
         for (int i = 0; i < bound.size(); i++) {
             if (bound.get(i) == null) {

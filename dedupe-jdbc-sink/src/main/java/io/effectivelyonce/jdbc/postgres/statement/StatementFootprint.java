@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Describes everything that an execution of a statement can read or change: rows of one table, the keys that those rows refer to, sequences
- * and the clock. Executions are combined or reordered only if this is known for their statement.
+ * Describes everything that an execution of a statement can read or change: rows of one table, the keys that those rows
+ * refer to, sequences and the clock. Executions are combined or reordered only if this is known for their statement.
  *
  * @param types the types of the statement's parameters
  * @param inserted the values of an INSERT by column, in the statement's order
@@ -70,7 +70,10 @@ record StatementFootprint(
         return statement.insert().isPresent();
     }
 
-    /** Returns whether the order in which rows were written is visible afterwards, through a sequence, the clock or logical decoding. */
+    /**
+     * Returns whether the order in which rows were written is visible afterwards, through a sequence, the clock or
+     * logical decoding.
+     */
     boolean showsOrder() {
         return !sources.isEmpty() || table.decoded();
     }
@@ -95,7 +98,10 @@ record StatementFootprint(
         return changed;
     }
 
-    /** Returns the columns in which an INSERT can conflict with an existing row, or an empty list if those columns aren't known. */
+    /**
+     * Returns the columns in which an INSERT can conflict with an existing row, or an empty list if those columns
+     * aren't known.
+     */
     List<String> conflictKey() {
         return inserts() && hasOneKey()
                 ? table.keys().get(0)

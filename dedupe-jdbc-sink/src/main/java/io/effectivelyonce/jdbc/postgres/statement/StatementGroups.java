@@ -16,9 +16,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Reorders the executions of a batch so that executions of the same statement are consecutive and can be combined. An execution overtakes
- * another only if neither affects the other. Statements whose {@link StatementFootprint}s overlap form a group that keeps the order of
- * events, and the groups run one after the other.
+ * Reorders the executions of a batch so that executions of the same statement are consecutive and can be combined. An
+ * execution overtakes another only if neither affects the other. Statements whose {@link StatementFootprint}s overlap
+ * form a group that keeps the order of events, and the groups run one after the other.
  */
 final class StatementGroups {
     /** Lists the statements in the order of the configuration. */
@@ -40,7 +40,8 @@ final class StatementGroups {
     }
 
     /**
-     * Records the foreign keys between two statements, and returns why their executions must keep their order in every batch, if they must.
+     * Records the foreign keys between two statements, and returns why their executions must keep their order in every
+     * batch, if they must.
      */
     private Optional<String> relate(StatementExecutor earlier, StatementExecutor later) {
         for (StatementExecutor each : List.of(earlier, later)) {
@@ -109,8 +110,8 @@ final class StatementGroups {
     }
 
     /**
-     * Returns whether a group has several statements that all change independent rows of one table, and identify those rows by the same
-     * columns.
+     * Returns whether a group has several statements that all change independent rows of one table, and identify those
+     * rows by the same columns.
      */
     private boolean sharesKey(int[] groups, int group) {
         List<StatementExecutor> members = statements.stream()
@@ -137,8 +138,8 @@ final class StatementGroups {
     }
 
     /**
-     * Arranges the executions in rounds, in which each statement has one turn. Each execution gets the earliest turn of its statement that
-     * keeps the order of the changes to its row.
+     * Arranges the executions in rounds, in which each statement has one turn. Each execution gets the earliest turn of
+     * its statement that keeps the order of the changes to its row.
      */
     private List<StatementRun> inRounds(List<StatementRun> runs) {
         Map<String, Integer> lastTurns = new HashMap<>();
@@ -158,7 +159,9 @@ final class StatementGroups {
         return turns.values().stream().flatMap(List::stream).toList();
     }
 
-    /** Returns a sentence that says why the executions of a statement can't be made consecutive, or empty if they can. */
+    /**
+     * Returns a sentence that says why the executions of a statement can't be made consecutive, or empty if they can.
+     */
     Optional<String> limit(StatementExecutor statement) {
         int[] groups = groups(each -> true, List.of());
         int group = groups[statement.position()];

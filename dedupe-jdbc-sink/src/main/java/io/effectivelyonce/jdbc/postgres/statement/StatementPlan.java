@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Determines the ways in which executions of one statement can be combined: COPY, arrays and sums. A way is used only if the catalog proves
- * that it gives the same result. For each other way, the plan keeps the reason for the log.
+ * Determines the ways in which executions of one statement can be combined: COPY, arrays and sums. A way is used only
+ * if the catalog proves that it gives the same result. For each other way, the plan keeps the reason for the log.
  */
 final class StatementPlan {
     private final Connection connection;
@@ -82,7 +82,10 @@ final class StatementPlan {
         }
     }
 
-    /** @param limit the beginning of the log sentence that explains why the proof failed; empty if no explanation is needed */
+    /**
+     * @param limit the beginning of the log sentence that explains why the proof failed; empty if no explanation is
+     *     needed
+     */
     private <T> Optional<T> attempt(String limit, Proof<T> proof) throws SQLException {
         try {
             return Optional.of(proof.find());

@@ -13,7 +13,8 @@ import java.util.stream.Stream;
 /**
  * Builds the SQL of a statement, either as configured or rewritten for summed executions.
  *
- * @param types the types of the arguments as the driver names them; with sums, the last argument is the number of executions
+ * @param types the types of the arguments as the driver names them; with sums, the last argument is the number of
+ *     executions
  * @param constants the constant amounts that are multiplied by the number of executions
  * @param replaced the tokens that are replaced, each with its new text
  */

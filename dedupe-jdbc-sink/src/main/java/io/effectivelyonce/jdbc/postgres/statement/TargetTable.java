@@ -12,14 +12,15 @@ import java.util.Set;
  * @param root the OID of the table, or for a partition the OID of its top-level table
  * @param columns the columns by name, in the table's order
  * @param keys the columns of each unique index, the primary key first
- * @param plainKeys whether rows conflict only if they have equal values in the columns of a key. That is false if a unique index has an
- *     expression, a predicate, a generated column or a special comparison, or covers a single partition, or if there is an exclusion
- *     constraint.
+ * @param plainKeys whether rows conflict only if they have equal values in the columns of a key. That is false if a
+ *     unique index has an expression, a predicate, a generated column or a special comparison, or covers a single
+ *     partition, or if there is an exclusion constraint.
  * @param immediateKeys see {@link RowOrder#IMMEDIATE_KEYS}
  * @param referenced whether a foreign key refers to the table
  * @param inherited whether tables other than partitions inherit from the table
  * @param partitioned whether the table has partitions
- * @param derives whether the server computes something from a row: its partition, a generated column or the expression of an index
+ * @param derives whether the server computes something from a row: its partition, a generated column or the expression
+ *     of an index
  * @param decoded whether logical decoding may read the table's changes
  */
 record TargetTable(

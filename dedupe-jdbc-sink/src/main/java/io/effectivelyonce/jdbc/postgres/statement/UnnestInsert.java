@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.function.IntFunction;
 
-/** Executes an INSERT many times with one statement, which takes an array for each parameter and inserts in the order of the elements. */
+/**
+ * Executes an INSERT many times with one statement, which takes an array for each parameter and inserts in the order of
+ * the elements.
+ */
 final class UnnestInsert {
     private final Connection connection;
     private final String sql;
@@ -31,7 +34,10 @@ final class UnnestInsert {
         this.parameters = parameters;
     }
 
-    /** Rewrites an INSERT to take arrays. It must be called outside of transactions, because the server may refuse the new statement. */
+    /**
+     * Rewrites an INSERT to take arrays. It must be called outside of transactions, because the server may refuse the
+     * new statement.
+     */
     static UnnestInsert of(Connection connection, StatementText text) throws SQLException, NotCombinableException {
         TableStatement.Insert insert = text.statement().insert().orElseThrow();
         List<String> types = text.types();

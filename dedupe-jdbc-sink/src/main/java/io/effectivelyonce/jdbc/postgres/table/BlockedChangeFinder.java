@@ -21,9 +21,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the changes that a foreign key or a unique key would refuse at the moment, with one query for each constraint. Finding them by
- * trial would take two failed transactions for each change. The result only saves work: no change is rejected unless the server has
- * refused it.
+ * Finds the changes that a foreign key or a unique key would refuse at the moment, with one query for each constraint.
+ * Finding them by trial would take two failed transactions for each change. The result only saves work: no change is
+ * rejected unless the server has refused it.
  */
 public final class BlockedChangeFinder {
     private static final String RULES = """
@@ -81,8 +81,8 @@ public final class BlockedChangeFinder {
     }
 
     /**
-     * Deletes the outdated rows of changes that wait for unique values, and returns the changes whose rows were deleted. The list may have
-     * only one change for each row.
+     * Deletes the outdated rows of changes that wait for unique values, and returns the changes whose rows were
+     * deleted. The list may have only one change for each row.
      */
     public List<RowChange> removeOutdated(List<RowChange> changes) throws SQLException, DatabaseException {
         List<RowChange> removed = new ArrayList<>();

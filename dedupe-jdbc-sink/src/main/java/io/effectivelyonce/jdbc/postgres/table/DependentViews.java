@@ -6,12 +6,16 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
 
-/** Builds the script that changes the type of a column which views use. PostgreSQL requires those views to be dropped for the change. */
+/**
+ * Builds the script that changes the type of a column which views use. PostgreSQL requires those views to be dropped
+ * for the change.
+ */
 final class DependentViews {
 
     /**
-     * If the sink writes to a view, the script alters the column of the same name in the underlying table. The query returns no script if
-     * a view has a rule, a column default or a column privilege, which the script wouldn't restore.
+     * If the sink writes to a view, the script alters the column of the same name in the underlying table. The query
+     * returns no script if a view has a rule, a column default or a column privilege, which the script wouldn't
+     * restore.
      */
     private static final String SCRIPT = """
             WITH RECURSIVE uses AS (
@@ -53,8 +57,8 @@ final class DependentViews {
     private DependentViews() {}
 
     /**
-     * Returns a transaction that drops the views, changes the column's type and recreates the views, or empty if no view uses the column.
-     * The caller rolls back.
+     * Returns a transaction that drops the views, changes the column's type and recreates the views, or empty if no
+     * view uses the column. The caller rolls back.
      */
     static Optional<String> changeTypeScript(Connection connection, TableDefinition table, String column, String type)
             throws SQLException {

@@ -14,7 +14,10 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Compares key values as the table does: by the column's type and collation, and after rounding to the digits that the column keeps. */
+/**
+ * Compares key values as the table does: by the column's type and collation, and after rounding to the digits that the
+ * column keeps.
+ */
 final class KeyComparison {
 
     /** PostgreSQL adds this number to the length or precision when it stores a type modifier. */
@@ -23,8 +26,8 @@ final class KeyComparison {
     private KeyComparison() {}
 
     /**
-     * Returns the SQL for a value as the column would store and compare it. A value that the column would refuse stays unchanged, and so
-     * matches no row.
+     * Returns the SQL for a value as the column would store and compare it. A value that the column would refuse stays
+     * unchanged, and so matches no row.
      *
      * @param value an SQL expression of the column's type, without its length or precision
      */
@@ -55,8 +58,8 @@ final class KeyComparison {
     }
 
     /**
-     * Returns the writes of one table with keys that are equal exactly if they name the same row. The server is asked only if different
-     * texts could name the same row and the writes could then run in the wrong order.
+     * Returns the writes of one table with keys that are equal exactly if they name the same row. The server is asked
+     * only if different texts could name the same row and the writes could then run in the wrong order.
      */
     static List<Step> withRowIdentities(Connection connection, List<Step> steps) throws SQLException {
         if (steps.size() == 1 || needNoKeys(steps) || steps.stream().allMatch(step -> isCanonical(step.row()))) {
@@ -80,8 +83,8 @@ final class KeyComparison {
     }
 
     /**
-     * Returns whether the writes need no comparison of keys. If all have the same form, the first statement contains each key text once,
-     * and the server refuses it if two texts name the same row.
+     * Returns whether the writes need no comparison of keys. If all have the same form, the first statement contains
+     * each key text once, and the server refuses it if two texts name the same row.
      */
     private static boolean needNoKeys(List<Step> steps) {
         RowWrite first = steps.get(0).write();

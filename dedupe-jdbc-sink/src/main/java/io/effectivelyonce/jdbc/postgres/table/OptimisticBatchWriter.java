@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Writes a large batch of upserts with the same table and columns without reading its rows first. It assumes that all rows are new, or
- * else that all versions are higher than the stored ones. If the server's response disproves the assumption, the transaction is repeated
- * with locks.
+ * Writes a large batch of upserts with the same table and columns without reading its rows first. It assumes that all
+ * rows are new, or else that all versions are higher than the stored ones. If the server's response disproves the
+ * assumption, the transaction is repeated with locks.
  */
 final class OptimisticBatchWriter {
 
@@ -61,7 +61,10 @@ final class OptimisticBatchWriter {
         return false;
     }
 
-    /** Returns whether all changes are complete rows of one table with the same columns, and may be written in any order. */
+    /**
+     * Returns whether all changes are complete rows of one table with the same columns, and may be written in any
+     * order.
+     */
     private boolean areAlike(List<EncodedChange> rows) {
         EncodedChange first = rows.get(0);
         TableDefinition table = first.definition();

@@ -35,8 +35,8 @@ final class PostgresColumnTypeRules implements ColumnTypeRules {
     private static final Pattern FRACTION = Pattern.compile("\\.(\\d{0,5}[1-9])");
 
     /**
-     * For each numeric type, the column types that can be changed to it without loss. Any other column is widened to {@code numeric}, so
-     * that its rows keep their values.
+     * For each numeric type, the column types that can be changed to it without loss. Any other column is widened to
+     * {@code numeric}, so that its rows keep their values.
      */
     private static final Map<String, Set<String>> WIDER_THAN = Map.of(
             "integer",
@@ -52,7 +52,10 @@ final class PostgresColumnTypeRules implements ColumnTypeRules {
             "date", Pattern.compile("\\d{4}-\\d\\d-\\d\\d"),
             "uuid", Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"));
 
-    /** For each type of field, the column types that may change its values. The sink only warns of these, and doesn't check each value. */
+    /**
+     * For each type of field, the column types that may change its values. The sink only warns of these, and doesn't
+     * check each value.
+     */
     private static final Map<String, Set<String>> CONVERTING = Map.of(
             "text", Set.of("timestamp", "timestamptz", "time", "timetz", "interval", "jsonb", "bytea"),
             "timestamptz", Set.of("timestamp", "time", "timetz"),
@@ -60,7 +63,9 @@ final class PostgresColumnTypeRules implements ColumnTypeRules {
             "timetz", Set.of("time"),
             "interval", Set.of("time", "timetz"));
 
-    /** PostgreSQL adds this number to the length or precision when it stores the type modifier of a text or a number. */
+    /**
+     * PostgreSQL adds this number to the length or precision when it stores the type modifier of a text or a number.
+     */
     private static final int HEADER = 4;
 
     @Override
@@ -88,8 +93,8 @@ final class PostgresColumnTypeRules implements ColumnTypeRules {
     }
 
     /**
-     * Looks at the value and not only at its schema, because the target table may have narrower types on purpose, and a source may send
-     * numbers as text.
+     * Looks at the value and not only at its schema, because the target table may have narrower types on purpose, and a
+     * source may send numbers as text.
      */
     @Override
     public Optional<String> neededType(SelectedValue value, ColumnShape column) {

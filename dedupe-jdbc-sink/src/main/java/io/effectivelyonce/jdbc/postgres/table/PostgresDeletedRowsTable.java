@@ -18,12 +18,15 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 
 /**
- * The guard table in PostgreSQL, which stores the versions of deleted rows. Users may rely on its layout: {@code table_name} is the target
- * table's name in SQL with its schema, and {@code row_key} is a JSON array of the key's values in the order of the key.
+ * The guard table in PostgreSQL, which stores the versions of deleted rows. Users may rely on its layout:
+ * {@code table_name} is the target table's name in SQL with its schema, and {@code row_key} is a JSON array of the
+ * key's values in the order of the key.
  */
 final class PostgresDeletedRowsTable extends DeletedRowsTable {
 
-    /** Normalizes key values for the JSON array if their text depends on the session or differs between equal values. */
+    /**
+     * Normalizes key values for the JSON array if their text depends on the session or differs between equal values.
+     */
     private static final Map<String, Function<String, String>> COMPARABLE = Map.of(
             "timestamptz", key -> "(" + key + " AT TIME ZONE 'UTC')",
             "citext", key -> "lower(" + key + "::text)",
@@ -54,7 +57,8 @@ final class PostgresDeletedRowsTable extends DeletedRowsTable {
     }
 
     /**
-     * Returns the function call that takes the advisory lock for a target table. The argument is an SQL expression for the table's name.
+     * Returns the function call that takes the advisory lock for a target table. The argument is an SQL expression for
+     * the table's name.
      */
     static String lock(String table, boolean exclusive) {
         return (exclusive ? "pg_advisory_xact_lock" : "pg_advisory_xact_lock_shared")

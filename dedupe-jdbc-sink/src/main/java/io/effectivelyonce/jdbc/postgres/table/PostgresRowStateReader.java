@@ -15,7 +15,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
-/** Reads the existence and versions of rows. If it locks them, it does so in the order of their keys to avoid deadlocks. */
+/**
+ * Reads the existence and versions of rows. If it locks them, it does so in the order of their keys to avoid deadlocks.
+ */
 final class PostgresRowStateReader {
     private final Connection connection;
     private final Optional<String> versionColumn;

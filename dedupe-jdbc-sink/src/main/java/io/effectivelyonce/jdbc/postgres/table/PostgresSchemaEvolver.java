@@ -15,7 +15,10 @@ import io.effectivelyonce.postgres.AdvisoryLock;
 import java.sql.Connection;
 import java.sql.SQLException;
 
-/** Alters tables under an advisory lock, because concurrent statements can conflict in the catalog despite {@code IF NOT EXISTS}. */
+/**
+ * Alters tables under an advisory lock, because concurrent statements can conflict in the catalog despite {@code IF NOT
+ * EXISTS}.
+ */
 final class PostgresSchemaEvolver extends SchemaEvolver {
     PostgresSchemaEvolver(ConnectionFactory connections, TableConfig config, ColumnTypeRules rules) {
         super(connections, config, rules, IdentifierSyntax.POSTGRES);

@@ -172,7 +172,9 @@ final class PostgresTableCatalog implements TableCatalog {
         return columns.stream().filter(wanted).map(Column::name).toList();
     }
 
-    /** Values are encoded for the base type of a domain, also if domains are nested or are the element type of an array. */
+    /**
+     * Values are encoded for the base type of a domain, also if domains are nested or are the element type of an array.
+     */
     private Map<String, ColumnShape> shapes(List<Column> columns) throws SQLException {
         List<String> casts =
                 columns.stream().map(column -> column.type().forCast()).toList();
@@ -193,8 +195,8 @@ final class PostgresTableCatalog implements TableCatalog {
     }
 
     /**
-     * The catalog lists no unique keys for a view. So the planner is asked to explain an upsert, for which it looks for the index of the
-     * underlying table.
+     * The catalog lists no unique keys for a view. So the planner is asked to explain an upsert, for which it looks for
+     * the index of the underlying table.
      */
     @Override
     public TableDefinition withKey(TableDefinition definition, Set<String> key) throws SQLException {

@@ -14,24 +14,25 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds the foreign keys and triggers that can make a replicated table differ from its source table, and switches them off if configured.
- * They have already acted in the source database, and Kafka keeps no order between the changes of different rows.
+ * Finds the foreign keys and triggers that can make a replicated table differ from its source table, and switches them
+ * off if configured. They have already acted in the source database, and Kafka keeps no order between the changes of
+ * different rows.
  */
 public final class PostgresTriggersAndCascades {
     private static final String REPLICA = "SET LOCAL session_replication_role = replica";
 
     /**
-     * Tries the setting and ignores a refusal. The catalog can't tell whether it is allowed, because it doesn't list the rights of
-     * administrator roles on managed servers.
+     * Tries the setting and ignores a refusal. The catalog can't tell whether it is allowed, because it doesn't list
+     * the rights of administrator roles on managed servers.
      */
     private static final String TRY_REPLICA =
             "DO $$ BEGIN " + REPLICA + "; EXCEPTION WHEN insufficient_privilege THEN NULL; END $$";
 
     /**
-     * Finds triggers, cascading foreign keys, and constraints that can make changes wait for each other in a cycle. Every cycle of tables
-     * has a foreign key to a table whose name sorts later, so dropping those keys breaks all cycles. A parent with a second unique key
-     * also forms a cycle when its primary key changes: the new row waits for the old row, the old row for its children, and the children
-     * for the new row.
+     * Finds triggers, cascading foreign keys, and constraints that can make changes wait for each other in a cycle.
+     * Every cycle of tables has a foreign key to a table whose name sorts later, so dropping those keys breaks all
+     * cycles. A parent with a second unique key also forms a cycle when its primary key changes: the new row waits for
+     * the old row, the old row for its children, and the children for the new row.
      */
     private static final String ACTIVE = """
             WITH RECURSIVE named AS (SELECT to_regclass(name) AS id FROM unnest(?::text[]) AS name),
@@ -69,7 +70,9 @@ public final class PostgresTriggersAndCascades {
     private boolean cascades;
     private String role = "";
 
-    /** The login role is named in the advice, because ALTER ROLE ... SET takes effect only for the role that logs in. */
+    /**
+     * The login role is named in the advice, because ALTER ROLE ... SET takes effect only for the role that logs in.
+     */
     private String login = "";
 
     private PostgresTriggersAndCascades(TableConfig config) {
@@ -77,8 +80,8 @@ public final class PostgresTriggersAndCascades {
     }
 
     /**
-     * Reads the triggers and foreign keys of the configured tables, or of all tables that the role may write if the topics aren't known.
-     * The caller rolls back.
+     * Reads the triggers and foreign keys of the configured tables, or of all tables that the role may write if the
+     * topics aren't known. The caller rolls back.
      */
     public static PostgresTriggersAndCascades read(Connection connection, TableConfig config) throws SQLException {
         PostgresTriggersAndCascades rules = new PostgresTriggersAndCascades(config);
@@ -117,12 +120,18 @@ public final class PostgresTriggersAndCascades {
         Sql.forEach(connection, ACTIVE, add, Catalog.array(connection, tables), off, off);
     }
 
-    /** Returns the settings with which each transaction switches triggers and foreign keys off; empty if none are needed. */
+    /**
+     * Returns the settings with which each transaction switches triggers and foreign keys off; empty if none are
+     * needed.
+     */
     public Map<String, String> settings() {
         return switchesOff ? Map.of("session_replication_role", "replica") : Map.of();
     }
 
-    /** Returns an error if a cascade could delete rows of tables that are configured as replicas, because the loss would be silent. */
+    /**
+     * Returns an error if a cascade could delete rows of tables that are configured as replicas, because the loss would
+     * be silent.
+     */
     public Optional<String> problem() {
         return warning().filter(any -> config.replica() && cascades);
     }

@@ -14,7 +14,10 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Compares changes with the existing rows, without writing or locking. All changes of one call have the same table and key columns. */
+/**
+ * Compares changes with the existing rows, without writing or locking. All changes of one call have the same table and
+ * key columns.
+ */
 final class RowLookup {
     private final Connection connection;
     private final TableConfig config;
@@ -52,7 +55,10 @@ final class RowLookup {
                         + " AS o WHERE " + equal(table, key, key, 0) + ")");
     }
 
-    /** Returns the SQL condition that columns of the row {@code o} equal the parameters that begin at {@code s.c<first>}. */
+    /**
+     * Returns the SQL condition that columns of the row {@code o} equal the parameters that begin at
+     * {@code s.c<first>}.
+     */
     static String equal(TableDefinition table, List<String> columns, List<String> others, int first) {
         return SqlFragments.joined(
                 columns.size(),
@@ -64,8 +70,8 @@ final class RowLookup {
     /**
      * Returns the changes that have a value for each of these columns and meet an SQL condition.
      *
-     * @param condition can use the values and then the version as {@code s.c0}, {@code s.c1} and so on, and the table's name as {@code
-     *     own.name}
+     * @param condition can use the values and then the version as {@code s.c0}, {@code s.c1} and so on, and the table's
+     *     name as {@code own.name}
      */
     List<RowChange> matching(TableDefinition table, List<RowChange> changes, List<String> columns, String condition)
             throws SQLException {

@@ -13,8 +13,9 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 
 /**
- * Builds the statements of table mode. Each takes any number of rows, as one text array for each column, so the SQL is the same
- * for every batch size. The server converts each value to the type of its column with the type's input function.
+ * Builds the statements of table mode. Each takes any number of rows, as one text array for each column, so the SQL is
+ * the same for every batch size. The server converts each value to the type of its column with the type's input
+ * function.
  */
 final class RowSqlBuilder {
     /** The cache is limited, because records without a schema may have any combination of fields. */
@@ -29,7 +30,10 @@ final class RowSqlBuilder {
         this(guard, columns -> SqlFragments.rows(columns, "s"));
     }
 
-    /** @param source gives the SQL for the input rows {@code s}, with the given number of text columns {@code c0}, {@code c1} and so on */
+    /**
+     * @param source gives the SQL for the input rows {@code s}, with the given number of text columns {@code c0},
+     *     {@code c1} and so on
+     */
     RowSqlBuilder(Optional<String> guard, IntFunction<String> source) {
         this.guard = guard;
         this.source = source;

@@ -23,7 +23,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Writes many rows with one statement where that has the same result, and otherwise writes them one by one in the order of the events. */
+/**
+ * Writes many rows with one statement where that has the same result, and otherwise writes them one by one in the order
+ * of the events.
+ */
 final class RowWriter {
     /** Fewer rows than this aren't worth a separate round trip. */
     private static final int FEW = 8;
@@ -125,7 +128,10 @@ final class RowWriter {
                 locked);
     }
 
-    /** Combines only adjacent writes with the same kind and columns, so that the server sees the rows in the order of the events. */
+    /**
+     * Combines only adjacent writes with the same kind and columns, so that the server sees the rows in the order of
+     * the events.
+     */
     private void writeInOrder(List<WritePlanner.Step> steps, boolean locked) throws SQLException, DatabaseException {
         List<RowWrite> single = new ArrayList<>();
         for (List<WritePlanner.Step> run :

@@ -20,9 +20,9 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * Builds the statements with which a PL/pgSQL loop on the server writes planned rows, one transaction for each row. If a plan depends on
- * the state of its row, the loop first locks the row and compares its state. The loop ends if a trigger or another session has changed
- * that state, and the remaining changes are planned again.
+ * Builds the statements with which a PL/pgSQL loop on the server writes planned rows, one transaction for each row. If
+ * a plan depends on the state of its row, the loop first locks the row and compares its state. The loop ends if a
+ * trigger or another session has changed that state, and the remaining changes are planned again.
  */
 public final class ServerLoopRowStatements {
     private enum Purpose {
@@ -83,7 +83,10 @@ public final class ServerLoopRowStatements {
         return version.isPresent() ? Long.toString(version.getAsLong()) : null;
     }
 
-    /** The number of affected rows is checked only for a table without triggers and rules, which could change that number. */
+    /**
+     * The number of affected rows is checked only for a table without triggers and rules, which could change that
+     * number.
+     */
     private Execution write(RowWrite write, boolean locked) {
         boolean counts = locked && write.setsAnyColumn() && write.definition().countsRows();
         return writes.computeIfAbsent(
@@ -94,7 +97,8 @@ public final class ServerLoopRowStatements {
     }
 
     /**
-     * Returns a statement that locks or checks a row. Its arguments are the row's key, the name of its table, and then the given values.
+     * Returns a statement that locks or checks a row. Its arguments are the row's key, the name of its table, and then
+     * the given values.
      */
     private Execution helper(Purpose purpose, EncodedChange row, String... more) {
         List<String> arguments = new ArrayList<>(row.key());

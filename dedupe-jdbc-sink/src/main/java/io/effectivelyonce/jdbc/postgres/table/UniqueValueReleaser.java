@@ -16,12 +16,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Deletes a row of a replicated table while its next change waits for a unique value, so that the row's old unique values become free. Two
- * rows that swap values may belong to different tasks, so no single transaction could write both. The change stays pending and inserts the
- * row again, also after a crash.
+ * Deletes a row of a replicated table while its next change waits for a unique value, so that the row's old unique
+ * values become free. Two rows that swap values may belong to different tasks, so no single transaction could write
+ * both. The change stays pending and inserts the row again, also after a crash.
  */
 final class UniqueValueReleaser {
-    /** Finds the rules and triggers that a DELETE would fire (bit 8 of {@code tgtype}), including those of foreign keys. */
+    /**
+     * Finds the rules and triggers that a DELETE would fire (bit 8 of {@code tgtype}), including those of foreign keys.
+     */
     private static final String DELETE_HAS_EFFECTS = """
             SELECT FROM to_regclass(?) AS own JOIN pg_class c ON c.oid = own OR c.oid IN (SELECT relid FROM pg_partition_tree(own))
             WHERE relhasrules OR EXISTS (SELECT FROM pg_trigger WHERE tgrelid = c.oid AND tgtype & 8 <> 0 AND tgenabled::text
@@ -38,7 +40,8 @@ final class UniqueValueReleaser {
     }
 
     /**
-     * Deletes a row only if its pending change restores all of its columns, and only if the DELETE affects no other row.
+     * Deletes a row only if its pending change restores all of its columns, and only if the DELETE affects no other
+     * row.
      *
      * @param changes at most one change for each row, all with the same key columns
      * @return the changes whose rows were deleted

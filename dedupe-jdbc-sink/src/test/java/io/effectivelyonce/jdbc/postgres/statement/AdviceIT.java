@@ -109,7 +109,9 @@ class AdviceIT {
         assertThat(number("SELECT count(DISTINCT xmin::text) FROM orders")).isEqualTo(transactions);
     }
 
-    /** Each line has a schema, a statement, and the reason why its events don't share a transaction; none if they do. */
+    /**
+     * Each line has a schema, a statement, and the reason why its events don't share a transaction; none if they do.
+     */
     @ParameterizedTest
     @CsvFileSource(resources = "/plain-or-not.txt", delimiter = '|', quoteCharacter = '`')
     void eventsShareATransactionOnlyIfEverythingIsPlain(String schema, String sql, String reason) {

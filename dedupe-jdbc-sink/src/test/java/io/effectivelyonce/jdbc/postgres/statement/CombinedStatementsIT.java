@@ -22,7 +22,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.postgresql.PGConnection;
 
-/** Seeded events leave the same rows and dead letters in large batches as with a transaction for each. {@code -Dseed} tries others. */
+/**
+ * Seeded events leave the same rows and dead letters in large batches as with a transaction for each. {@code -Dseed}
+ * tries others.
+ */
 class CombinedStatementsIT {
     private static final int BATCH = Comparison.BATCH;
 

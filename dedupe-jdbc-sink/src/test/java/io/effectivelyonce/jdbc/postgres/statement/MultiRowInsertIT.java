@@ -23,7 +23,9 @@ import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.BeforeContainer;
 import org.apache.kafka.connect.sink.SinkRecord;
 
-/** Many runs in one statement have the same result as one by one: the same rows in the same order, and the same errors. */
+/**
+ * Many runs in one statement have the same result as one by one: the same rows in the same order, and the same errors.
+ */
 class MultiRowInsertIT {
     /** Each type with strings that it accepts, and after the bar strings that it doesn't. */
     private static final String[][] COLUMNS = {

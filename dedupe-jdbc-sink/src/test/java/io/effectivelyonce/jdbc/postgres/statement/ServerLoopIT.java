@@ -179,7 +179,10 @@ class ServerLoopIT {
         }
     }
 
-    /** The timeout applies to a whole block, so a block ends after a tenth of a second. A slower machine only needs more blocks. */
+    /**
+     * The timeout applies to a whole block, so a block ends after a tenth of a second. A slower machine only needs more
+     * blocks.
+     */
     @Test
     void theStatementTimeoutIsNotUsedUpByManyExecutions() throws IOException {
         Case slow = new Case(List.of("all: insert into orders select :n from pg_sleep(0.01)"));

@@ -6,7 +6,10 @@ import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.localstack.server.Signal;
 import java.util.List;
 
-/** Freezes the process that writes the log of a test's server in the background, so that only a commit that waits for it is durable. */
+/**
+ * Freezes the process that writes the log of a test's server in the background, so that only a commit that waits for it
+ * is durable.
+ */
 final class WalWriter implements AutoCloseable {
     private static final String PID = "SELECT pid FROM pg_stat_activity WHERE backend_type = 'walwriter'";
 

@@ -12,7 +12,9 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Measures the command from the start of its process to the end, in a heap of 256 MB, and fails if it misses a limit. */
+/**
+ * Measures the command from the start of its process to the end, in a heap of 256 MB, and fails if it misses a limit.
+ */
 @Command(
         name = "bench command",
         description = "Measures status with five connectors, and trace and verify in a million records.")

@@ -31,7 +31,9 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** The two sources and three sinks of connect-configs on real servers, and the unpacked command that asks about them. */
+/**
+ * The two sources and three sinks of connect-configs on real servers, and the unpacked command that asks about them.
+ */
 final class SamplePipeline implements AutoCloseable {
     static final String TRACED_KEY = "order-17";
     static final String TRACED_ID = new UUID(17, 1).toString();
@@ -107,7 +109,9 @@ final class SamplePipeline implements AutoCloseable {
                 + "', 'first', 'OrderPaid', 1, '" + payload + "')";
     }
 
-    /** Adds events with their claims and offsets. The sink is stopped, because it would take the processors for minutes. */
+    /**
+     * Adds events with their claims and offsets. The sink is stopped, because it would take the processors for minutes.
+     */
     void applyOrdersUpTo(int count) throws InterruptedException, ExecutionException, SQLException {
         stack.connect().rest().stop("sink-business");
 
@@ -177,8 +181,8 @@ final class SamplePipeline implements AutoCloseable {
     }
 
     /**
-     * With the most that a full collection has left. The heap begins small and grows in small steps, so that there is one whenever more is
-     * kept. That costs a little time.
+     * With the most that a full collection has left. The heap begins small and grows in small steps, so that there is
+     * one whenever more is kept. That costs a little time.
      */
     Answer askAndWatchHeap(String... arguments) throws IOException, InterruptedException {
         Path log = Files.createTempFile(folder, "gc", ".log");

@@ -17,7 +17,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** The servers that all candidates share, and the index, which is empty for each candidate. Writes have the default durability. */
+/**
+ * The servers that all candidates share, and the index, which is empty for each candidate. Writes have the default
+ * durability.
+ */
 final class BenchmarkEnvironment implements AutoCloseable {
     static final String INDEX = "products";
 

@@ -44,9 +44,9 @@ public final class EsBench implements Callable<Integer> {
     private EsBench() {}
 
     /**
-     * The size of the benchmark. Node and worker need many passes as a warm-up before the first round, which doesn't count either.
-     * Otherwise their JIT compilers would be measured. The JVM compiles the code that Connect runs for each poll after about five thousand
-     * polls, in the thirteenth pass, and needs a second and a half for it.
+     * The size of the benchmark. Node and worker need many passes as a warm-up before the first round, which doesn't
+     * count either. Otherwise their JIT compilers would be measured. The JVM compiles the code that Connect runs for
+     * each poll after about five thousand polls, in the thirteenth pass, and needs a second and a half for it.
      */
     record Length(String name, int documents, int warmingNode, int warmingWorker, int rounds) {
         static final Length FULL = new Length("full", 200_000, 10, 16, 5);

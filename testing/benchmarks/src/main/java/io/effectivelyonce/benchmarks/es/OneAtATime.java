@@ -11,8 +11,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /**
- * A consumer that sends each request only after the response to the previous one. Without versions, this is the only way to keep the order
- * of a document's changes. It sends the JSON unchanged, without a converter.
+ * A consumer that sends each request only after the response to the previous one. Without versions, this is the only
+ * way to keep the order of a document's changes. It sends the JSON unchanged, without a converter.
  */
 record OneAtATime(String name, String topic, int documents, int batch) implements Candidate {
     @Override

@@ -14,7 +14,10 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Compares the sink, with and without its delivery table, with a simple loop. The receiver answers immediately or with a delay. */
+/**
+ * Compares the sink, with and without its delivery table, with a simple loop. The receiver answers immediately or with
+ * a delay.
+ */
 @Command(
         name = "bench http",
         description = "Compares the HTTP sink with a simple loop over the JDK's HTTP client, in one run.")

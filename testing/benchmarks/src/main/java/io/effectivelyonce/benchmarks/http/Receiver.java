@@ -42,7 +42,10 @@ final class Receiver implements AutoCloseable {
             this.requests = requests;
         }
 
-        /** Its own address, because a deleted connector still sends for a while, and must not be counted for the next candidate. */
+        /**
+         * Its own address, because a deleted connector still sends for a while, and must not be counted for the next
+         * candidate.
+         */
         String url() {
             return url;
         }

@@ -16,7 +16,8 @@ import java.util.stream.Collectors;
 import org.postgresql.PGConnection;
 
 /**
- * Measures batches without Kafka, conversion and offsets. For each 5,000 events, it claims the sorted ids, inserts the rows and commits.
+ * Measures batches without Kafka, conversion and offsets. For each 5,000 events, it claims the sorted ids, inserts the
+ * rows and commits.
  */
 record BareLoop(String name, int events, Way way) implements Candidate {
     private static final int BATCH = 5_000;

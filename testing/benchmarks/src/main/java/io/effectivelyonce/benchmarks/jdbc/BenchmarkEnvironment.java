@@ -42,8 +42,8 @@ final class BenchmarkEnvironment implements AutoCloseable {
 
     /**
      * @param oneWorker and {@code recording} as in {@link BenchmarkWorkers}
-     * @param severalTasks whether a candidate has several tasks. A new consumer group then waits for its members, because the first
-     *     task would otherwise start with all partitions.
+     * @param severalTasks whether a candidate has several tasks. A new consumer group then waits for its members,
+     *     because the first task would otherwise start with all partitions.
      */
     static BenchmarkEnvironment start(
             TargetDatabase target,
@@ -148,8 +148,9 @@ final class BenchmarkEnvironment implements AutoCloseable {
     }
 
     /**
-     * Rows per second between the first and the last commit that wrote to the table, so that the start of a connector and its last poll
-     * don't count. The rows of the first commit were written before this time, and don't count either.
+     * Rows per second between the first and the last commit that wrote to the table, so that the start of a connector
+     * and its last poll don't count. The rows of the first commit were written before this time, and don't count
+     * either.
      */
     double ratePerSecond(String table) throws SQLException {
         String query = target.rateQuery(table);

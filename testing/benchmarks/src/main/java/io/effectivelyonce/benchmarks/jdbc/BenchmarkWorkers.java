@@ -13,8 +13,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * One worker for each kind of connector. In production, a worker runs the same connectors all day, and the JVM optimizes the code for them.
- * On one shared worker, all candidates were slower than on separate ones, but not by the same factor.
+ * One worker for each kind of connector. In production, a worker runs the same connectors all day, and the JVM
+ * optimizes the code for them. On one shared worker, all candidates were slower than on separate ones, but not by the
+ * same factor.
  *
  * @param one whether one worker runs all connectors, because a short run has no time to warm up several
  */
@@ -37,8 +38,8 @@ record BenchmarkWorkers(LocalStack stack, Build build, boolean one) {
     /**
      * Adds the workers to a stack. Each starts when it is needed.
      *
-     * @param recording the file for the flight recording of the worker for events with a schema, which is written when the worker ends;
-     *     empty for no recording
+     * @param recording the file for the flight recording of the worker for events with a schema, which is written when
+     *     the worker ends; empty for no recording
      */
     static void plan(LocalStackBuilder plan, List<Build> builds, Optional<Path> recording) {
         for (Build build : builds) {

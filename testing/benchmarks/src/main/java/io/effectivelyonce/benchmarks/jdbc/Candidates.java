@@ -15,7 +15,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** All candidates. Those of one comparison are next to each other, because the speed of the machine changes over time. */
+/**
+ * All candidates. Those of one comparison are next to each other, because the speed of the machine changes over time.
+ */
 final class Candidates {
     /** The candidates of the most important ratios. A short run has no time for the others. */
     static final Set<String> QUICK = Set.of(
@@ -347,7 +349,9 @@ final class Candidates {
         return new FullClaims(layout, counting("orders", plain));
     }
 
-    /** Measures a sink by the rows in its target table, for example because counting a large claims table takes long. */
+    /**
+     * Measures a sink by the rows in its target table, for example because counting a large claims table takes long.
+     */
     private static SinkConnector counting(String table, SinkConnector plain) {
         return new SinkConnector(plain.name(), table, plain.topic(), plain.roundTripMillis(), plain.config());
     }

@@ -7,7 +7,10 @@ import java.util.Random;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyManager;
 
-/** The upper limit: copies prepared text with COPY into the claims table and the target table, in one transaction and without Kafka. */
+/**
+ * The upper limit: copies prepared text with COPY into the claims table and the target table, in one transaction and
+ * without Kafka.
+ */
 record CopyBoth(String name, int events) implements Candidate {
     @Override
     public double run(BenchmarkEnvironment environment, int round) throws Exception {

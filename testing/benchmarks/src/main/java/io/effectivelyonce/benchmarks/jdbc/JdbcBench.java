@@ -29,7 +29,9 @@ import picocli.CommandLine.Spec;
         description =
                 "Compares the JDBC sink with Debezium's, a hand-written consumer and the upper limits, in one run.")
 public final class JdbcBench implements Callable<Integer> {
-    /** The methods of a task's threads: Connect's thread, which converts the records, and the threads that write them. */
+    /**
+     * The methods of a task's threads: Connect's thread, which converts the records, and the threads that write them.
+     */
     private static final Pattern THREADS = Pattern.compile(".*[.](WorkerSinkTask[.]iteration|BatchWriter[.]run)");
 
     @Mixin
@@ -88,8 +90,8 @@ public final class JdbcBench implements Callable<Integer> {
     /**
      * The size of the benchmark.
      *
-     * @param warming passes of each worker before the first measured one; after four passes it still needs a quarter more processor time
-     *     than later
+     * @param warming passes of each worker before the first measured one; after four passes it still needs a quarter
+     *     more processor time than later
      */
     record Length(String name, int events, int perEvent, int warming, int rounds, long claims) {
         static final Length FULL = new Length("full", 200_000, 5_000, 12, 5, 1_000_000);
@@ -184,8 +186,9 @@ public final class JdbcBench implements Callable<Integer> {
     }
 
     /**
-     * Runs the same number of passes on each worker, however many candidates share it, because code that has run more often is faster. Only
-     * the candidates with the most events take part, because a short pass does little for the JIT compiler.
+     * Runs the same number of passes on each worker, however many candidates share it, because code that has run more
+     * often is faster. Only the candidates with the most events take part, because a short pass does little for the JIT
+     * compiler.
      */
     private void warmUp(BenchmarkEnvironment environment, List<Candidate> candidates, int passes) throws Exception {
         Map<Optional<String>, List<Candidate>> workers =

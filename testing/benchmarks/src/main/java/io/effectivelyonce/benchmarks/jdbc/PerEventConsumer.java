@@ -17,8 +17,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /**
- * A typical hand-written consumer: one transaction for each event, with a row in processed_events. It processes fewer events because it is
- * slow.
+ * A typical hand-written consumer: one transaction for each event, with a row in processed_events. It processes fewer
+ * events because it is slow.
  */
 record PerEventConsumer(String name, Topic topic, int events, int roundTripMillis) implements Candidate {
     @Override

@@ -62,8 +62,8 @@ record SinkConnector(String name, String table, Topic topic, int roundTripMillis
     }
 
     /**
-     * Waits until all rows are written. The rows are only counted when the table has stopped growing, because counting would slow down the
-     * sink.
+     * Waits until all rows are written. The rows are only counted when the table has stopped growing, because counting
+     * would slow down the sink.
      */
     private void awaitRows(BenchmarkEnvironment environment, String connector) throws Exception {
         long end = System.nanoTime() + LIMIT.toNanos();

@@ -22,7 +22,10 @@ record WithTables(SinkConnector sink, Setup setup) implements Candidate {
         return new WithTables(sink, environment -> environment.execute(sql));
     }
 
-    /** Nine of ten events find an older row in the sink's table. The last event doesn't, so the number of rows shows the end. */
+    /**
+     * Nine of ten events find an older row in the sink's table. The last event doesn't, so the number of rows shows the
+     * end.
+     */
     static WithTables mostlyExisting(SinkConnector sink) {
         return new WithTables(sink, environment -> {
             List<String> ids = new ArrayList<>();

@@ -3,7 +3,10 @@ package io.effectivelyonce.benchmarks.latency;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLongArray;
 
-/** The times at which the events of a run first arrived in a topic, table or index, as {@link System#nanoTime()}. Thread-safe. */
+/**
+ * The times at which the events of a run first arrived in a topic, table or index, as {@link System#nanoTime()}.
+ * Thread-safe.
+ */
 final class ArrivalTimes {
     private static final long NEVER = Long.MIN_VALUE;
 

@@ -14,9 +14,9 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Finds out which documents exist in an index. The realtime API for this doesn't depend on refreshes. One request asks for all documents.
- * With one request each, a document would have to wait for the responses about the others, and under load the benchmark would measure
- * itself.
+ * Finds out which documents exist in an index. The realtime API for this doesn't depend on refreshes. One request asks
+ * for all documents. With one request each, a document would have to wait for the responses about the others, and under
+ * load the benchmark would measure itself.
  */
 final class DocumentGetter {
     private final HttpClient client = HttpClient.newHttpClient();

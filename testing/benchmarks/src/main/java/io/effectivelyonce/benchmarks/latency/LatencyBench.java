@@ -16,9 +16,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Commits outbox rows at constant rates, and measures the time from the COMMIT until each event reaches a plain consumer, the table of the
- * JDBC sink and the index of the Elasticsearch sink. The latency that a sink adds is the time between the plain consumer and the row or
- * document of the same event.
+ * Commits outbox rows at constant rates, and measures the time from the COMMIT until each event reaches a plain
+ * consumer, the table of the JDBC sink and the index of the Elasticsearch sink. The latency that a sink adds is the
+ * time between the plain consumer and the row or document of the same event.
  */
 public final class LatencyBench {
     private static final int USUAL = 200;

@@ -61,7 +61,10 @@ final class MeasuredSource {
         return name;
     }
 
-    /** The events per second at which a backlog reaches a consumer. Its first fifth, with the connector's start, doesn't count. */
+    /**
+     * The events per second at which a backlog reaches a consumer. Its first fifth, with the connector's start, doesn't
+     * count.
+     */
     double drainRate(int events) throws Exception {
         ArrivalPoller.Run run = nextRun(events);
         shop.run(BACKLOG.formatted(run.first(), next - 1));

@@ -22,7 +22,10 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Gives each sink a backlog and servers that are too slow for its defaults, limit requests, or fail at some. All cases run at once. */
+/**
+ * Gives each sink a backlog and servers that are too slow for its defaults, limit requests, or fail at some. All cases
+ * run at once.
+ */
 @Command(
         name = "bench overload",
         description = "Measures how much of a slow server's capacity each sink uses, and how soon it recovers.")
@@ -32,8 +35,9 @@ public final class OverloadBench implements Callable<Integer> {
     /**
      * A sink and its server.
      *
-     * @param backlog enough records for the slow time, and for the successes that raise the limits again, also after one more time-out.
-     *     One of several tasks may get nearly all of the server's capacity, so each task's partition must hold that many
+     * @param backlog enough records for the slow time, and for the successes that raise the limits again, also after
+     *     one more time-out. One of several tasks may get nearly all of the server's capacity, so each task's partition
+     *     must hold that many
      */
     private record Case(String name, int tasks, int backlog, Callable<SlowServer> server) {}
 

@@ -5,7 +5,10 @@ import io.effectivelyonce.localstack.database.Database;
 import java.sql.SQLException;
 import java.util.Map;
 
-/** PostgreSQL with a trigger that takes 25 ms for each row, one transaction at a time, under a transaction_timeout of two seconds. */
+/**
+ * PostgreSQL with a trigger that takes 25 ms for each row, one transaction at a time, under a transaction_timeout of
+ * two seconds.
+ */
 final class SlowDatabase implements SlowServer {
     private final Database database;
     private final Map<String, String> options;

@@ -20,7 +20,9 @@ final class SlowHttpServer implements SlowServer {
     /** Where time-outs matter, all times are a thirtieth of the real ones. */
     private static final int SHORTENED = 30;
 
-    /** The size of bulk requests where only their number matters. With the default, the processors would be the limit. */
+    /**
+     * The size of bulk requests where only their number matters. With the default, the processors would be the limit.
+     */
     private static final int SMALL_BATCH = 100;
 
     private static final String BEFORE_ID = "\"_id\":\"k";
@@ -64,7 +66,10 @@ final class SlowHttpServer implements SlowServer {
         return new SlowHttpServer(SERVICE, 0.4 * SHORTENED, new Pace.Queue(0.4 * SHORTENED));
     }
 
-    /** A service that needs 17 seconds for each request, however many there are, and at which one in so many hangs until its time-out. */
+    /**
+     * A service that needs 17 seconds for each request, however many there are, and at which one in so many hangs until
+     * its time-out.
+     */
     static SlowServer hangingService(int oneIn) throws IOException {
         double seconds = 17.0 / SHORTENED;
         double timeout = 30.0 / SHORTENED;

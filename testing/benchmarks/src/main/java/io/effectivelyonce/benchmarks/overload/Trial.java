@@ -16,7 +16,8 @@ final class Trial {
     /**
      * What was measured.
      *
-     * @param goodput the confirmed records as a share of the server's capacity, from the first success after the first time-outs on
+     * @param goodput the confirmed records as a share of the server's capacity, from the first success after the first
+     *     time-outs on
      * @param goodputFromStart the same including the work that was sent before the first time-out
      * @param recoverySeconds from when the server is fast until all tasks may have as much in flight as at their start
      */

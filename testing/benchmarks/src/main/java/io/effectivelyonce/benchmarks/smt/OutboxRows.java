@@ -12,8 +12,8 @@ import org.apache.kafka.connect.header.ConnectHeaders;
 import org.apache.kafka.connect.source.SourceRecord;
 
 /**
- * Change events of an outbox table as Debezium's PostgreSQL connector 3.6 delivers them, with all fields of its envelope and its headers.
- * They have one schema, many ids and aggregates, and four types.
+ * Change events of an outbox table as Debezium's PostgreSQL connector 3.6 delivers them, with all fields of its
+ * envelope and its headers. They have one schema, many ids and aggregates, and four types.
  */
 final class OutboxRows {
     static final int COUNT = 1_024;

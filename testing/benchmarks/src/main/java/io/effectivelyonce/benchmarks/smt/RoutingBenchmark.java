@@ -68,8 +68,9 @@ public class RoutingBenchmark {
     }
 
     /**
-     * Transforms the next record. EventRouter adds its header to the incoming record, so a record that is used again would have one more
-     * header each time. Therefore it gets a copy, and so does the other transform, so that both have the same cost.
+     * Transforms the next record. EventRouter adds its header to the incoming record, so a record that is used again
+     * would have one more header each time. Therefore it gets a copy, and so does the other transform, so that both
+     * have the same cost.
      */
     @Benchmark
     public SourceRecord route() {

@@ -21,8 +21,8 @@ import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
 /**
- * Runs {@link RoutingBenchmark} with both transforms in turn for several rounds, each time in a new JVM. Then it measures the transform's
- * share of a source task's processor time.
+ * Runs {@link RoutingBenchmark} with both transforms in turn for several rounds, each time in a new JVM. Then it
+ * measures the transform's share of a source task's processor time.
  */
 public final class SmtBench {
     private static final String ALLOCATED = "gc.alloc.rate.norm";
@@ -59,7 +59,8 @@ public final class SmtBench {
     }
 
     /**
-     * Runs the benchmark. The ratios compare the cost of a record with EventRouter's, and end with the name of the work if it isn't plain.
+     * Runs the benchmark. The ratios compare the cost of a record with EventRouter's, and end with the name of the work
+     * if it isn't plain.
      */
     Report run(Length length) throws RunnerException {
         for (int round = 1; round <= length.rounds(); round++) {

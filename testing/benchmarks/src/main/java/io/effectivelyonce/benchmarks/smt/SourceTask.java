@@ -37,8 +37,8 @@ final class SourceTask {
     private SourceTask() {}
 
     /**
-     * Measures the transform's share of the worker's processor time, where 1 would be all of it. The first third of the rows is only a
-     * warm-up.
+     * Measures the transform's share of the worker's processor time, where 1 would be all of it. The first third of the
+     * rows is only a warm-up.
      *
      * @param folder the folder for the servers
      * @param rows the number of rows

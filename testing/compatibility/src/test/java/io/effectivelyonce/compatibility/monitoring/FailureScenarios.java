@@ -96,8 +96,8 @@ final class FailureScenarios {
     }
 
     /**
-     * Sends one record through each sink. The first connection and a new index take long on a busy machine, and would look like a stalled
-     * sink.
+     * Sends one record through each sink. The first connection and a new index take long on a busy machine, and would
+     * look like a stalled sink.
      */
     private void warmUp() throws Exception {
         for (String each : List.of("quiet", "troubled", "forgetful", "recreated", "late")) {
@@ -111,8 +111,8 @@ final class FailureScenarios {
     }
 
     /**
-     * Creates a claim in a partition that is older than the retention but not dropped, because the claim itself is new. The cleanup runs
-     * when a task starts.
+     * Creates a claim in a partition that is older than the retention but not dropped, because the claim itself is new.
+     * The cleanup runs when a task starts.
      */
     private void leaveAnExpiredClaim(String sink) throws Exception {
         long before = applied(sink);

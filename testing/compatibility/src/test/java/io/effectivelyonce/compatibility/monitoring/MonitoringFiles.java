@@ -31,8 +31,8 @@ final class MonitoringFiles {
     }
 
     /**
-     * Writes a faster copy of the configuration and its rules for these targets, and returns the path of the configuration. In the rules,
-     * minutes become seconds and hours become minutes.
+     * Writes a faster copy of the configuration and its rules for these targets, and returns the path of the
+     * configuration. In the rules, minutes become seconds and hours become minutes.
      */
     static Path quickened(Path folder, List<String> targets) throws IOException {
         String quoted = targets.stream().map(each -> '"' + each + '"').collect(Collectors.joining(", "));

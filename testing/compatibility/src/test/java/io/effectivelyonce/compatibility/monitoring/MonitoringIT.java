@@ -39,9 +39,9 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Tests the alerts and the dashboard with a real Prometheus and real workers. One worker publishes the metrics of plugins itself, and on
- * the other one the plugins register their own MBeans. The rules are those of connect-configs, with seconds instead of minutes. {@link
- * RulesIT} tests them with minutes.
+ * Tests the alerts and the dashboard with a real Prometheus and real workers. One worker publishes the metrics of
+ * plugins itself, and on the other one the plugins register their own MBeans. The rules are those of connect-configs,
+ * with seconds instead of minutes. {@link RulesIT} tests them with minutes.
  */
 @ExtendWith(SharedServers.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -50,7 +50,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class MonitoringIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
 
-    /** The alerts that a machine raises if it stalls for some seconds, which count as minutes here. They must end again. */
+    /**
+     * The alerts that a machine raises if it stalls for some seconds, which count as minutes here. They must end again.
+     */
     private static final Set<String> OF_A_SLOW_MACHINE = Set.of(
             "ConnectWorkerDown",
             "ConnectRebalancing",
@@ -183,8 +185,8 @@ class MonitoringIT {
     }
 
     /**
-     * All alerts that have fired since then, except for ConnectRebalancesOften. The creation of the connectors causes many rebalances
-     * within the minute that counts as an hour here.
+     * All alerts that have fired since then, except for ConnectRebalancesOften. The creation of the connectors causes
+     * many rebalances within the minute that counts as an hour here.
      */
     private Set<Raised> raisedSince(Instant since) {
         return prometheus
@@ -242,7 +244,10 @@ class MonitoringIT {
         }
     }
 
-    /** {@link RulesIT} lets every alert fire, also those that read only the metrics of {@code status}. {@link SourceMonitoringIT} raises those of sources and slots. */
+    /**
+     * {@link RulesIT} lets every alert fire, also those that read only the metrics of {@code status}.
+     * {@link SourceMonitoringIT} raises those of sources and slots.
+     */
     @Test
     @Order(7)
     void everyAlertThatReadsAWorkersMetricsHasFired() throws Exception {
@@ -295,7 +300,10 @@ class MonitoringIT {
         assertThat(names).allSatisfy(each -> assertThat(each).isEqualTo(names.get(0)));
     }
 
-    /** A series without the parts that differ between workers, which are the names of connectors and the sinks that had to retry. */
+    /**
+     * A series without the parts that differ between workers, which are the names of connectors and the sinks that had
+     * to retry.
+     */
     private static String shape(Map<String, String> series) {
         String name = series.get("__name__");
         return name + " " + series.keySet() + " "

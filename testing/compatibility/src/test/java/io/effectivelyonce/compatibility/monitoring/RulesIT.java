@@ -42,7 +42,9 @@ class RulesIT {
         promtool("check", "config", "--lint=all", "--lint-fatal", "prometheus.yml");
     }
 
-    /** promtool evaluates all rules at each step of each test, so each file of tests gets only the alerts that it names. */
+    /**
+     * promtool evaluates all rules at each step of each test, so each file of tests gets only the alerts that it names.
+     */
     @Test
     void everyAlertFiresOnlyWhenItShould() throws Exception {
         for (Path tests : RuleTests.FILES) {

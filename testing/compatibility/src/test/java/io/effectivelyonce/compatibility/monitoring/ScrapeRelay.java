@@ -12,8 +12,9 @@ import java.net.http.HttpResponse;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Stands between Prometheus and an exporter, and responds at once with the exporter's last response. Prometheus abandons a scrape after its
- * interval, so with the short interval of the tests it would never get the metrics of a slow worker.
+ * Stands between Prometheus and an exporter, and responds at once with the exporter's last response. Prometheus
+ * abandons a scrape after its interval, so with the short interval of the tests it would never get the metrics of a
+ * slow worker.
  */
 final class ScrapeRelay implements AutoCloseable {
     private static final int UNAVAILABLE = 503;

@@ -28,8 +28,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Pauses and deletes a real Debezium connector, while Prometheus scrapes its worker's JMX exporter and postgres_exporter. The rules are
- * those of connect-configs without their waiting times, which {@link RulesIT} tests.
+ * Pauses and deletes a real Debezium connector, while Prometheus scrapes its worker's JMX exporter and
+ * postgres_exporter. The rules are those of connect-configs without their waiting times, which {@link RulesIT} tests.
  */
 @ExtendWith(SharedServers.class)
 class SourceMonitoringIT {

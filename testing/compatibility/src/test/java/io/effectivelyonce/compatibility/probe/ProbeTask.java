@@ -17,8 +17,8 @@ import org.apache.kafka.connect.source.SourceTask;
 import org.apache.kafka.connect.source.SourceTaskContext;
 
 /**
- * Returns the batches of the option {@code batches}, such as {@code a,b;c}, with a record for the topic of each word. It appends a line for
- * each call to the file of the option {@code calls}.
+ * Returns the batches of the option {@code batches}, such as {@code a,b;c}, with a record for the topic of each word.
+ * It appends a line for each call to the file of the option {@code calls}.
  */
 public final class ProbeTask extends SourceTask {
     private Path calls;

@@ -121,7 +121,10 @@ abstract class AbstractTablesIT {
         this.kind = kind;
     }
 
-    /** The statements that create a role whose name and password are {@code %1$s}, which is also the name of the database. */
+    /**
+     * The statements that create a role whose name and password are {@code %1$s}, which is also the name of the
+     * database.
+     */
     abstract String restrictedRole();
 
     @BeforeEach

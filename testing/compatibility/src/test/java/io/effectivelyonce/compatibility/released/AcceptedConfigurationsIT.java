@@ -14,7 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Tests that the sinks still accept configurations with keys that aren't their options. Most of these keys belong to other vendors' sinks.
+ * Tests that the sinks still accept configurations with keys that aren't their options. Most of these keys belong to
+ * other vendors' sinks.
  */
 class AcceptedConfigurationsIT {
     @ParameterizedTest

@@ -22,7 +22,9 @@ class AlertsIT {
         }
     }
 
-    /** The names of alerts and recording rules. Users set the recording rule {@code effectively_once:replay_window_ms}. */
+    /**
+     * The names of alerts and recording rules. Users set the recording rule {@code effectively_once:replay_window_ms}.
+     */
     private static Set<String> names(String rules) {
         Set<String> names = new TreeSet<>();
         Map<?, ?> file = new Yaml(new SafeConstructor(new LoaderOptions())).load(rules);

@@ -16,8 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Tests that files stay at the same place in the archives, because scripts and images use them. Only the pages of {@code doc/guide}, and
- * the jars and licences of libraries, may change.
+ * Tests that files stay at the same place in the archives, because scripts and images use them. Only the pages of
+ * {@code doc/guide}, and the jars and licences of libraries, may change.
  */
 class ArchiveLayoutIT {
     @ParameterizedTest

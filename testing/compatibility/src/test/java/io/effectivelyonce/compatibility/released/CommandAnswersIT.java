@@ -173,7 +173,10 @@ class CommandAnswersIT {
         }
     }
 
-    /** The release has copied an index with one document. The old index may be removed only if nothing has written it since. */
+    /**
+     * The release has copied an index with one document. The old index may be removed only if nothing has written it
+     * since.
+     */
     @ParameterizedTest
     @CsvSource({"copied-unchanged, 1", "copied-changed, 2"})
     void aCopyOfTheReleaseKnowsWhetherTheOldIndexHasChanged(String name, int writes) throws Exception {

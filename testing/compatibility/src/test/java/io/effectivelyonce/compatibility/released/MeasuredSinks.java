@@ -12,8 +12,8 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * Runs each sink on a separate worker, with a record to write, a record to reject and a write to retry, because some metrics only exist
- * after that. {@code MonitoringIT} tests that both workers have the metrics of both sinks.
+ * Runs each sink on a separate worker, with a record to write, a record to reject and a write to retry, because some
+ * metrics only exist after that. {@code MonitoringIT} tests that both workers have the metrics of both sinks.
  */
 final class MeasuredSinks implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofMinutes(3);
@@ -30,7 +30,9 @@ final class MeasuredSinks implements AutoCloseable {
         this.flow = new EventFlow(servers);
     }
 
-    /** The pattern for the sink's MBeans. On a worker without metrics for plugins, they have the project's own domain. */
+    /**
+     * The pattern for the sink's MBeans. On a worker without metrics for plugins, they have the project's own domain.
+     */
     static String beans(Plugin sink) {
         return sink == Plugin.JDBC
                 ? "io.effectivelyonce:type=plugins,connector=" + ROWS + ",task=0,*"
@@ -104,7 +106,10 @@ final class MeasuredSinks implements AutoCloseable {
                         new ObjectMapper().createObjectNode().put("index.blocks.read_only_allow_delete", blocked));
     }
 
-    /** Deletes the sinks, because their rejected records would raise an alert in the next test that monitors the workers. */
+    /**
+     * Deletes the sinks, because their rejected records would raise an alert in the next test that monitors the
+     * workers.
+     */
     @Override
     public void close() {
         flow.close();

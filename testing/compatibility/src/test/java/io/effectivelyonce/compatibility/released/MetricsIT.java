@@ -18,7 +18,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Tests that the released metrics still exist, both in JMX and in Prometheus. {@link RequestsIT} has those of the HTTP sink. */
+/**
+ * Tests that the released metrics still exist, both in JMX and in Prometheus. {@link RequestsIT} has those of the HTTP
+ * sink.
+ */
 @ExtendWith(SharedServers.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class MetricsIT {

@@ -19,8 +19,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * The command of the archive, which all tests share. It has a class loader of its own, which is several times quicker than a process
- * for each call.
+ * The command of the archive, which all tests share. It has a class loader of its own, which is several times quicker
+ * than a process for each call.
  */
 final class PackagedCommand {
     static final PackagedCommand SHARED = unpack();

@@ -20,7 +20,10 @@ enum Plugin {
     ELASTICSEARCH("es-versioned-sink", "io.effectivelyonce.elasticsearch.VersionedElasticsearchSinkConnector"),
     HTTP("idempotent-http-sink", "io.effectivelyonce.http.IdempotentHttpSinkConnector");
 
-    /** All tests share one class loader for each plugin, as the tasks of a worker do, because loading takes longer than most tests. */
+    /**
+     * All tests share one class loader for each plugin, as the tasks of a worker do, because loading takes longer than
+     * most tests.
+     */
     private static final Map<Plugin, LoadedPlugin> LOADED = new ConcurrentHashMap<>();
 
     private final String label;

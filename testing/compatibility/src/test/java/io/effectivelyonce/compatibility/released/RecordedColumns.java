@@ -25,7 +25,10 @@ final class RecordedColumns {
 
     private RecordedColumns() {}
 
-    /** A record for each column, with its name as the key. The other columns are null, so that a rejected value takes no other with it. */
+    /**
+     * A record for each column, with its name as the key. The other columns are null, so that a rejected value takes no
+     * other with it.
+     */
     static List<SinkRecord> records() throws IOException {
         Map<String, SchemaAndValue> columns = new LinkedHashMap<>();
         try (JsonConverter converter = new JsonConverter()) {

@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Compares what the command answers with {@code --json} to what the release answered. The exit code must be the same, and every field must
- * still be there with its value. Fields, rows and tables may be added.
+ * Compares what the command answers with {@code --json} to what the release answered. The exit code must be the same,
+ * and every field must still be there with its value. Fields, rows and tables may be added.
  *
  * <p>The answers of a run are written to {@code target/answers}, from where they are copied for a new release.
  */
@@ -27,7 +27,9 @@ final class ReleasedAnswers implements AutoCloseable {
     private static final Set<String> FREE =
             Set.of("notes", "note", "error", "why", "do", "would", "risk", "replay", "invalid", "at", "since", "time");
 
-    /** Fields that are free only where they hold text: further sentences, and the login name of whoever ran the test. */
+    /**
+     * Fields that are free only where they hold text: further sentences, and the login name of whoever ran the test.
+     */
     private static final Set<String> FREE_TEXT = Set.of(
             "next",
             "decisions",

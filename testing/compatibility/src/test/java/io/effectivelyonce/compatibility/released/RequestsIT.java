@@ -25,8 +25,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests that the HTTP sink sends the same bytes and keys as its release. A record that is read again after an upgrade would otherwise have
- * a second effect, or be refused because its key is known with another body.
+ * Tests that the HTTP sink sends the same bytes and keys as its release. A record that is read again after an upgrade
+ * would otherwise have a second effect, or be refused because its key is known with another body.
  */
 class RequestsIT {
     private static final ReleasedFile FOLDER = ReleasedFile.of("20a29de4/requests");

@@ -11,7 +11,10 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Tests the delivery table and format 2 of the offsets table as 20a29de4 left them, with a role that may not create or alter tables. */
+/**
+ * Tests the delivery table and format 2 of the offsets table as 20a29de4 left them, with a role that may not create or
+ * alter tables.
+ */
 class RestrictedRoleIT {
     @RegisterExtension
     static final PostgresExtension postgres = new PostgresExtension();

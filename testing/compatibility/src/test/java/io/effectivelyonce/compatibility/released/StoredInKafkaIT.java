@@ -17,7 +17,10 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Tests the command with what the releases left in Kafka: dead letters, decisions, losses, and the notes beside committed offsets. */
+/**
+ * Tests the command with what the releases left in Kafka: dead letters, decisions, losses, and the notes beside
+ * committed offsets.
+ */
 @ExtendWith(SharedServers.class)
 class StoredInKafkaIT {
     private static final PackagedCommand command = PackagedCommand.SHARED;
@@ -33,8 +36,9 @@ class StoredInKafkaIT {
     }
 
     /**
-     * Two sinks, of which one has no claims, rejected the amounts 701 to 705. Both re-drove 701 and dismissed 702. The one with claims also
-     * dismissed and then reapplied 703, and lacks the last record of dismissing 704, as after a kill.
+     * Two sinks, of which one has no claims, rejected the amounts 701 to 705. Both re-drove 701 and dismissed 702. The
+     * one with claims also dismissed and then reapplied 703, and lacks the last record of dismissing 704, as after a
+     * kill.
      */
     @Test
     void decisionsAboutDeadLettersStillHold() throws Exception {
@@ -58,8 +62,8 @@ class StoredInKafkaIT {
     }
 
     /**
-     * The sink rejected the amounts 701 to 706. With 5646f170, ann re-drove 701, corrected 702, dismissed 703 and 704, and re-drove 706, which
-     * was rejected again.
+     * The sink rejected the amounts 701 to 706. With 5646f170, ann re-drove 701, corrected 702, dismissed 703 and 704,
+     * and re-drove 706, which was rejected again.
      */
     @Test
     void decisionsKeepWhoMadeThemAndWhy() throws Exception {
@@ -79,7 +83,10 @@ class StoredInKafkaIT {
         }
     }
 
-    /** Kafka removed the offsets 1 to 4 unread. With 5646f170, ann acknowledged the first two, and the sink has moved on since. */
+    /**
+     * Kafka removed the offsets 1 to 4 unread. With 5646f170, ann acknowledged the first two, and the sink has moved on
+     * since.
+     */
     @Test
     void aLossIsReportedUntilItIsAcknowledged() throws Exception {
         OperatedSink sink = OperatedSink.payments(servers, "shortened");

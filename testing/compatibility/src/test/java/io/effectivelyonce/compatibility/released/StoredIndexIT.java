@@ -17,8 +17,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Tests the sink with an index of the released Elasticsearch sink. The index has its settings, its mapping with the version source in
- * {@code _meta}, and documents with versions.
+ * Tests the sink with an index of the released Elasticsearch sink. The index has its settings, its mapping with the
+ * version source in {@code _meta}, and documents with versions.
  */
 @ExtendWith(SharedServers.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -70,7 +70,10 @@ class StoredIndexIT {
         }
     }
 
-    /** With another version source, every write could be older than the stored documents, and the sink would silently skip all of them. */
+    /**
+     * With another version source, every write could be older than the stored documents, and the sink would silently
+     * skip all of them.
+     */
     @Test
     void anotherVersionSourceThanTheStoredOneIsStillRefused() throws Exception {
         Map<String, String> config = CONNECTOR.config();

@@ -26,9 +26,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Tests the sink with databases of the released JDBC sink. Each folder contains the dump, the sink's configuration, and events: some that
- * it had written, some that are older than the written ones, and some new ones. Where claims expired after 14 days, they are now kept for a
- * hundred years, so that none expires before a test run. Claims that had already expired stay deleted.
+ * Tests the sink with databases of the released JDBC sink. Each folder contains the dump, the sink's configuration, and
+ * events: some that it had written, some that are older than the written ones, and some new ones. Where claims expired
+ * after 14 days, they are now kept for a hundred years, so that none expires before a test run. Claims that had already
+ * expired stay deleted.
  */
 @ExtendWith(SharedServers.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -57,7 +58,10 @@ class StoredTablesIT {
         return ReleasedFile.in("tables");
     }
 
-    /** Starts all sinks at once, because a worker needs less time for several changes together than for each one separately. */
+    /**
+     * Starts all sinks at once, because a worker needs less time for several changes together than for each one
+     * separately.
+     */
     @BeforeAll
     void restoreDatabasesAndReplayEvents() throws Exception {
         // started first, because the sink needs a while to detect the lower offset
@@ -77,8 +81,8 @@ class StoredTablesIT {
     }
 
     /**
-     * Starts a sink whose committed offset in Kafka is higher than the one in the database, as after a failover that lost commits. Kafka's
-     * offset is even after the new events.
+     * Starts a sink whose committed offset in Kafka is higher than the one in the database, as after a failover that
+     * lost commits. Kafka's offset is even after the new events.
      */
     private void startBehindItsOffset() throws Exception {
         Database database = servers.database(PostgresVersion.V18, "released_ahead");

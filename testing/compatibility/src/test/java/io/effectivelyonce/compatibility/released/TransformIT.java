@@ -18,7 +18,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests that the transform creates the same events from recorded rows as in the first release. Each file begins with the configuration. */
+/**
+ * Tests that the transform creates the same events from recorded rows as in the first release. Each file begins with
+ * the configuration.
+ */
 class TransformIT {
     @TempDir
     private static Path folder;

@@ -4,13 +4,14 @@
  * events, rows, documents and requests that they create, the data that they stored, and the command's flags, exit codes
  * and JSON. Additions don't fail these tests; removals and changed meanings do.
  *
- * <p>The files in {@code src/test/resources/released} come from the first release, those in a folder with the name of a commit are what that
- * release added, and those in {@code types} name their release. The options are from {@code doc/options.json} in the archives, the rows from
- * Debezium's connectors with a real MariaDB and a real PostgreSQL, and everything else from runs of the released plugins and command on real
- * servers. These files must never change; only {@code types/corrected.tsv} grows, by values that a release wrote wrongly or rejected. If a
- * version stores data in another format, it needs a migration, which a test applies to these files.
+ * <p>The files in {@code src/test/resources/released} come from the first release, those in a folder with the name of a
+ * commit are what that release added, and those in {@code types} name their release. The options are from
+ * {@code doc/options.json} in the archives, the rows from Debezium's connectors with a real MariaDB and a real
+ * PostgreSQL, and everything else from runs of the released plugins and command on real servers. These files must never
+ * change; only {@code types/corrected.tsv} grows, by values that a release wrote wrongly or rejected. If a version
+ * stores data in another format, it needs a migration, which a test applies to these files.
  *
- * <p>With {@code -Darchives.of=CHECKOUT} the tests use the archives of another built checkout. That shows whether a test holds for the
- * release itself.
+ * <p>With {@code -Darchives.of=CHECKOUT} the tests use the archives of another built checkout. That shows whether a
+ * test holds for the release itself.
  */
 package io.effectivelyonce.compatibility.released;

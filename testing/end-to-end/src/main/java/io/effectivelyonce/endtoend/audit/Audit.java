@@ -85,8 +85,8 @@ public final class Audit {
     }
 
     /**
-     * Audits the e-mails of the sink without idempotency keys. In the demo it is a control. In a fault run it has a delivery table, so its
-     * e-mails must fulfil the guarantees.
+     * Audits the e-mails of the sink without idempotency keys. In the demo it is a control. In a fault run it has a
+     * delivery table, so its e-mails must fulfil the guarantees.
      */
     private Optional<AuditResult> auditMailsWithoutKeys(Connection shop, Connection business) throws SQLException {
         MailProvider provider = environment.mailWithoutKeys();
@@ -111,7 +111,9 @@ public final class Audit {
         add(AuditSection.EFFECTS, topics.auditEmails(environment.repeatsEmailCommands()));
     }
 
-    /** The dead letters of all sinks except for the control, which rejects fewer records because it needs no event id. */
+    /**
+     * The dead letters of all sinks except for the control, which rejects fewer records because it needs no event id.
+     */
     private List<DeadLetterAudit.Letter> letters() {
         List<DeadLetterAudit.Letter> letters = new ArrayList<>();
         for (Sink sink : environment.sinks()) {

@@ -4,8 +4,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 
 /**
- * Two queries for the same rows: one to the shop's database, for the expected rows, and one to the business database, for the actual rows.
- * Each row has a key and a content. Each expected key must occur once in the business database, with the expected content.
+ * Two queries for the same rows: one to the shop's database, for the expected rows, and one to the business database,
+ * for the actual rows. Each row has a key and a content. Each expected key must occur once in the business database,
+ * with the expected content.
  */
 enum AuditQuery {
     INVOICES(
@@ -32,7 +33,10 @@ enum AuditQuery {
             "select id, customer || ' owes ' || total_cents from orders",
             "select aggregateid, (payload->>'to') || ' owes ' || (payload->>'amountCents') from email_outbox"),
 
-    /** The control. In a fault run it may also apply the invalid records without an event id, because it doesn't need one. */
+    /**
+     * The control. In a fault run it may also apply the invalid records without an event id, because it doesn't need
+     * one.
+     */
     CONTROL(
             "table invoices_naive (control)",
             "select id, customer || ' owes ' || total_cents from orders",

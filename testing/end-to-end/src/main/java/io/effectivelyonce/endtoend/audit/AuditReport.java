@@ -94,14 +94,16 @@ public record AuditReport(
         return mailControl.map(each -> each.count(ViolationKind.DOUBLED)).orElse(0L);
     }
 
-    /** Whether every guarantee was kept, and the faults were effective: each control must have a repeated row or e-mail. */
+    /**
+     * Whether every guarantee was kept, and the faults were effective: each control must have a repeated row or e-mail.
+     */
     public boolean holds() {
         return violations().isEmpty() && controls().stream().allMatch(each -> each.count(ViolationKind.DOUBLED) > 0);
     }
 
     /**
-     * Describes the first few violations of each table, index or topic, and counts the others. Also names controls without a repeated row
-     * or e-mail. Empty if {@link #holds()}.
+     * Describes the first few violations of each table, index or topic, and counts the others. Also names controls
+     * without a repeated row or e-mail. Empty if {@link #holds()}.
      */
     public List<String> complaints() {
         List<String> complaints = new ArrayList<>();

@@ -2,7 +2,9 @@ package io.effectivelyonce.endtoend.audit;
 
 /** The sections of the audit. The summary of the demo counts them separately. */
 public enum AuditSection {
-    /** The topics of events, and the tables that the sink of business tables writes to, including the e-mail commands. */
+    /**
+     * The topics of events, and the tables that the sink of business tables writes to, including the e-mail commands.
+     */
     EFFECTS,
     /** The e-mails that the provider accepted. */
     MAILS,

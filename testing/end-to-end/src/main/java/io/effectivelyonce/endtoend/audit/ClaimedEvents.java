@@ -10,7 +10,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/** The events that a consumer has claimed. A claim is committed together with the rows of its event, which {@link AuditQuery} checks. */
+/**
+ * The events that a consumer has claimed. A claim is committed together with the rows of its event, which
+ * {@link AuditQuery} checks.
+ */
 public final class ClaimedEvents implements Predicate<ConsumerRecord<String, String>> {
     private final Set<String> ids = new HashSet<>();
 

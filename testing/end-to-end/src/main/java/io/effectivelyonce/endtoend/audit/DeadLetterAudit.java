@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Audits the dead letter queues. They must contain every invalid record and no other. A record may occur more than once, because an invalid
- * record is rejected at each delivery.
+ * Audits the dead letter queues. They must contain every invalid record and no other. A record may occur more than
+ * once, because an invalid record is rejected at each delivery.
  */
 public final class DeadLetterAudit {
     private static final String WHERE = "dead letter queues";

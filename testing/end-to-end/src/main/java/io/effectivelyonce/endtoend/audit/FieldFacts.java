@@ -15,8 +15,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Converts rows and documents to facts with all their fields in the same format, so that a row equals a document if all fields have equal
- * values. A null field counts as missing, because documents that were written before a column was added don't have it.
+ * Converts rows and documents to facts with all their fields in the same format, so that a row equals a document if all
+ * fields have equal values. A null field counts as missing, because documents that were written before a column was
+ * added don't have it.
  */
 public final class FieldFacts {
     private static final ObjectMapper JSON =

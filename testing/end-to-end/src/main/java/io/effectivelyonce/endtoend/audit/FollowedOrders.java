@@ -6,7 +6,10 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 
-/** Audits the table and the index that are copies of the shop's table of orders. They must contain each row with all its fields. */
+/**
+ * Audits the table and the index that are copies of the shop's table of orders. They must contain each row with all its
+ * fields.
+ */
 final class FollowedOrders {
     private FollowedOrders() {}
 

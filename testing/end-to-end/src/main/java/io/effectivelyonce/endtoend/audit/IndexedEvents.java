@@ -12,8 +12,8 @@ import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
- * The events that were applied to an index. An event counts as applied if the document has its version or a newer one. For a deleted
- * document, all events up to the deletion count, if the deletion is the newest event.
+ * The events that were applied to an index. An event counts as applied if the document has its version or a newer one.
+ * For a deleted document, all events up to the deletion count, if the deletion is the newest event.
  */
 public final class IndexedEvents implements Predicate<ConsumerRecord<String, String>> {
     private static final String DELETION = "ProductWithdrawn";

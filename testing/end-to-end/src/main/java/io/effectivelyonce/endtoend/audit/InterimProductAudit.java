@@ -39,8 +39,8 @@ public final class InterimProductAudit {
     }
 
     /**
-     * Waits until every event is applied to the index, and returns whether it is within the time. The sink need not have received the
-     * responses.
+     * Waits until every event is applied to the index, and returns whether it is within the time. The sink need not
+     * have received the responses.
      */
     public boolean areIndexed(Duration within) {
         return new Limit(within)
@@ -49,7 +49,10 @@ public final class InterimProductAudit {
                         .allMatch(indexed()));
     }
 
-    /** Checks that each record below the sink's committed offsets was applied or rejected. The result is added to the final audit. */
+    /**
+     * Checks that each record below the sink's committed offsets was applied or rejected. The result is added to the
+     * final audit.
+     */
     public void audit(Sink sink) {
         results.add(new RecordAudit(indexed(), watch.records(sink.deadLetters()), Set.of())
                 .audit(

@@ -13,8 +13,8 @@ import java.util.TreeSet;
 import java.util.stream.LongStream;
 
 /**
- * Audits the inventory table, in which the sink adds up the movements of each product. Each row also counts its movements, so a lost or
- * repeated one is found even if the sum is right.
+ * Audits the inventory table, in which the sink adds up the movements of each product. Each row also counts its
+ * movements, so a lost or repeated one is found even if the sum is right.
  */
 final class InventoryAudit {
     static final String WHERE = "table inventory (movements)";

@@ -24,7 +24,10 @@ final class MailAudit {
 
     private static final Pattern LINE_ITEM = Pattern.compile("<tr><td>([0-9]+)</td><td>([^<]+)</td><td>([0-9.]+) EUR");
 
-    /** One row for each repetition of an e-mail whose first result was unknown, recorded by a trigger on the delivery table. */
+    /**
+     * One row for each repetition of an e-mail whose first result was unknown, recorded by a trigger on the delivery
+     * table.
+     */
     private static final String UNKNOWN = """
             select 'Your order ' || aggregateid, event_id
             from unknown_requests join email_outbox on id::text = event_id""";
@@ -47,8 +50,8 @@ final class MailAudit {
     }
 
     /**
-     * Audits e-mails that were sent without idempotency keys but with a delivery table. An e-mail may be repeated as often as its result
-     * was unknown.
+     * Audits e-mails that were sent without idempotency keys but with a delivery table. An e-mail may be repeated as
+     * often as its result was unknown.
      */
     static AuditResult auditNoted(String where, Connection shop, Connection business, MailProvider provider)
             throws SQLException {

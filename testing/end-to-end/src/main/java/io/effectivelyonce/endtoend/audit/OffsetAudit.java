@@ -6,12 +6,15 @@ import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Audits the committed offsets of a sink. In each partition, the offset must be after the last record, but not after the end of the log.
+ * Audits the committed offsets of a sink. In each partition, the offset must be after the last record, but not after
+ * the end of the log.
  */
 public final class OffsetAudit {
     private OffsetAudit() {}
 
-    /** The offset after the last record, and the end offset of the log. They may differ because of transaction markers. */
+    /**
+     * The offset after the last record, and the end offset of the log. They may differ because of transaction markers.
+     */
     public record Range(long afterLastRecord, long end) {}
 
     /** Compares the committed offsets with the ranges of all partitions that contain records. */

@@ -14,8 +14,8 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Audits the outcome of each record of a sink's topic. Exactly one of these must be true: its event was applied, there is a dead letter for
- * it, or a task stopped at it and committed no later offset.
+ * Audits the outcome of each record of a sink's topic. Exactly one of these must be true: its event was applied, there
+ * is a dead letter for it, or a task stopped at it and committed no later offset.
  */
 public final class RecordAudit {
     private final Predicate<ConsumerRecord<String, String>> applied;
@@ -25,7 +25,8 @@ public final class RecordAudit {
     /**
      * An audit of one sink.
      *
-     * @param applied whether the event of a record was applied to the target: {@link ClaimedEvents} or {@link IndexedEvents}
+     * @param applied whether the event of a record was applied to the target: {@link ClaimedEvents} or
+     *     {@link IndexedEvents}
      * @param letters the sink's dead letters
      * @param stops the records at which its tasks have stopped
      */

@@ -8,8 +8,8 @@ import java.util.Map;
 /**
  * The versions of documents in successive searches. No document may return to an older version.
  *
- * <p>Only versions that were found by two searches in a row count. One that was found only once may have been written just before the
- * server was killed, when it was already visible but neither on disk nor acknowledged.
+ * <p>Only versions that were found by two searches in a row count. One that was found only once may have been written
+ * just before the server was killed, when it was already visible but neither on disk nor acknowledged.
  */
 final class VersionHistory {
     private final String where;

@@ -10,8 +10,9 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Searches the index regularly during a run. No document may return to an older version, not even for a moment. Seasonal products are
- * excluded: when a sink reads its topic again from the beginning, a deleted product may reappear until the sink reaches its deletion.
+ * Searches the index regularly during a run. No document may return to an older version, not even for a moment.
+ * Seasonal products are excluded: when a sink reads its topic again from the beginning, a deleted product may reappear
+ * until the sink reaches its deletion.
  */
 public final class VersionWatch implements AutoCloseable {
     private static final long PAUSE_MS = 300;

@@ -17,8 +17,8 @@ public enum ViolationKind {
     /** An event was applied without a claim, so it would be applied again if it were delivered again. */
     UNCLAIMED,
     /**
-     * There is a claim for an event that was not applied. If the event were delivered again, it would be treated as a duplicate and never
-     * be applied.
+     * There is a claim for an event that was not applied. If the event were delivered again, it would be treated as a
+     * duplicate and never be applied.
      */
     FALSELY_CLAIMED;
 

@@ -22,7 +22,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code bin/chaos}: causes the faults that happen in production while the shop is busy, and reports whether the guarantees held. */
+/**
+ * {@code bin/chaos}: causes the faults that happen in production while the shop is busy, and reports whether the
+ * guarantees held.
+ */
 @Command(
         name = "chaos",
         description =

@@ -27,7 +27,10 @@ record ChaosResult(
         failedSinks = List.copyOf(failedSinks);
     }
 
-    /** Whether every guarantee was kept, and the faults were effective: the sink without claims must have written a row twice. */
+    /**
+     * Whether every guarantee was kept, and the faults were effective: the sink without claims must have written a row
+     * twice.
+     */
     boolean holds() {
         return report.holds() && failedSinks.isEmpty() && alarms.isEmpty();
     }

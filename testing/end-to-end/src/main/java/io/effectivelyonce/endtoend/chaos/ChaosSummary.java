@@ -21,7 +21,10 @@ final class ChaosSummary {
         this.rounds = List.copyOf(rounds);
     }
 
-    /** Whether every round and scenario kept the guarantees, and each kind of fault that was tried had an effect at least once. */
+    /**
+     * Whether every round and scenario kept the guarantees, and each kind of fault that was tried had an effect at
+     * least once.
+     */
     boolean holds() {
         return rounds.stream().allMatch(round -> round.result().holds())
                 && scenarios.stream().allMatch(ScenarioResult::holds)

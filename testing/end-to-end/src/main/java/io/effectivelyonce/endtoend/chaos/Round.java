@@ -18,15 +18,23 @@ import java.util.TreeMap;
 
 /** One run on separate servers, with the faults of one seed and the audit. */
 final class Round {
-    /** The time from one action of the shop to the next that keeps every task busy enough for any fault to have an effect. */
+    /**
+     * The time from one action of the shop to the next that keeps every task busy enough for any fault to have an
+     * effect.
+     */
     static final Duration FULL_LOAD = Duration.ofMillis(40);
 
-    /** A fault may have no effect, for instance right after another one, and then proves nothing. So it is tried again. */
+    /**
+     * A fault may have no effect, for instance right after another one, and then proves nothing. So it is tried again.
+     */
     private static final int TRIES = 3;
 
     private static final int FAULTS_BETWEEN_VERIFICATIONS = 10;
 
-    /** The sink of business tables begins by committing each event separately, and changes its way after this many faults. */
+    /**
+     * The sink of business tables begins by committing each event separately, and changes its way after this many
+     * faults.
+     */
     private static final int FAULTS_OF_ONE_WAY = 2;
 
     private final Checkout checkout;
@@ -126,8 +134,8 @@ final class Round {
     }
 
     /**
-     * Returns whether the fault had an effect. During a rebalance the workers may take longer than the timeout of a request, which isn't an
-     * error.
+     * Returns whether the fault had an effect. During a rebalance the workers may take longer than the timeout of a
+     * request, which isn't an error.
      */
     private static boolean hasStruck(Fault fault, ShopRun run, RunLog log) {
         try {

@@ -41,7 +41,9 @@ final class Schedule {
         return steps;
     }
 
-    /** The next step with a fault of this kind. Unlike a seed, a name still means the same fault when the catalog grows. */
+    /**
+     * The next step with a fault of this kind. Unlike a seed, a name still means the same fault when the catalog grows.
+     */
     Step next(String kind) {
         // some kinds share an entry of the catalog, and come only in some rounds
         return steps(ROUNDS_TO_SEARCH * FaultCatalog.kinds().size()).stream()

@@ -11,7 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Runs {@code verify} in a fault run. The audit, which shares no code with it, decides whether anything is lost; so any alarm is false. */
+/**
+ * Runs {@code verify} in a fault run. The audit, which shares no code with it, decides whether anything is lost; so any
+ * alarm is false.
+ */
 final class VerifyAlarms {
     private final Environment environment;
     private final RunLog log;
@@ -24,7 +27,10 @@ final class VerifyAlarms {
         this.log = log;
     }
 
-    /** After lost commits an alarm is right: about claims until their sink has gone back, and about delivery rows for good. */
+    /**
+     * After lost commits an alarm is right: about claims until their sink has gone back, and about delivery rows for
+     * good.
+     */
     void after(Fault fault) {
         deliveriesAreLost |= fault.losesCommits();
         mayStillRewind |= fault.losesCommits();

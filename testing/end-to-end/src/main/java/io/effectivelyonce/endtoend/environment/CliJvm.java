@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 /**
- * The JVM options for processes of the CLI. The first {@code verify}, which loads the most classes, writes an archive of
- * them (class data sharing), with which all later commands start faster.
+ * The JVM options for processes of the CLI. The first {@code verify}, which loads the most classes, writes an archive
+ * of them (class data sharing), with which all later commands start faster.
  */
 public final class CliJvm {
     private static final String SHORT_LIVED =

@@ -14,7 +14,10 @@ import java.util.List;
 
 /** What the packaged command has answered. */
 public record CommandRun(String line, int exitCode, String output) {
-    /** Runs it as on this worker's machine, within the heap that it promises to need, and adds it to commands.log beside the worker's log. */
+    /**
+     * Runs it as on this worker's machine, within the heap that it promises to need, and adds it to commands.log beside
+     * the worker's log.
+     */
     public static CommandRun on(ConnectWorker worker, String arguments) {
         return CliJvm.run(arguments, options -> on(worker, arguments, options));
     }

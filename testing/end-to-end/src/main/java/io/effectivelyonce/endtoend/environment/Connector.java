@@ -12,7 +12,10 @@ public enum Connector {
     SOURCE_TABLES("source-tables"),
     /** Writes the business tables, with claims. */
     SINK_BUSINESS("sink-business", Topic.ORDERS.title()),
-    /** The control: writes invoices without claims. It must write some of them twice; otherwise the faults had no effect. */
+    /**
+     * The control: writes invoices without claims. It must write some of them twice; otherwise the faults had no
+     * effect.
+     */
     SINK_NAIVE("sink-naive", Topic.ORDERS.title()),
     /** Writes the index of products, with versions. */
     SINK_PRODUCTS("sink-products", Topic.PRODUCTS.title()),
@@ -20,7 +23,10 @@ public enum Connector {
     SINK_INDICES("sink-indices", TopicWatch.CHANGED_ORDERS),
     /** Sends the e-mails through a provider that supports idempotency keys. */
     SINK_EMAILS("sink-emails", Topic.EMAILS.title()),
-    /** Sends them through a provider without idempotency keys. In the demo it is a control, and must send some e-mails twice. */
+    /**
+     * Sends them through a provider without idempotency keys. In the demo it is a control, and must send some e-mails
+     * twice.
+     */
     SINK_EMAILS_WITHOUT_KEYS("sink-emails-without-keys", Topic.EMAILS.title());
 
     private static final String SINK = "sink-";

@@ -17,9 +17,9 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * The environment of a run: the servers, the shop's connectors, and the operator that restarts failed connectors. The demo uses the
- * connectors of connect-configs unchanged. A fault run has more workers and puts proxies in front of its servers, and its source connectors
- * may fail.
+ * The environment of a run: the servers, the shop's connectors, and the operator that restarts failed connectors. The
+ * demo uses the connectors of connect-configs unchanged. A fault run has more workers and puts proxies in front of its
+ * servers, and its source connectors may fail.
  */
 public final class Environment implements AutoCloseable {
     /** Partitions of each topic in a fault run. */
@@ -55,7 +55,10 @@ public final class Environment implements AutoCloseable {
         quiescence = new QuiescenceDetector(admin, watch, pipeline.shop(), pipeline.business());
     }
 
-    /** Registers all connectors of connect-configs, unchanged, on a pipeline that was just started. The caller closes the pipeline. */
+    /**
+     * Registers all connectors of connect-configs, unchanged, on a pipeline that was just started. The caller closes
+     * the pipeline.
+     */
     public static Environment ofDemo(Pipeline pipeline, OutboxSource source) throws SQLException, IOException {
         source.prepare(pipeline);
         Environment environment =
@@ -128,7 +131,9 @@ public final class Environment implements AutoCloseable {
         return faultPoints.isPresent();
     }
 
-    /** Whether {@link Connector#SINK_EMAILS_WITHOUT_KEYS} has a delivery table, which {@link UnknownRequests} watches. */
+    /**
+     * Whether {@link Connector#SINK_EMAILS_WITHOUT_KEYS} has a delivery table, which {@link UnknownRequests} watches.
+     */
     public boolean recordsUnknownRequests() {
         return faultPoints.isPresent();
     }
@@ -157,7 +162,10 @@ public final class Environment implements AutoCloseable {
         return operator;
     }
 
-    /** Runs the packaged command. If a server fails it, as one may that is recovering from a fault, it is run again, as the manual says. */
+    /**
+     * Runs the packaged command. If a server fails it, as one may that is recovering from a fault, it is run again, as
+     * the manual says.
+     */
     public CommandRun command(String arguments) {
         CommandRun run = CommandRun.on(workers.get(0), arguments);
         for (int tries = 1; run.exitCode() == COMMAND_FAILED && tries < COMMAND_TRIES; tries++) {
@@ -202,8 +210,8 @@ public final class Environment implements AutoCloseable {
     }
 
     /**
-     * Waits until every topic has a record. A source connector that is stopped before it has an offset takes its snapshot again, and may
-     * publish events twice that are committed in the meantime.
+     * Waits until every topic has a record. A source connector that is stopped before it has an offset takes its
+     * snapshot again, and may publish events twice that are committed in the meantime.
      */
     public void awaitFlow() {
         QUIESCENCE.await(

@@ -11,8 +11,8 @@ import java.time.Duration;
 import org.apache.kafka.clients.admin.Admin;
 
 /**
- * The places where a fault run interferes with the servers that its sinks write to: proxies, a separate database role, and an index behind
- * an alias.
+ * The places where a fault run interferes with the servers that its sinks write to: proxies, a separate database role,
+ * and an index behind an alias.
  */
 public final class FaultPoints implements AutoCloseable {
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(5);
@@ -84,7 +84,9 @@ public final class FaultPoints implements AutoCloseable {
         }
     }
 
-    /** Enables or disables the trigger that keeps the events of the sink of business tables from sharing a transaction. */
+    /**
+     * Enables or disables the trigger that keeps the events of the sink of business tables from sharing a transaction.
+     */
     public void separateEvents(boolean enabled) {
         alter("alter table movements " + (enabled ? "enable" : "disable") + " trigger one_order");
     }

@@ -4,7 +4,10 @@ import io.effectivelyonce.localstack.postgres.PostgresServer;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The connectors of connect-configs with the changes of a fault run: other addresses, more tasks, small batches and short timeouts. */
+/**
+ * The connectors of connect-configs with the changes of a fault run: other addresses, more tasks, small batches and
+ * short timeouts.
+ */
 final class FaultRunConnectors {
     private static final String TASKS = "3";
 

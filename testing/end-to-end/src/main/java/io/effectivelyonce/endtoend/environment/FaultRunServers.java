@@ -22,7 +22,10 @@ final class FaultRunServers {
     /** A transaction without a write for this long is hanging. */
     static final Duration HANGING = TRANSACTION.multipliedBy(2).plus(BROKER_RETURN);
 
-    /** Topics accept larger records than producers send by default, so that tests reach the limit of the producer, not of the topic. */
+    /**
+     * Topics accept larger records than producers send by default, so that tests reach the limit of the producer, not
+     * of the topic.
+     */
     private static final Map<String, String> LARGE_RECORDS =
             Map.of("max.message.bytes", Integer.toString(Publisher.LARGEST));
 
@@ -69,11 +72,12 @@ final class FaultRunServers {
     }
 
     /**
-     * Configures a worker like the shipped ones, but a lost group member is noticed after three seconds, and its tasks are reassigned
-     * almost at once. The transaction timeout is long, because a killed broker returns only after its own session of nine seconds.
+     * Configures a worker like the shipped ones, but a lost group member is noticed after three seconds, and its tasks
+     * are reassigned almost at once. The transaction timeout is long, because a killed broker returns only after its
+     * own session of nine seconds.
      *
-     * <p>On a slow machine the session of a healthy member may end too. That is the fault "worker frozen beyond its session", under which
-     * every guarantee must hold, so no result depends on it.
+     * <p>On a slow machine the session of a healthy member may end too. That is the fault "worker frozen beyond its
+     * session", under which every guarantee must hold, so no result depends on it.
      */
     private static void equip(WorkerSettings worker, Checkout checkout, MailProvider mail) {
         Pipeline.equip(worker, checkout, mail);

@@ -23,12 +23,12 @@ import org.apache.kafka.common.TopicPartition;
 /**
  * Aborts hanging transactions, as {@code kafka-transactions.sh find-hanging} and {@code abort} do.
  *
- * <p>A run needs this only with a {@code broker.version} of 4.3.0 to 4.4.0, which drops markers while it restarts (KAFKA-20734). If the
- * marker was that of a commit, the run then loses those events, and reports it.
+ * <p>A run needs this only with a {@code broker.version} of 4.3.0 to 4.4.0, which drops markers while it restarts
+ * (KAFKA-20734). If the marker was that of a commit, the run then loses those events, and reports it.
  *
- * <p>A transaction counts as hanging if nothing was written to it for longer than its timeout plus the broker's downtime, in two checks in
- * a row, because a broker that has just restarted may be about to end it. Aborting a live transaction would lose the records that it
- * commits afterwards.
+ * <p>A transaction counts as hanging if nothing was written to it for longer than its timeout plus the broker's
+ * downtime, in two checks in a row, because a broker that has just restarted may be about to end it. Aborting a live
+ * transaction would lose the records that it commits afterwards.
  */
 final class HangingTransactions implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
@@ -50,7 +50,8 @@ final class HangingTransactions implements AutoCloseable {
     }
 
     /**
-     * Checks regularly on a separate thread, because a worker doesn't answer while one of its connectors waits for a transaction to end.
+     * Checks regularly on a separate thread, because a worker doesn't answer while one of its connectors waits for a
+     * transaction to end.
      */
     HangingTransactions watched(Duration pause) {
         Future<?> unused = clock.scheduleWithFixedDelay(this::abort, 0, pause.toMillis(), TimeUnit.MILLISECONDS);

@@ -25,9 +25,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A provider that accepts e-mails over HTTP and behaves like Resend: requests are {@code POST /emails} with a bearer token. For a day, a
- * request with the same idempotency key gets the first response again, a 409 while the first request is still in progress, and another 409
- * if its body differs. Occasionally the provider answers 429, or a response is lost after the e-mail was accepted.
+ * A provider that accepts e-mails over HTTP and behaves like Resend: requests are {@code POST /emails} with a bearer
+ * token. For a day, a request with the same idempotency key gets the first response again, a 409 while the first
+ * request is still in progress, and another 409 if its body differs. Occasionally the provider answers 429, or a
+ * response is lost after the e-mail was accepted.
  */
 public final class MailProvider implements AutoCloseable {
     private static final String KEY = "Idempotency-Key";
@@ -200,7 +201,10 @@ public final class MailProvider implements AutoCloseable {
         return requests % REQUESTS_PER_REFUSAL == 0;
     }
 
-    /** Remembers a request with a key. If there was an earlier one with that key, returns the response to the repetition. */
+    /**
+     * Remembers a request with a key. If there was an earlier one with that key, returns the response to the
+     * repetition.
+     */
     private synchronized Optional<Answer> begin(String key, String body) {
         KeyedRequest first = requestsByKey.get(key);
         if (first == null || !first.isKept()) {

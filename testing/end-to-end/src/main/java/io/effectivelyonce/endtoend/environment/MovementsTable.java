@@ -3,8 +3,9 @@ package io.effectivelyonce.endtoend.environment;
 import java.util.Map;
 
 /**
- * A table that the audit of a fault run needs in addition to the shipped ones. The inventory table holds sums, which don't show two errors
- * that cancel each other out. The sink inserts a row into this table for each line of each order, in the same transaction.
+ * A table that the audit of a fault run needs in addition to the shipped ones. The inventory table holds sums, which
+ * don't show two errors that cancel each other out. The sink inserts a row into this table for each line of each order,
+ * in the same transaction.
  */
 public final class MovementsTable {
     /** The statement that creates the table. */
@@ -12,8 +13,8 @@ public final class MovementsTable {
             "create table movements (order_id text not null, sku text not null, pieces bigint not null)";
 
     /**
-     * While this trigger is enabled, the sink has to commit each event separately. The trigger drops the rows of any further order in a
-     * transaction, which the audit would find.
+     * While this trigger is enabled, the sink has to commit each event separately. The trigger drops the rows of any
+     * further order in a transaction, which the audit would find.
      */
     static final String TRIGGER = """
             create function one_order() returns trigger language plpgsql as $$ begin

@@ -16,8 +16,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Restarts failed connectors and tasks, as a platform with automatic restarts does, and records the failures. A sink must wait until an
- * outage is over, and never fail because of it. The source connectors are Debezium's, and may be allowed to fail.
+ * Restarts failed connectors and tasks, as a platform with automatic restarts does, and records the failures. A sink
+ * must wait until an outage is over, and never fail because of it. The source connectors are Debezium's, and may be
+ * allowed to fail.
  */
 public final class Operator {
     /** Each check asks for every connector, which takes processor time from the workers that it waits for. */
@@ -27,11 +28,15 @@ public final class Operator {
     /** After a restart the workers report the old state for a moment. */
     private static final Duration SETTLING = Duration.ofSeconds(3);
     /**
-     * After a rebalance two workers may write a connector's states in the wrong order, so that it is running but reported as unassigned.
+     * After a rebalance two workers may write a connector's states in the wrong order, so that it is running but
+     * reported as unassigned.
      */
     private static final Duration UNASSIGNED = Duration.ofSeconds(8);
 
-    /** A worker may report its failure late: after another worker's task failed for the same reason, and the cause was repaired. */
+    /**
+     * A worker may report its failure late: after another worker's task failed for the same reason, and the cause was
+     * repaired.
+     */
     private static final Duration LATE = Duration.ofSeconds(30);
 
     private static final Pattern OF_THE_BROKER = Pattern.compile(
@@ -161,14 +166,17 @@ public final class Operator {
     }
 
     /**
-     * Whether Connect ended a task because the broker hadn't answered for a minute, or had aborted the task's transaction while the machine
-     * stalled. Connect does this outside of the plugin, so no plugin could wait instead.
+     * Whether Connect ended a task because the broker hadn't answered for a minute, or had aborted the task's
+     * transaction while the machine stalled. Connect does this outside of the plugin, so no plugin could wait instead.
      */
     static boolean isOfTheBroker(String trace) {
         return OF_THE_BROKER.matcher(trace).find() && !trace.contains("io.effectivelyonce");
     }
 
-    /** Expects a sink to fail with this reason in its stack trace, until {@link #hasRepaired}. Such a failure isn't reported. */
+    /**
+     * Expects a sink to fail with this reason in its stack trace, until {@link #hasRepaired}. Such a failure isn't
+     * reported.
+     */
     public void mustStop(Sink sink, String reason) {
         reasons.put(sink.name(), reason);
         repairs.remove(sink.name());

@@ -10,8 +10,8 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Counts the duplicates and stale versions that the sinks refused, according to their metrics. These start at 0 with each start of a task
- * and are read only from time to time, so the totals are lower bounds.
+ * Counts the duplicates and stale versions that the sinks refused, according to their metrics. These start at 0 with
+ * each start of a task and are read only from time to time, so the totals are lower bounds.
  */
 public final class OutcomeCounters implements AutoCloseable {
     private static final long PAUSE_MS = 300;

@@ -41,7 +41,8 @@ public final class Pipeline implements AutoCloseable {
     }
 
     /**
-     * Creates the tables on a stack that was just started. The business tables may be on the same server as the shop's or on another one.
+     * Creates the tables on a stack that was just started. The business tables may be on the same server as the shop's
+     * or on another one.
      */
     static Pipeline on(Checkout checkout, LocalStack stack, PostgresServer businessServer, MailProvider mail)
             throws SQLException {

@@ -8,7 +8,9 @@ public final class ProductIndex {
     /** The alias that the sink writes to. */
     public static final String ALIAS = "products";
 
-    /** The versions of deleted documents are kept for an hour instead of a minute, because old events may arrive late. */
+    /**
+     * The versions of deleted documents are kept for an hour instead of a minute, because old events may arrive late.
+     */
     private static final String SETTINGS =
             "{\"settings\":{\"number_of_replicas\":0,\"index.translog.sync_interval\":\"1h\",\"index.gc_deletes\":\"1h\"},"
                     + "\"mappings\":{\"properties\":{\"sku\":{\"type\":\"keyword\"},\"name\":{\"type\":\"text\"},"
@@ -33,7 +35,9 @@ public final class ProductIndex {
         return ALIAS + "-" + number;
     }
 
-    /** Sets whether the server syncs the translog to disk before it answers a request, which is the default, or later. */
+    /**
+     * Sets whether the server syncs the translog to disk before it answers a request, which is the default, or later.
+     */
     public void syncItsLog(boolean withEachRequest) {
         String durability = withEachRequest ? "request" : "async";
         try {

@@ -12,7 +12,10 @@ import org.apache.kafka.common.serialization.StringSerializer;
 
 /** Writes records to topics directly, without the source connectors. */
 public final class Publisher implements AutoCloseable {
-    /** The size of the largest record that it sends. This is above the default, so that only the producers under test reach their limit. */
+    /**
+     * The size of the largest record that it sends. This is above the default, so that only the producers under test
+     * reach their limit.
+     */
     static final int LARGEST = 16 << 20;
 
     private final KafkaProducer<String, String> producer;

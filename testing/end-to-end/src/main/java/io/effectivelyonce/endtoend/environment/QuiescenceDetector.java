@@ -20,8 +20,8 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Detects when all events are processed: every row of both outboxes is on its topic, and every sink has committed the offset after the last
- * record.
+ * Detects when all events are processed: every row of both outboxes is on its topic, and every sink has committed the
+ * offset after the last record.
  */
 public final class QuiescenceDetector {
     private static final String OUTBOX = "select id::text from outbox where aggregatetype = '%s'";
@@ -53,8 +53,8 @@ public final class QuiescenceDetector {
     }
 
     /**
-     * What is still in progress before and after these sinks; empty if all events are processed. A server that doesn't answer counts as
-     * still in progress.
+     * What is still in progress before and after these sinks; empty if all events are processed. A server that doesn't
+     * answer counts as still in progress.
      */
     public List<String> pending(Collection<Sink> sinks) {
         try {
@@ -65,8 +65,8 @@ public final class QuiescenceDetector {
     }
 
     /**
-     * Checks the stages in the order in which events pass them. Otherwise an earlier stage could still cause work in a stage that was
-     * already checked.
+     * Checks the stages in the order in which events pass them. Otherwise an earlier stage could still cause work in a
+     * stage that was already checked.
      */
     private List<String> look(Collection<Sink> sinks) {
         List<String> pending = new ArrayList<>();

@@ -100,8 +100,8 @@ public final class Sink {
     }
 
     /**
-     * Gives it a new name for the next {@link #register}. So it gets a new consumer group, which reads its topic from the beginning, but
-     * keeps its configuration, including the consumer name of its claims.
+     * Gives it a new name for the next {@link #register}. So it gets a new consumer group, which reads its topic from
+     * the beginning, but keeps its configuration, including the consumer name of its claims.
      */
     public void rename() {
         names++;

@@ -12,7 +12,10 @@ import java.sql.SQLException;
 import java.util.Map;
 import java.util.UUID;
 
-/** The database role of the sink of business tables. The workers read its password from a file, which a rotation changes while they run. */
+/**
+ * The database role of the sink of business tables. The workers read its password from a file, which a rotation changes
+ * while they run.
+ */
 public final class SinkLogin {
     private static final String ROLE = "business_sink";
 

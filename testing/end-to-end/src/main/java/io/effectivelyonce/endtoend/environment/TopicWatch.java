@@ -28,8 +28,8 @@ public final class TopicWatch implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(100);
     private static final Duration LOOK = Duration.ofMillis(500);
     /**
-     * More than the topics will contain, so each fetch waits for its full time. That keeps the load on the broker low: a few fetches a
-     * second instead of one for each record.
+     * More than the topics will contain, so each fetch waits for its full time. That keeps the load on the broker low:
+     * a few fetches a second instead of one for each record.
      */
     private static final int MANY_BYTES = 1 << 20;
 
@@ -145,7 +145,10 @@ public final class TopicWatch implements AutoCloseable {
         }
     }
 
-    /** Assigns the partitions itself. A subscription would read all topics from the beginning whenever a new one is created. */
+    /**
+     * Assigns the partitions itself. A subscription would read all topics from the beginning whenever a new one is
+     * created.
+     */
     private void adoptNewTopics() {
         if (System.nanoTime() - nextLook < 0) {
             return;

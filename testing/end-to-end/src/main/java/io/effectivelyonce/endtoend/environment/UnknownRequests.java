@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The delivery table of the e-mail sink without idempotency keys, and a second table that records each repetition of a request whose first
- * result is unknown. The delivery table doesn't keep these repetitions, and only they may cause a second e-mail.
+ * The delivery table of the e-mail sink without idempotency keys, and a second table that records each repetition of a
+ * request whose first result is unknown. The delivery table doesn't keep these repetitions, and only they may cause a
+ * second e-mail.
  */
 final class UnknownRequests {
     private static final String[] WATCH = {"create table unknown_requests (event_id text not null)", """

@@ -30,7 +30,10 @@ public final class Workers {
         return get(number).url().replace("http://", "");
     }
 
-    /** Runs an action during which this worker is down or frozen, and returns its result. Requests go to another worker meanwhile. */
+    /**
+     * Runs an action during which this worker is down or frozen, and returns its result. Requests go to another worker
+     * meanwhile.
+     */
     public boolean without(int number, BooleanSupplier action) {
         absent = number;
         try {

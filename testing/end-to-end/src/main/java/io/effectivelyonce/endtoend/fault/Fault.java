@@ -5,11 +5,14 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * A fault that strikes during a run. All its random parameters are chosen when the schedule is created, so that a schedule can be printed
- * and repeated. Each implementation is a record that holds them.
+ * A fault that strikes during a run. All its random parameters are chosen when the schedule is created, so that a
+ * schedule can be printed and repeated. Each implementation is a record that holds them.
  */
 public interface Fault {
-    /** How long a fault waits for its effect. The wait ends with the effect, and the limit is so long that a slow machine doesn't reach it. */
+    /**
+     * How long a fault waits for its effect. The wait ends with the effect, and the limit is so long that a slow
+     * machine doesn't reach it.
+     */
     Duration PATIENCE = Duration.ofMinutes(2);
 
     /** The kind of the fault, for the counts in the summary. */
@@ -29,7 +32,8 @@ public interface Fault {
     }
 
     /**
-     * Causes the fault. Afterwards all servers are running and all connectors are registered, but they may not have recovered yet.
+     * Causes the fault. Afterwards all servers are running and all connectors are registered, but they may not have
+     * recovered yet.
      *
      * @return whether the fault had an effect; otherwise it proves nothing
      */

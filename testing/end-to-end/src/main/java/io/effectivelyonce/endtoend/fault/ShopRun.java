@@ -24,11 +24,14 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One run of the demo or of {@code bin/chaos}: an environment with load from the shop, in which faults strike, and the audit at the end.
- * When a fault returns, all servers are running and all connectors are registered, but they may not have recovered yet.
+ * One run of the demo or of {@code bin/chaos}: an environment with load from the shop, in which faults strike, and the
+ * audit at the end. When a fault returns, all servers are running and all connectors are registered, but they may not
+ * have recovered yet.
  */
 public final class ShopRun implements AutoCloseable {
-    /** The demo places its orders over about this time, whatever their number, so that the faults have time to strike. */
+    /**
+     * The demo places its orders over about this time, whatever their number, so that the faults have time to strike.
+     */
     private static final Duration DEMO = Duration.ofSeconds(45);
     /** The longest time between two actions. With few orders, the demo is therefore shorter. */
     private static final Duration LONGEST_PAUSE = Duration.ofMillis(50);

@@ -10,9 +10,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A proxy in front of PostgreSQL. It forwards bytes and recognises two strings in them: the server's response to a COMMIT, and the name of
- * the claims table. The faults are aimed at the sink that uses the claims table, and a fault has an effect only if it affects this sink.
- * Other connections, such as the control's, are affected as well.
+ * A proxy in front of PostgreSQL. It forwards bytes and recognises two strings in them: the server's response to a
+ * COMMIT, and the name of the claims table. The faults are aimed at the sink that uses the claims table, and a fault
+ * has an effect only if it affects this sink. Other connections, such as the control's, are affected as well.
  */
 public final class DatabaseProxy implements AutoCloseable {
     /** The command tag in the server's response to a successful COMMIT. */
@@ -44,8 +44,8 @@ public final class DatabaseProxy implements AutoCloseable {
     }
 
     /**
-     * Lets the next COMMIT succeed, and closes the connection instead of forwarding the response. This happens once to a sink with claims
-     * and once to another client.
+     * Lets the next COMMIT succeed, and closes the connection instead of forwarding the response. This happens once to
+     * a sink with claims and once to another client.
      *
      * @return whether a sink with claims lost a response within the time
      */

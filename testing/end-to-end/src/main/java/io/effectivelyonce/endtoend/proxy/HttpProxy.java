@@ -15,8 +15,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * A proxy in front of an HTTP server. It forwards requests, but can withhold a response or refuse all requests for a while. Only writes
- * lose their responses or count as refused. These are requests whose path has a given ending, such as bulk requests to a search server.
+ * A proxy in front of an HTTP server. It forwards requests, but can withhold a response or refuse all requests for a
+ * while. Only writes lose their responses or count as refused. These are requests whose path has a given ending, such
+ * as bulk requests to a search server.
  */
 public final class HttpProxy implements AutoCloseable {
     private static final int TOO_MANY_REQUESTS = 429;

@@ -5,7 +5,9 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Makes a server slow: it has one queue and a fixed time for each item, and finishes work after its client has left. */
+/**
+ * Makes a server slow: it has one queue and a fixed time for each item, and finishes work after its client has left.
+ */
 public final class SlowQueue {
     private final Lock queue = new ReentrantLock(true);
     private final Signal served = new Signal();

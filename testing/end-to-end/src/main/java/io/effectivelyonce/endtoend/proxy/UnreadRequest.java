@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Stops reading in the middle of a large request, like a server that hangs. Then all buffers between are full, and the client's write
- * blocks. It must close the connection on its own, because its read timeout doesn't apply to a write.
+ * Stops reading in the middle of a large request, like a server that hangs. Then all buffers between are full, and the
+ * client's write blocks. It must close the connection on its own, because its read timeout doesn't apply to a write.
  */
 final class UnreadRequest {
     /** Far larger than ordinary requests. Only a large one, such as a COPY, exceeds it. */
@@ -39,8 +39,8 @@ final class UnreadRequest {
     }
 
     /**
-     * Returns whether the proxy should continue to read this connection. If not, it returns only after the pause. {@code unanswered} is the
-     * number of bytes that the client has sent since the last response.
+     * Returns whether the proxy should continue to read this connection. If not, it returns only after the pause.
+     * {@code unanswered} is the number of bytes that the client has sent since the last response.
      */
     boolean isReadOn(Socket client, long unanswered) throws IOException {
         if (unanswered < LARGE || !due.compareAndSet(true, false)) {

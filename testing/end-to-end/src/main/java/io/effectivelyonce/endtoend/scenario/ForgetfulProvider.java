@@ -17,7 +17,10 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A provider of e-mails or payments whose key window ends when a scenario says so. A GET shows whether the work for an order is done. */
+/**
+ * A provider of e-mails or payments whose key window ends when a scenario says so. A GET shows whether the work for an
+ * order is done.
+ */
 final class ForgetfulProvider implements AutoCloseable {
     static final Duration SLOW_WORK = Duration.ofSeconds(1);
     private static final Pattern ORDER = Pattern.compile("order-\\d+");

@@ -26,7 +26,10 @@ enum Sample {
         return this == BUSINESS ? "dedupe.consumer" : "delivery.consumer";
     }
 
-    /** The configuration with the addresses and names of one trial. All that decides about duplicates is as it is shipped. */
+    /**
+     * The configuration with the addresses and names of one trial. All that decides about duplicates is as it is
+     * shipped.
+     */
     Map<String, String> config(Checkout checkout, String topic, Database database, ForgetfulProvider provider) {
         Map<String, String> config = checkout.config(file);
         config.put("topics", topic);

@@ -63,8 +63,8 @@ public final class EventRepublisher {
     }
 
     /**
-     * The original records of a topic, without seasonal products. When the server restarts, it loses the versions of deleted documents, so
-     * an old event that arrives after the deletion would create the document again.
+     * The original records of a topic, without seasonal products. When the server restarts, it loses the versions of
+     * deleted documents, so an old event that arrives after the deletion would create the document again.
      */
     private List<ConsumerRecord<String, String>> originals(Topic topic) {
         return watch.records(topic.title()).stream()
@@ -74,7 +74,9 @@ public final class EventRepublisher {
                 .toList();
     }
 
-    /** Publishes copies of the records in this order, each to the given partition, and returns whether there were any. */
+    /**
+     * Publishes copies of the records in this order, each to the given partition, and returns whether there were any.
+     */
     public boolean publish(
             List<ConsumerRecord<String, String>> originals, ToIntFunction<ConsumerRecord<String, String>> partition) {
         publisher.publish(originals.stream()

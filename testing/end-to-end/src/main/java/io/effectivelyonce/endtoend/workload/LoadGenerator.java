@@ -10,8 +10,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Executes the actions of the shop one after the other at a steady rate. While the shop's database is down, it waits; an interrupted action
- * is then executed exactly once.
+ * Executes the actions of the shop one after the other at a steady rate. While the shop's database is down, it waits;
+ * an interrupted action is then executed exactly once.
  */
 public final class LoadGenerator implements AutoCloseable {
     private static final Duration BETWEEN_TRIES = Duration.ofMillis(100);
@@ -147,8 +147,8 @@ public final class LoadGenerator implements AutoCloseable {
     }
 
     /**
-     * Ends the load after one last order and one last change of a price. No fault follows them, so when their events have arrived, all
-     * earlier events have too, including those that the source connectors sent again.
+     * Ends the load after one last order and one last change of a price. No fault follows them, so when their events
+     * have arrived, all earlier events have too, including those that the source connectors sent again.
      */
     @Override
     public void close() {

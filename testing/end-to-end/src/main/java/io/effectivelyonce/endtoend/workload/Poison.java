@@ -9,8 +9,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Headers;
 
 /**
- * The kinds of invalid records that no sink can apply. The sinks must reject them without a claim, and still apply the other records of the
- * same batch.
+ * The kinds of invalid records that no sink can apply. The sinks must reject them without a claim, and still apply the
+ * other records of the same batch.
  */
 public record Poison(String name, Topic topic, String value, Consumer<Headers> spoil) {
     static final List<Poison> KINDS = List.of(
@@ -59,7 +59,10 @@ public record Poison(String name, Topic topic, String value, Consumer<Headers> s
 
     private static final String KEY = "poison-";
 
-    /** An invalid record with this number of characters. The control can apply such an order because it needs no event id. */
+    /**
+     * An invalid record with this number of characters. The control can apply such an order because it needs no event
+     * id.
+     */
     static Poison large(Topic topic, int characters) {
         String text = "x".repeat(characters);
         return topic == Topic.ORDERS

@@ -8,7 +8,10 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 
-/** Executes actions in the shop's database. The rows of each action and its outbox row are written in one transaction. Not thread-safe. */
+/**
+ * Executes actions in the shop's database. The rows of each action and its outbox row are written in one transaction.
+ * Not thread-safe.
+ */
 public final class Shop implements AutoCloseable {
     private final ObjectMapper json = new ObjectMapper();
     private final Connection connection;

@@ -62,7 +62,9 @@ public sealed interface ShopAction {
         }
     }
 
-    /** A product is removed from the shop. Its version continues to increase, so that the product can be added again. */
+    /**
+     * A product is removed from the shop. Its version continues to increase, so that the product can be added again.
+     */
     record Withdraw(String sku, long version) implements ShopAction {
         @Override
         public Topic topic() {

@@ -8,8 +8,9 @@ import java.util.Map;
 import java.util.Random;
 
 /**
- * Generates an endless sequence of actions in the shop, which is determined by the seed. Orders of one to five lines are paid, some of them
- * are cancelled later, and prices of products change. Seasonal products are never ordered, but are added and removed again and again.
+ * Generates an endless sequence of actions in the shop, which is determined by the seed. Orders of one to five lines
+ * are paid, some of them are cancelled later, and prices of products change. Seasonal products are never ordered, but
+ * are added and removed again and again.
  */
 public final class WorkloadGenerator {
     private static final int PRODUCTS = 50;

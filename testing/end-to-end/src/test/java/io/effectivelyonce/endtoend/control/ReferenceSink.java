@@ -5,8 +5,8 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 
 /**
- * The principle of the JDBC sink in a few lines: it writes the claim and the rows in one transaction, and the offset is committed later.
- * The classes in {@link BrokenSinks} each change one detail.
+ * The principle of the JDBC sink in a few lines: it writes the claim and the rows in one transaction, and the offset is
+ * committed later. The classes in {@link BrokenSinks} each change one detail.
  */
 class ReferenceSink {
     private final Connection business;

@@ -29,7 +29,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The samples of connect-configs/mysql from the outbox row to invoice, stock and mail, on a stack without PostgreSQL. */
+/**
+ * The samples of connect-configs/mysql from the outbox row to invoice, stock and mail, on a stack without PostgreSQL.
+ */
 @Tag("slow")
 class MySqlPipelineIT {
     private static final Limit LIMIT = Limit.ofSeconds(180).lookingEvery(Duration.ofMillis(200));

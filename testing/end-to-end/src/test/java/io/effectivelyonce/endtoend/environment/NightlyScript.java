@@ -33,7 +33,9 @@ public final class NightlyScript {
         return runAsCron(textBetween("#!/bin/sh", "```"), worker);
     }
 
-    /** Runs the crontab that the manual has for every minute, and returns the file that it writes for the node exporter. */
+    /**
+     * Runs the crontab that the manual has for every minute, and returns the file that it writes for the node exporter.
+     */
     public static String statusMetrics(ConnectWorker worker, Path folder) throws IOException, InterruptedException {
         String script = textBetween("EFFECTIVELY_ONCE_CONNECT=", "END\n")
                 .replaceAll("(?m)^(\\w+=)", "export $1")

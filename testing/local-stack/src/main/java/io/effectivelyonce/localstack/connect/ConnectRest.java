@@ -15,9 +15,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 
 /**
- * A client of a Connect worker's REST interface. Requests are repeated for up to a minute while the worker is starting, its cluster is
- * rebalancing, its broker is unavailable, or a connector's validation got no response from the connector's own server. If the worker
- * refuses a request, a {@link RestFailedException} is thrown at once.
+ * A client of a Connect worker's REST interface. Requests are repeated for up to a minute while the worker is starting,
+ * its cluster is rebalancing, its broker is unavailable, or a connector's validation got no response from the
+ * connector's own server. If the worker refuses a request, a {@link RestFailedException} is thrown at once.
  */
 public final class ConnectRest {
     private static final Duration CHANGE = Duration.ofMinutes(3);
@@ -30,7 +30,9 @@ public final class ConnectRest {
         this.client = new RestClient(url, access);
     }
 
-    /** Creates or updates a connector from a JSON document {@code {"name": ..., "config": {...}}}, and returns its name. */
+    /**
+     * Creates or updates a connector from a JSON document {@code {"name": ..., "config": {...}}}, and returns its name.
+     */
     public String put(String document) {
         JsonNode read = parse(document);
         String name = read.path("name").asText();
@@ -47,8 +49,8 @@ public final class ConnectRest {
     }
 
     /**
-     * Waits until this worker also knows a new connector, which the cluster's leader knows first, so that the next request to this worker
-     * can rely on it.
+     * Waits until this worker also knows a new connector, which the cluster's leader knows first, so that the next
+     * request to this worker can rely on it.
      */
     private void configure(String name, Object config) {
         client.request("PUT", connector(name) + "/config", config);
@@ -67,8 +69,8 @@ public final class ConnectRest {
     }
 
     /**
-     * The connector's status as this worker knows it; an empty object if it knows none. That is the case for a new connector, until the
-     * worker that runs it has written a status and this one has read it.
+     * The connector's status as this worker knows it; an empty object if it knows none. That is the case for a new
+     * connector, until the worker that runs it has written a status and this one has read it.
      */
     public JsonNode status(String name) {
         try {
@@ -127,8 +129,8 @@ public final class ConnectRest {
     }
 
     /**
-     * Restarts each part with its own request instead of one with {@code includeTasks=true}. That one goes through the config topic, and
-     * may leave the whole cluster unable to change anything ({@code FencedLeaderIT}).
+     * Restarts each part with its own request instead of one with {@code includeTasks=true}. That one goes through the
+     * config topic, and may leave the whole cluster unable to change anything ({@code FencedLeaderIT}).
      */
     private void restart(String name, Predicate<JsonNode> which) {
         JsonNode status = status(name);
@@ -144,8 +146,8 @@ public final class ConnectRest {
     }
 
     /**
-     * Deletes the connector, and waits until this worker no longer lists it. It may already be deleted, because the response to an earlier
-     * attempt may have been lost.
+     * Deletes the connector, and waits until this worker no longer lists it. It may already be deleted, because the
+     * response to an earlier attempt may have been lost.
      */
     public void delete(String name) {
         requestIfExists("DELETE", connector(name));
@@ -176,12 +178,18 @@ public final class ConnectRest {
         return client.request("GET", connector(name) + "/offsets", null);
     }
 
-    /** Sets offsets of a stopped connector, once its consumers have left their group: {@code {"offsets": [{"partition": {...}, "offset": {...}}]}}. */
+    /**
+     * Sets offsets of a stopped connector, once its consumers have left their group: {@code {"offsets": [{"partition":
+     * {...}, "offset": {...}}]}}.
+     */
     public void alterOffsets(String name, String offsets) {
         client.request("PATCH", connector(name) + "/offsets", offsets);
     }
 
-    /** Resets the offsets of a stopped connector, once its consumers have left their group, so that it starts from the beginning. */
+    /**
+     * Resets the offsets of a stopped connector, once its consumers have left their group, so that it starts from the
+     * beginning.
+     */
     public void resetOffsets(String name) {
         client.request("DELETE", connector(name) + "/offsets", null);
     }

@@ -18,15 +18,18 @@ import java.util.function.Supplier;
 /**
  * A distributed Connect worker with plugins in a {@code plugin.path}. The workers of a stack form one cluster.
  *
- * <p>Its environment variables contain the addresses of the other servers of the stack: {@code POSTGRES_HOST}, {@code POSTGRES_PORT},
- * {@code POSTGRES_USER}, {@code POSTGRES_PASSWORD}, {@code ELASTICSEARCH_URL}.
+ * <p>Its environment variables contain the addresses of the other servers of the stack: {@code POSTGRES_HOST},
+ * {@code POSTGRES_PORT}, {@code POSTGRES_USER}, {@code POSTGRES_PASSWORD}, {@code ELASTICSEARCH_URL}.
  */
 public final class ConnectWorker extends JavaServer {
     private static final String PART = "worker";
     private static final String MAIN = "org.apache.kafka.connect.cli.ConnectDistributed";
     private static final String EXPORTER = "jmx-exporter";
 
-    /** The plugin scan logs every class that it finds, and each Kafka client logs its whole configuration, its version and its end. */
+    /**
+     * The plugin scan logs every class that it finds, and each Kafka client logs its whole configuration, its version
+     * and its end.
+     */
     private static final List<String> QUIET_LOGGERS = List.of(
             "org.apache.kafka.connect.runtime.isolation",
             "org.apache.kafka.common.config",
@@ -34,7 +37,10 @@ public final class ConnectWorker extends JavaServer {
             "org.apache.kafka.common.telemetry",
             "org.apache.kafka.common.utils.AppInfoParser");
 
-    /** The default properties of a worker. A test that kills a worker sets shorter sessions, so that the cluster notices it sooner. */
+    /**
+     * The default properties of a worker. A test that kills a worker sets shorter sessions, so that the cluster notices
+     * it sooner.
+     */
     private static final Map<String, String> DEFAULTS = Map.ofEntries(
             Map.entry("group.id", "connect"),
             Map.entry("key.converter", "org.apache.kafka.connect.json.JsonConverter"),

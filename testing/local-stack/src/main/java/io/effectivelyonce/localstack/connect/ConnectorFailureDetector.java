@@ -6,8 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Detects that a connector or one of its tasks has failed. The failure must last for a second, because after a repair the worker returns
- * the old state for a moment. A failure that exists from the first check on may be the one that was just repaired, and must last longer.
+ * Detects that a connector or one of its tasks has failed. The failure must last for a second, because after a repair
+ * the worker returns the old state for a moment. A failure that exists from the first check on may be the one that was
+ * just repaired, and must last longer.
  */
 final class ConnectorFailureDetector {
     private static final Duration MIN_DURATION = Duration.ofSeconds(1);

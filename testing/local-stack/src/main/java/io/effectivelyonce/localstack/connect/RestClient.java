@@ -14,8 +14,8 @@ import java.time.Duration;
 import java.util.regex.Pattern;
 
 /**
- * Sends JSON requests to a worker. A request is repeated for a while if the worker isn't listening, is starting, or can't process it yet.
- * All requests of Connect's REST interface may be sent twice.
+ * Sends JSON requests to a worker. A request is repeated for a while if the worker isn't listening, is starting, or
+ * can't process it yet. All requests of Connect's REST interface may be sent twice.
  */
 final class RestClient {
     private static final Duration REQUEST = Duration.ofSeconds(30);
@@ -25,8 +25,8 @@ final class RestClient {
     private static final int SERVER_ERROR = 500;
 
     /**
-     * What a sink says at its validation when its own server gave no answer within the few seconds that it has for that: its advice, or a
-     * statement or a login that ran out of time.
+     * What a sink says at its validation when its own server gave no answer within the few seconds that it has for
+     * that: its advice, or a statement or a login that ran out of time.
      */
     private static final Pattern UNANSWERED =
             Pattern.compile("connection\\.validate=false|SQLSTATE (57014|55P03)|Connection attempt timed out");
@@ -88,9 +88,10 @@ final class RestClient {
     }
 
     /**
-     * Whether a response says nothing about the request itself. Connect has specific statuses for a wrong request (400, 404) and for a
-     * rebalance (409). It uses 500 for everything else: a busy herder, a leader that has stopped or was fenced, an unavailable broker, or a
-     * group that still has members. A real error is reported when the time for retries is over.
+     * Whether a response says nothing about the request itself. Connect has specific statuses for a wrong request (400,
+     * 404) and for a rebalance (409). It uses 500 for everything else: a busy herder, a leader that has stopped or was
+     * fenced, an unavailable broker, or a group that still has members. A real error is reported when the time for
+     * retries is over.
      */
     static boolean isUndecided(int status, String message) {
         return status == CONFLICT || status >= SERVER_ERROR || (status == BAD_REQUEST && isUnanswered(message));

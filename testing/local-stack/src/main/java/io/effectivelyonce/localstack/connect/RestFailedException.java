@@ -1,6 +1,9 @@
 package io.effectivelyonce.localstack.connect;
 
-/** A Connect worker refused a request, or a connector didn't reach the expected state. The message contains the worker's response. */
+/**
+ * A Connect worker refused a request, or a connector didn't reach the expected state. The message contains the worker's
+ * response.
+ */
 public final class RestFailedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -22,8 +22,8 @@ import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
 
 /**
- * Reads the metrics of a worker. The connection is reused, because opening one costs the worker more than a request. It is replaced after
- * the worker was killed and started again.
+ * Reads the metrics of a worker. The connection is reused, because opening one costs the worker more than a request. It
+ * is replaced after the worker was killed and started again.
  */
 public final class WorkerMetrics {
     private final int port;

@@ -45,14 +45,16 @@ public final class WorkerSettings extends BaseSettings<WorkerSettings> {
         return this;
     }
 
-    /** Logs as Kafka's distribution does: with the connector's context, and with levels that the REST API can change. */
+    /**
+     * Logs as Kafka's distribution does: with the connector's context, and with levels that the REST API can change.
+     */
     public WorkerSettings log4j() {
         return part(LOG4J_PART);
     }
 
     /**
-     * Reads the worker's properties from a file, as for a production worker. The stack replaces only addresses, ports, {@code plugin.path}
-     * and the replication factor of the worker's topics, which can't be the same here.
+     * Reads the worker's properties from a file, as for a production worker. The stack replaces only addresses, ports,
+     * {@code plugin.path} and the replication factor of the worker's topics, which can't be the same here.
      */
     public WorkerSettings properties(Path file) {
         Properties read = new Properties();
@@ -80,8 +82,8 @@ public final class WorkerSettings extends BaseSettings<WorkerSettings> {
     }
 
     /**
-     * Replaces the short timeouts of a properties file, for a worker that no test kills. The worker then keeps its tasks and its
-     * transactions if the machine stalls for a moment.
+     * Replaces the short timeouts of a properties file, for a worker that no test kills. The worker then keeps its
+     * tasks and its transactions if the machine stalls for a moment.
      */
     public WorkerSettings longTimeouts() {
         return set("session.timeout.ms", LONG_TIMEOUT_MS)

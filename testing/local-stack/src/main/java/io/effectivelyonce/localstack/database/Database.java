@@ -15,7 +15,10 @@ public final class Database {
     private final DatabaseServer server;
     private final String name;
 
-    /** Reused for all statements, because a new connection costs the server more than most statements do, and tests run many. */
+    /**
+     * Reused for all statements, because a new connection costs the server more than most statements do, and tests run
+     * many.
+     */
     private Connection kept;
 
     Database(DatabaseServer server, String name) {
@@ -68,7 +71,10 @@ public final class Database {
         }
     }
 
-    /** Closes the connection of {@link #run} and {@link #rows}, for callers that need the database without other connections. */
+    /**
+     * Closes the connection of {@link #run} and {@link #rows}, for callers that need the database without other
+     * connections.
+     */
     public synchronized void disconnect() throws SQLException {
         if (kept != null) {
             kept.close();

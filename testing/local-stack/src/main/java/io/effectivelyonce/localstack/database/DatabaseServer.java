@@ -62,7 +62,8 @@ public abstract class DatabaseServer extends AbstractServer {
     }
 
     /**
-     * Drops a database, and returns whether that worked. The server refuses if a session or a replication slot holds on to the database.
+     * Drops a database, and returns whether that worked. The server refuses if a session or a replication slot holds on
+     * to the database.
      */
     public boolean drop(String name) {
         try (Connection connection = connectToServer();

@@ -11,7 +11,10 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 
-/** A read-only server that follows a primary by asynchronous replication. It has the primary's password, and the caller closes it. */
+/**
+ * A read-only server that follows a primary by asynchronous replication. It has the primary's password, and the caller
+ * closes it.
+ */
 public abstract class Standby implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
@@ -28,13 +31,18 @@ public abstract class Standby implements AutoCloseable {
         return server;
     }
 
-    /** Applies all that the primary has committed so far, and then stops receiving: a failover loses every later commit. */
+    /**
+     * Applies all that the primary has committed so far, and then stops receiving: a failover loses every later commit.
+     */
     public abstract void fallBehind() throws SQLException;
 
     /** Makes the standby accept writes at its own port. The primary isn't touched. It can be repeated. */
     public abstract void promote() throws SQLException;
 
-    /** Kills the primary and promotes the standby, whose data are then served at the primary's port, as behind a floating address. */
+    /**
+     * Kills the primary and promotes the standby, whose data are then served at the primary's port, as behind a
+     * floating address.
+     */
     public final void replacePrimary() throws SQLException, IOException {
         primary.kill();
         promote();
@@ -44,7 +52,10 @@ public abstract class Standby implements AutoCloseable {
         primary.start();
     }
 
-    /** Runs a statement outside of the test's databases, and returns a column of its first row; empty text if there is none. */
+    /**
+     * Runs a statement outside of the test's databases, and returns a column of its first row; empty text if there is
+     * none.
+     */
     protected static String ask(DatabaseServer on, String sql, int column) throws SQLException {
         try (Connection connection = on.connectToServer();
                 Statement statement = connection.createStatement()) {

@@ -22,8 +22,9 @@ import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
 
 /**
- * The home folder of a node: the server's jars, its HTTP module if that is loaded separately, and a small main class. That class is
- * compiled here by the JDK that runs it, because the compiler that builds this project can't read the class files of the newest version.
+ * The home folder of a node: the server's jars, its HTTP module if that is loaded separately, and a small main class.
+ * That class is compiled here by the JDK that runs it, because the compiler that builds this project can't read the
+ * class files of the newest version.
  */
 final class ElasticsearchHome {
     static final String MAIN = "io.effectivelyonce.testnode.TestNode";
@@ -93,8 +94,8 @@ final class ElasticsearchHome {
     }
 
     /**
-     * Adds the security modules of the distribution without their names in the Java module system, because the server itself is on the
-     * class path here, where a named module would not find it.
+     * Adds the security modules of the distribution without their names in the Java module system, because the server
+     * itself is on the class path here, where a named module would not find it.
      */
     private void addSecurity(Path home) throws IOException {
         Path modules = layout.target(SECURITY)

@@ -8,8 +8,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * A cluster of two Elasticsearch nodes, for indices with a replica. The second node is the master, so the first one may be killed. Requests
- * from the first to the second go through a {@link TcpProxy}, and each request for a shard uses the next of many connections.
+ * A cluster of two Elasticsearch nodes, for indices with a replica. The second node is the master, so the first one may
+ * be killed. Requests from the first to the second go through a {@link TcpProxy}, and each request for a shard uses the
+ * next of many connections.
  */
 public final class ElasticsearchPair implements AutoCloseable {
     private static final int CONNECTIONS = 30;
@@ -44,8 +45,8 @@ public final class ElasticsearchPair implements AutoCloseable {
      * Starts both nodes.
      *
      * @param changes applied to the settings of both nodes
-     * @param filters create a filter for each connection, which decides about requests from the first node to the second and their
-     *     responses
+     * @param filters create a filter for each connection, which decides about requests from the first node to the
+     *     second and their responses
      */
     public static ElasticsearchPair start(
             Path folder, Consumer<ElasticsearchSettings> changes, Function<Socket, TcpProxy.Filter> filters) {

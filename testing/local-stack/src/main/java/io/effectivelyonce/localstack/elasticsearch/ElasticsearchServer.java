@@ -18,9 +18,10 @@ import java.util.Properties;
 import java.util.stream.Stream;
 
 /**
- * One Elasticsearch or OpenSearch node, by default without security. The default version is the newest Elasticsearch if the machine has JDK
- * 21 or newer, and otherwise the newest that runs on JDK 17. The node has the published server and its HTTP module, but no scripts, no
- * ingest processors and no language analyzers. Reindexing works only on Elasticsearch 7 and OpenSearch.
+ * One Elasticsearch or OpenSearch node, by default without security. The default version is the newest Elasticsearch if
+ * the machine has JDK 21 or newer, and otherwise the newest that runs on JDK 17. The node has the published server and
+ * its HTTP module, but no scripts, no ingest processors and no language analyzers. Reindexing works only on
+ * Elasticsearch 7 and OpenSearch.
  */
 public final class ElasticsearchServer extends JavaServer {
     private static final Duration PROBE = Duration.ofSeconds(5);

@@ -26,8 +26,8 @@ public final class ElasticsearchSettings extends BaseSettings<ElasticsearchSetti
     }
 
     /**
-     * Runs the newest version with Elasticsearch's own security, which requires HTTPS and credentials. The key and the certificate are set
-     * as {@code xpack.security.http.ssl.key} and {@code .certificate}.
+     * Runs the newest version with Elasticsearch's own security, which requires HTTPS and credentials. The key and the
+     * certificate are set as {@code xpack.security.http.ssl.key} and {@code .certificate}.
      */
     public ElasticsearchSettings secured(ElasticsearchSecurity wanted) {
         security = Optional.of(wanted);

@@ -40,7 +40,9 @@ public enum ElasticsearchVersion {
         return part;
     }
 
-    /** Whether the server loads its HTTP module with a separate class loader; otherwise everything is on one class path. */
+    /**
+     * Whether the server loads its HTTP module with a separate class loader; otherwise everything is on one class path.
+     */
     boolean isModular() {
         return modular;
     }

@@ -73,9 +73,9 @@ public final class KafkaBroker extends JavaServer {
     }
 
     /**
-     * Creates a topic with configuration entries such as {@code cleanup.policy} and waits until each of its partitions accepts records.
-     * Before that, the broker may refuse the first batch of an idempotent producer and accept the second, and then the producer can never
-     * send the first.
+     * Creates a topic with configuration entries such as {@code cleanup.policy} and waits until each of its partitions
+     * accepts records. Before that, the broker may refuse the first batch of an idempotent producer and accept the
+     * second, and then the producer can never send the first.
      */
     public void createTopic(String topic, int partitions, Map<String, String> configuration) {
         NewTopic newTopic = new NewTopic(topic, Optional.of(partitions), Optional.empty()).configs(configuration);
@@ -91,8 +91,8 @@ public final class KafkaBroker extends JavaServer {
     }
 
     /**
-     * Waits until each partition's leader accepts requests. The broker's metadata may not contain the topic yet, which fails at once and is
-     * retried.
+     * Waits until each partition's leader accepts requests. The broker's metadata may not contain the topic yet, which
+     * fails at once and is retried.
      */
     private static void awaitLeaders(Admin admin, String topic, int partitions) throws Exception {
         Map<TopicPartition, OffsetSpec> latest = IntStream.range(0, partitions)
@@ -124,7 +124,10 @@ public final class KafkaBroker extends JavaServer {
         }
     }
 
-    /** An empty data folder, which is formatted once for all brokers. They have the same cluster id, but never connect to each other. */
+    /**
+     * An empty data folder, which is formatted once for all brokers. They have the same cluster id, but never connect
+     * to each other.
+     */
     private Path formatted() throws IOException {
         Path prepared = SharedFolderCache.folder(layout.target(PART).resolve("formatted-by-" + server()), folder -> {
             Path settings = folder.resolve("server.properties");

@@ -31,8 +31,9 @@ record MySqlPrograms(MySqlVersion version, Path server, Map<String, String> envi
     private static final Duration LIMIT = Duration.ofMinutes(5);
 
     /**
-     * Creates MariaDB's system tables; {@code mariadb-install-db} would need two more packages. {@code $0} is the installation, where the
-     * names begin with mysql or mariadb, depending on the version. The other arguments are the server's command.
+     * Creates MariaDB's system tables; {@code mariadb-install-db} would need two more packages. {@code $0} is the
+     * installation, where the names begin with mysql or mariadb, depending on the version. The other arguments are the
+     * server's command.
      */
     private static final String BOOTSTRAP = """
             {

@@ -16,7 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 
-/** A MySQL or MariaDB server with a binary log of rows. Committed data survive {@link #kill()}. Clients need a password. */
+/**
+ * A MySQL or MariaDB server with a binary log of rows. Committed data survive {@link #kill()}. Clients need a password.
+ */
 public final class MySqlServer extends DatabaseServer {
     public static final String NAME = "mysql";
 
@@ -47,8 +49,8 @@ public final class MySqlServer extends DatabaseServer {
     }
 
     /**
-     * Creates another server from a copy of this one's data, like a replica that gets no further changes. It has the same password and
-     * settings, and is not part of the stack: the caller starts and stops it.
+     * Creates another server from a copy of this one's data, like a replica that gets no further changes. It has the
+     * same password and settings, and is not part of the stack: the caller starts and stops it.
      *
      * @param name the name of the new server, its folder and its log
      * @throws IllegalStateException if this server is running, because its files may be changing

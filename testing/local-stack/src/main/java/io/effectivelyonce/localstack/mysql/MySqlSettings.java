@@ -11,7 +11,10 @@ public final class MySqlSettings {
 
     public MySqlSettings() {}
 
-    /** Sets one of the server's own settings and overrides the stack's default. The stack always sets addresses and folders. */
+    /**
+     * Sets one of the server's own settings and overrides the stack's default. The stack always sets addresses and
+     * folders.
+     */
     public MySqlSettings set(String name, Object value) {
         settings.put(name, value.toString());
         return this;

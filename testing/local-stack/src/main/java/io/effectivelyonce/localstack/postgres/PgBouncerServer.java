@@ -47,7 +47,8 @@ public final class PgBouncerServer extends AbstractServer implements AutoCloseab
      * Starts a PgBouncer; empty if the program is neither installed nor available through Debian's tools.
      *
      * @param folder the folder for its files and its log
-     * @param mode how long a client keeps a server connection: {@code session}, {@code transaction} or {@code statement}
+     * @param mode how long a client keeps a server connection: {@code session}, {@code transaction} or
+     *     {@code statement}
      */
     public static Optional<PgBouncerServer> before(PostgresServer server, Path folder, String mode) {
         Optional<PgBouncerServer> pooler =

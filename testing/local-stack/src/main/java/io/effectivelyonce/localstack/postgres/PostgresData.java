@@ -14,8 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Creates data folders for new servers. {@code initdb} takes more than a second of processor time, so it runs only once. Each server gets a
- * copy of the result, with its own password.
+ * Creates data folders for new servers. {@code initdb} takes more than a second of processor time, so it runs only
+ * once. Each server gets a copy of the result, with its own password.
  */
 record PostgresData(PostgresPrograms programs, UnprivilegedUser unprivileged, Path log) {
     private static final int FIRST_WITH_SCRAM_ITERATIONS = 16;

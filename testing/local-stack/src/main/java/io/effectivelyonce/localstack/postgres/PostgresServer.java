@@ -28,8 +28,8 @@ import java.util.Properties;
 import java.util.UUID;
 
 /**
- * A PostgreSQL server with logical decoding ({@code wal_level=logical}). {@code fsync} and {@code synchronous_commit} are on by default, so
- * committed data survive {@link #kill()}. Clients need a password (SCRAM).
+ * A PostgreSQL server with logical decoding ({@code wal_level=logical}). {@code fsync} and {@code synchronous_commit}
+ * are on by default, so committed data survive {@link #kill()}. Clients need a password (SCRAM).
  */
 public final class PostgresServer extends DatabaseServer {
     /** The default name. */
@@ -106,8 +106,8 @@ public final class PostgresServer extends DatabaseServer {
     }
 
     /**
-     * Removes the databases and roles that clients have added, and empties the log. Returns false if the server isn't as new
-     * afterwards.
+     * Removes the databases and roles that clients have added, and empties the log. Returns false if the server isn't
+     * as new afterwards.
      */
     public boolean reset() {
         Database service = database(SERVICE_DATABASE);
@@ -139,8 +139,9 @@ public final class PostgresServer extends DatabaseServer {
     }
 
     /**
-     * Creates another server from a copy of this one's data: a standby that gets no further changes, until it is promoted
-     * ({@code pg_promote()}). It has the same password and settings, and is not part of the stack: the caller starts and stops it.
+     * Creates another server from a copy of this one's data: a standby that gets no further changes, until it is
+     * promoted ({@code pg_promote()}). It has the same password and settings, and is not part of the stack: the caller
+     * starts and stops it.
      *
      * @param name the name of the new server, its folder and its log
      * @throws IllegalStateException if this server is running, because its files may be changing
@@ -186,7 +187,10 @@ public final class PostgresServer extends DatabaseServer {
         return environment;
     }
 
-    /** Gives another database of this server the schema of one, with {@code pg_dump --schema-only}. The role owns what is created. */
+    /**
+     * Gives another database of this server the schema of one, with {@code pg_dump --schema-only}. The role owns what
+     * is created.
+     */
     public void copySchema(Database from, Database to, String role) throws IOException {
         String dump = folder().resolve(to.name() + ".dump").toString();
         runClient("pg_dump", "--schema-only", "--format=custom", "--file", dump, from.name());

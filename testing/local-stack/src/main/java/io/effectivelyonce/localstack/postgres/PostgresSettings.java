@@ -12,15 +12,18 @@ public final class PostgresSettings {
 
     public PostgresSettings() {}
 
-    /** Sets one of the server's own settings and overrides the stack's default. The stack always sets addresses and folders. */
+    /**
+     * Sets one of the server's own settings and overrides the stack's default. The stack always sets addresses and
+     * folders.
+     */
     public PostgresSettings set(String name, Object value) {
         settings.put(name, value.toString());
         return this;
     }
 
     /**
-     * Requires exactly this version, such as {@code 16.14}. {@link PostgresServer#isAvailable} tells whether it is available on this
-     * machine.
+     * Requires exactly this version, such as {@code 16.14}. {@link PostgresServer#isAvailable} tells whether it is
+     * available on this machine.
      */
     public PostgresSettings version(String required) {
         version = Optional.of(required);

@@ -4,9 +4,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A proxy that stops permanently at one point, which is the same for the server as if the process of the sink had died. Points are counted
- * from the first request that contains a given word: one before each request reaches the server, and one before each response reaches the
- * client.
+ * A proxy that stops permanently at one point, which is the same for the server as if the process of the sink had died.
+ * Points are counted from the first request that contains a given word: one before each request reaches the server, and
+ * one before each response reaches the client.
  */
 public final class CrashPointProxy implements AutoCloseable {
     private final int crashPoint;

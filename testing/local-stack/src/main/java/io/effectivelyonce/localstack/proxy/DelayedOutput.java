@@ -10,7 +10,10 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.locks.LockSupport;
 
-/** Writes to a socket with a delay, to simulate network latency. Closing it closes the socket when all data have been delivered. */
+/**
+ * Writes to a socket with a delay, to simulate network latency. Closing it closes the socket when all data have been
+ * delivered.
+ */
 final class DelayedOutput extends OutputStream {
     private static final int CHUNKS = 1_024;
 

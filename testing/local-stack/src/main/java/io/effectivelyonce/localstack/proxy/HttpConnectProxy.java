@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** An HTTP proxy that supports CONNECT: it connects clients to a port of this machine, and forwards their encrypted traffic. */
+/**
+ * An HTTP proxy that supports CONNECT: it connects clients to a port of this machine, and forwards their encrypted
+ * traffic.
+ */
 public final class HttpConnectProxy implements AutoCloseable {
     private final List<String> asked = new CopyOnWriteArrayList<>();
     private final AtomicLong sent = new AtomicLong();

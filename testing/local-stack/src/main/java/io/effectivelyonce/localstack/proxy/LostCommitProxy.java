@@ -5,7 +5,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 
-/** Loses answers of a database to COMMIT: the server commits, and then the connection is closed. Clients must not use TLS. */
+/**
+ * Loses answers of a database to COMMIT: the server commits, and then the connection is closed. Clients must not use
+ * TLS.
+ */
 public final class LostCommitProxy implements AutoCloseable {
     private static final Pattern COMMIT = Pattern.compile("\\bCOMMIT\\b", Pattern.CASE_INSENSITIVE);
 

@@ -16,8 +16,9 @@ import java.util.function.Function;
 import javax.net.SocketFactory;
 
 /**
- * A TCP proxy in front of a server on this machine. It forwards everything. It can also close connections, be unreachable for a while, add
- * latency, and break a connection between any two messages with a {@link Filter}. The server may be stopped and started.
+ * A TCP proxy in front of a server on this machine. It forwards everything. It can also close connections, be
+ * unreachable for a while, add latency, and break a connection between any two messages with a {@link Filter}. The
+ * server may be stopped and started.
  */
 public final class TcpProxy implements AutoCloseable {
     private static final int BUFFER = 1 << 20;
@@ -55,12 +56,17 @@ public final class TcpProxy implements AutoCloseable {
         this(serverPort, client -> new Filter() {});
     }
 
-    /** Forwards data that the filters allow. Each connection gets its own filter, which is created for the client's socket. */
+    /**
+     * Forwards data that the filters allow. Each connection gets its own filter, which is created for the client's
+     * socket.
+     */
     public TcpProxy(int serverPort, Function<Socket, Filter> filters) {
         this(serverPort, (client, port) -> new Socket(InetAddress.getLoopbackAddress(), port), filters);
     }
 
-    /** Reaches the server with these sockets, so that clients and filters see plain text of a server that speaks TLS. */
+    /**
+     * Reaches the server with these sockets, so that clients and filters see plain text of a server that speaks TLS.
+     */
     public static TcpProxy through(SocketFactory sockets, int serverPort, Function<Socket, Filter> filters) {
         return new TcpProxy(
                 serverPort,

@@ -17,7 +17,9 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManagerFactory;
 
-/** Terminates TLS for a server without it. It can require client certificates and credentials, as secured clusters do. */
+/**
+ * Terminates TLS for a server without it. It can require client certificates and credentials, as secured clusters do.
+ */
 public final class TlsProxy implements AutoCloseable {
     private final HttpsServer https;
     private final HttpForwarder forwarder;

@@ -9,10 +9,14 @@ import java.util.Map;
 
 /** The common part of all servers: a data folder, a log, and a process that can be started and stopped. */
 public abstract class AbstractServer implements ManagedServer {
-    /** A long timeout, because a server may need a minute on a busy machine. A server that exits is detected at once. */
+    /**
+     * A long timeout, because a server may need a minute on a busy machine. A server that exits is detected at once.
+     */
     private static final Duration READY = Duration.ofMinutes(5);
 
-    /** Long enough for a slow disk: a server that is killed instead leaves others waiting for the end of its sessions. */
+    /**
+     * Long enough for a slow disk: a server that is killed instead leaves others waiting for the end of its sessions.
+     */
     private static final Duration END = Duration.ofSeconds(60);
 
     private final String name;

@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 /** Settings of a server that a caller may change before it starts. */
 public abstract class BaseSettings<S extends BaseSettings<S>> {
     /**
-     * Options for servers that run only for minutes: the JVM's optimizing compiler would pay off too late, large pages make memory
-     * cheaper, and loading classes shouldn't cause full collections.
+     * Options for servers that run only for minutes: the JVM's optimizing compiler would pay off too late, large pages
+     * make memory cheaper, and loading classes shouldn't cause full collections.
      */
     private static final List<String> SHORT_LIVED = List.of(
             "-XX:+UseSerialGC",
@@ -32,13 +32,19 @@ public abstract class BaseSettings<S extends BaseSettings<S>> {
 
     protected abstract S self();
 
-    /** Sets one of the server's own settings and overrides the stack's default. The stack always sets addresses and folders. */
+    /**
+     * Sets one of the server's own settings and overrides the stack's default. The stack always sets addresses and
+     * folders.
+     */
     public S set(String name, Object value) {
         settings.put(name, value.toString());
         return self();
     }
 
-    /** Replaces the server's JVM options. The defaults are chosen for a fast start and not for throughput, so benchmarks need others. */
+    /**
+     * Replaces the server's JVM options. The defaults are chosen for a fast start and not for throughput, so benchmarks
+     * need others.
+     */
     public S jvm(String... options) {
         jvm = List.of(options);
         return self();

@@ -11,7 +11,10 @@ import java.util.stream.Stream;
 public record BuildLayout(Path root) {
     private static final String PARTS = "testing/local-stack/parts";
 
-    /** The folder in the system property {@code project.root}, or otherwise the nearest checkout above the working directory. */
+    /**
+     * The folder in the system property {@code project.root}, or otherwise the nearest checkout above the working
+     * directory.
+     */
     public static BuildLayout find() {
         String named = System.getProperty("project.root");
         if (named != null) {
@@ -42,7 +45,10 @@ public record BuildLayout(Path root) {
         return lib;
     }
 
-    /** The folder of programs that are in no Maven repository. They are downloaded from this source when a server is first started. */
+    /**
+     * The folder of programs that are in no Maven repository. They are downloaded from this source when a server is
+     * first started.
+     */
     public Path programs(String source) {
         return root.resolve("testing/local-stack/target").resolve(source);
     }

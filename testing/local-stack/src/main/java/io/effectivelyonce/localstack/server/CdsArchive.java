@@ -14,12 +14,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * An archive of a server's loaded and verified classes (class data sharing), with which later JVMs start in half the processor time.
- * Writing it takes as much time as four starts save. So the third server lists its classes, and a separate JVM writes the archive when that
- * server is ready; there is none for fewer starts. The third server may end too early, so every tenth one after it tries again until there
- * is an archive. A JVM ignores an archive that doesn't match.
+ * An archive of a server's loaded and verified classes (class data sharing), with which later JVMs start in half the
+ * processor time. Writing it takes as much time as four starts save. So the third server lists its classes, and a
+ * separate JVM writes the archive when that server is ready; there is none for fewer starts. The third server may end
+ * too early, so every tenth one after it tries again until there is an archive. A JVM ignores an archive that doesn't
+ * match.
  *
- * <p>A JVM could also write the archive itself while it runs the server, which is less work. But a JVM of JDK 25 crashed just after that.
+ * <p>A JVM could also write the archive itself while it runs the server, which is less work. But a JVM of JDK 25
+ * crashed just after that.
  */
 final class CdsArchive {
     /** Different from the name of the JDK's own archive, which every JVM uses. */
@@ -94,7 +96,10 @@ final class CdsArchive {
         }
     }
 
-    /** Writes the archive if the server that is ready now has listed its classes. If that fails, later servers only start more slowly. */
+    /**
+     * Writes the archive if the server that is ready now has listed its classes. If that fails, later servers only
+     * start more slowly.
+     */
     void write(Path log) {
         if (classList.isEmpty()) {
             return;

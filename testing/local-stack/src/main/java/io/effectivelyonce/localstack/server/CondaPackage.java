@@ -45,7 +45,9 @@ public final class CondaPackage {
         return Stream.of(path.split(":", -1)).anyMatch(each -> Files.isExecutable(Path.of(each, program)));
     }
 
-    /** The folder with the package and its dependencies, which is installed at the first call and reused by all runs. */
+    /**
+     * The folder with the package and its dependencies, which is installed at the first call and reused by all runs.
+     */
     public Path folder() throws IOException {
         Files.createDirectories(all);
         return SharedFolderCache.folder(folder, this::install);

@@ -11,14 +11,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A program from a Debian package, for programs that are in no Maven repository. The system's own tools download it with the libraries that
- * the system lacks. It is unpacked and not installed, which doesn't require root. It is downloaded once and kept in the build's output.
+ * A program from a Debian package, for programs that are in no Maven repository. The system's own tools download it
+ * with the libraries that the system lacks. It is unpacked and not installed, which doesn't require root. It is
+ * downloaded once and kept in the build's output.
  */
 public final class DebianPackage {
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
     /**
-     * Runs in an empty folder, with the package's name as its argument. The package lists are kept next to the folder for the next package.
+     * Runs in an empty folder, with the package's name as its argument. The package lists are kept next to the folder
+     * for the next package.
      */
     private static final String FETCH = """
             set -e
@@ -42,7 +44,9 @@ public final class DebianPackage {
         this.root = root;
     }
 
-    /** Downloads a package if necessary; empty if the system lacks these tools, or if they can't reach their archive. */
+    /**
+     * Downloads a package if necessary; empty if the system lacks these tools, or if they can't reach their archive.
+     */
     public static Optional<DebianPackage> named(String name) {
         Path folder = BuildLayout.find().programs("debian");
         Path log = folder.resolve(name + ".log");

@@ -3,13 +3,16 @@ package io.effectivelyonce.localstack.server;
 import java.nio.file.Path;
 
 /**
- * A server that runs as a separate process. It keeps its data and its address when it is stopped, killed and started, so that clients
- * reconnect to it as after an outage.
+ * A server that runs as a separate process. It keeps its data and its address when it is stopped, killed and started,
+ * so that clients reconnect to it as after an outage.
  *
  * <p>Each method returns when the server has reached the state that the method names. All methods are thread-safe.
  */
 public interface ManagedServer {
-    /** The name of the server in logs and errors: {@code kafka}, {@code postgres}, {@code elasticsearch}, {@code connect-1}. */
+    /**
+     * The name of the server in logs and errors: {@code kafka}, {@code postgres}, {@code elasticsearch},
+     * {@code connect-1}.
+     */
     String name();
 
     /**
@@ -21,8 +24,8 @@ public interface ManagedServer {
     void start();
 
     /**
-     * Stops the server gracefully, after resuming it if it is frozen. A process that doesn't exit in time is killed. Does nothing if the
-     * server isn't running.
+     * Stops the server gracefully, after resuming it if it is frozen. A process that doesn't exit in time is killed.
+     * Does nothing if the server isn't running.
      */
     void stop();
 
@@ -35,7 +38,10 @@ public interface ManagedServer {
         start();
     }
 
-    /** Suspends the server and all its child processes with SIGSTOP: connections stay open, but the server doesn't respond. */
+    /**
+     * Suspends the server and all its child processes with SIGSTOP: connections stay open, but the server doesn't
+     * respond.
+     */
     void freeze();
 
     /** Resumes a frozen server. */

@@ -18,11 +18,12 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Finds ports that are free and stay free while their server is stopped. They are below the range from which the kernel takes ports for
- * outgoing connections. Otherwise a client that repeatedly connects to a stopped server would sooner or later get the server's own port.
+ * Finds ports that are free and stay free while their server is stopped. They are below the range from which the kernel
+ * takes ports for outgoing connections. Otherwise a client that repeatedly connects to a stopped server would sooner or
+ * later get the server's own port.
  *
- * <p>Other JVMs start servers too. Therefore each port is a byte of a shared file, which stays locked as long as the port is in use. The
- * operating system releases the lock when the JVM ends, even if it is killed.
+ * <p>Other JVMs start servers too. Therefore each port is a byte of a shared file, which stays locked as long as the
+ * port is in use. The operating system releases the lock when the JVM ends, even if it is killed.
  */
 public final class Ports {
     private static final int FIRST = 10_000;

@@ -6,7 +6,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Ensures that no process outlives this JVM: with a shutdown hook if the JVM exits normally, and with the watchdog otherwise. */
+/**
+ * Ensures that no process outlives this JVM: with a shutdown hook if the JVM exits normally, and with the watchdog
+ * otherwise.
+ */
 final class ProcessReaper {
     private static final ProcessReaper INSTANCE = new ProcessReaper();
     private static final Duration GRACE = Duration.ofSeconds(8);

@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A process and its descendants. They are found by their parents and not by process groups, because each PostgreSQL backend has its own
- * group.
+ * A process and its descendants. They are found by their parents and not by process groups, because each PostgreSQL
+ * backend has its own group.
  */
 public record ProcessTree(long root) {
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -63,12 +63,17 @@ public record ProcessTree(long root) {
         return Stat.of(pid).filter(stat -> "TtZX".indexOf(stat.state()) < 0).isPresent();
     }
 
-    /** Whether the process exists and isn't a zombie. A zombie may never be removed if the first process of a container doesn't reap it. */
+    /**
+     * Whether the process exists and isn't a zombie. A zombie may never be removed if the first process of a container
+     * doesn't reap it.
+     */
     public static boolean isAlive(long pid) {
         return Stat.of(pid).filter(stat -> stat.state() != 'Z').isPresent();
     }
 
-    /** The kernel's information about a process. The start time in clock ticks distinguishes processes with the same id. */
+    /**
+     * The kernel's information about a process. The start time in clock ticks distinguishes processes with the same id.
+     */
     record Stat(char state, String started) {
         private static final int STARTED = 19;
 

@@ -7,16 +7,16 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /**
- * The processor time of a process and all its descendants, including those that have ended. It varies less than rates, because it doesn't
- * include the time for which processes waited for a processor.
+ * The processor time of a process and all its descendants, including those that have ended. It varies less than rates,
+ * because it doesn't include the time for which processes waited for a processor.
  */
 public final class ProcessorTime {
     /** Linux reports the time in hundredths of a second. */
     private static final double TICKS = 100;
 
     /**
-     * The position of the times after the program's name in {@code /proc/PID/stat}: two of the process itself, then two of its ended
-     * children.
+     * The position of the times after the program's name in {@code /proc/PID/stat}: two of the process itself, then two
+     * of its ended children.
      */
     private static final int OWN = 11;
 

@@ -43,8 +43,8 @@ public final class SharedFolderCache {
     }
 
     /**
-     * Makes the contents readable for everyone. Temporary folders and files of some programs are private, but the server may run as another
-     * user.
+     * Makes the contents readable for everyone. Temporary folders and files of some programs are private, but the
+     * server may run as another user.
      */
     private static void publish(Path folder) throws IOException {
         try (Stream<Path> contents = Files.walk(folder)) {

@@ -17,7 +17,8 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * Creates a certificate authority and certificates signed by it in a folder, with the JDK's keytool. All passwords are {@link #PASSWORD}.
+ * Creates a certificate authority and certificates signed by it in a folder, with the JDK's keytool. All passwords are
+ * {@link #PASSWORD}.
  */
 public final class TestCertificates {
     public static final String PASSWORD = "changeit";

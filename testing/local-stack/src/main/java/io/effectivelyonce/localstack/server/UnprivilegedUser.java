@@ -13,8 +13,9 @@ import java.util.stream.Stream;
 /**
  * Runs servers that refuse to run as root, even if this JVM runs as root.
  *
- * <p>A user namespace is the first choice, because the server can then read root's files in any private folder, and they need no new owner.
- * Containers often forbid it. Then the server runs as the user {@code nobody}, who must have access to its folder.
+ * <p>A user namespace is the first choice, because the server can then read root's files in any private folder, and
+ * they need no new owner. Containers often forbid it. Then the server runs as the user {@code nobody}, who must have
+ * access to its folder.
  */
 public sealed interface UnprivilegedUser {
     /** The prefix of a command. */

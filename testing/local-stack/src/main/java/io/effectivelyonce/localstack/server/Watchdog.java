@@ -8,8 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * A small shell process that outlives this JVM by a moment. It reads from a pipe to which only this JVM writes. When this JVM ends, for
- * whatever reason, the pipe closes and the shell kills the processes that it watches.
+ * A small shell process that outlives this JVM by a moment. It reads from a pipe to which only this JVM writes. When
+ * this JVM ends, for whatever reason, the pipe closes and the shell kills the processes that it watches.
  */
 final class Watchdog {
     private final Map<Long, String> watched = new LinkedHashMap<>();

@@ -59,7 +59,9 @@ final class EchoServer implements AutoCloseable {
         thread.start();
     }
 
-    /** Sends a message to a port of this machine, and returns the answer; an empty one if the connection ends without. */
+    /**
+     * Sends a message to a port of this machine, and returns the answer; an empty one if the connection ends without.
+     */
     static String ask(Socket client, String message) throws IOException {
         client.getOutputStream().write(message.getBytes(StandardCharsets.UTF_8));
         byte[] answer = new byte[1024];

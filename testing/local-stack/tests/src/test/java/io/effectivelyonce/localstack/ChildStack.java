@@ -12,7 +12,10 @@ import java.util.Set;
 final class ChildStack {
     private ChildStack() {}
 
-    /** Arguments: the stack's folder, then any of the servers to start and {@code broken}, {@code returning}, {@code frozen}. */
+    /**
+     * Arguments: the stack's folder, then any of the servers to start and {@code broken}, {@code returning},
+     * {@code frozen}.
+     */
     public static void main(String[] arguments) throws IOException {
         Set<String> wanted = Set.of(arguments);
         LocalStackBuilder plan = LocalStack.in(Path.of(arguments[0]));

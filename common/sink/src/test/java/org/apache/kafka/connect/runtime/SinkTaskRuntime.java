@@ -34,8 +34,9 @@ import org.apache.kafka.connect.storage.StringConverter;
 import org.apache.kafka.connect.util.ConnectorTaskId;
 
 /**
- * Kafka's own {@code WorkerSinkTask} around a task, with a clock, a consumer and a dead letter queue that a test supplies. This class is in
- * Kafka's package because {@code WorkerSinkTask} is not public. It is the only one that has to follow changes of Connect's internals.
+ * Kafka's own {@code WorkerSinkTask} around a task, with a clock, a consumer and a dead letter queue that a test
+ * supplies. This class is in Kafka's package because {@code WorkerSinkTask} is not public. It is the only one that has
+ * to follow changes of Connect's internals.
  */
 public final class SinkTaskRuntime {
     public static final long COMMIT_INTERVAL_MILLIS = 2_000;
@@ -164,7 +165,10 @@ public final class SinkTaskRuntime {
                 Set.of());
     }
 
-    /** A worker has the reporter for its log in front of that for a queue. With two reporters, it ignores a report that fails at once. */
+    /**
+     * A worker has the reporter for its log in front of that for a queue. With two reporters, it ignores a report that
+     * fails at once.
+     */
     @SuppressWarnings("unchecked") // Connect never looks at the value of the future.
     private static List<ErrorReporter<ConsumerRecord<byte[], byte[]>>> reporters(
             Map<String, String> config, ErrantRecordReporter queue) {
@@ -207,7 +211,10 @@ public final class SinkTaskRuntime {
         worker.stop();
     }
 
-    /** Pauses or resumes the connector. The task must have been started, because Connect would otherwise block on the real clock. */
+    /**
+     * Pauses or resumes the connector. The task must have been started, because Connect would otherwise block on the
+     * real clock.
+     */
     public void setPaused(boolean paused) {
         worker.transitionTo(paused ? TargetState.PAUSED : TargetState.STARTED);
     }

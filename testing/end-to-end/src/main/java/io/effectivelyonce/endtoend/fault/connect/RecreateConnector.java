@@ -6,7 +6,10 @@ import io.effectivelyonce.endtoend.fault.RandomParameters;
 import io.effectivelyonce.endtoend.fault.ShopRun;
 import java.time.Duration;
 
-/** A connector is deleted and created again with the same name and configuration, so it continues at its committed offsets. */
+/**
+ * A connector is deleted and created again with the same name and configuration, so it continues at its committed
+ * offsets.
+ */
 public record RecreateConnector(Connector connector, Duration gone) implements Fault {
     @Override
     public String kind() {

@@ -5,8 +5,8 @@ import io.effectivelyonce.endtoend.fault.Fault;
 import io.effectivelyonce.endtoend.fault.ShopRun;
 
 /**
- * A connector gets another name, so it reads its topic from the beginning. Its configuration stays the same, including the consumer name of
- * its claims.
+ * A connector gets another name, so it reads its topic from the beginning. Its configuration stays the same, including
+ * the consumer name of its claims.
  */
 public record RenameConnector(Connector connector) implements Fault {
     @Override

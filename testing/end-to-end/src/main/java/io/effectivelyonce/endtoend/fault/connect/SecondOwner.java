@@ -8,8 +8,8 @@ import io.effectivelyonce.endtoend.fault.ShopRun;
 import java.time.Duration;
 
 /**
- * A second connector with the same configuration, including the consumer name of its claims, reads the topic from the beginning, so every
- * partition has two owners.
+ * A second connector with the same configuration, including the consumer name of its claims, reads the topic from the
+ * beginning, so every partition has two owners.
  */
 public record SecondOwner(Connector connector, Duration length) implements Fault {
     @Override

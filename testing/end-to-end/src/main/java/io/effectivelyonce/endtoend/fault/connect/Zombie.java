@@ -7,8 +7,8 @@ import io.effectivelyonce.endtoend.fault.ShopRun;
 import java.time.Duration;
 
 /**
- * A worker is frozen for longer than its session timeout. The other worker takes over its tasks. Then the first one continues where it was
- * interrupted, with partitions that it no longer owns.
+ * A worker is frozen for longer than its session timeout. The other worker takes over its tasks. Then the first one
+ * continues where it was interrupted, with partitions that it no longer owns.
  */
 public record Zombie(int worker, Duration frozen) implements Fault {
     @Override

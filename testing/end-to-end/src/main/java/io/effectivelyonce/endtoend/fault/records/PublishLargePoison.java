@@ -8,8 +8,9 @@ import io.effectivelyonce.endtoend.fault.Fault;
 import io.effectivelyonce.endtoend.fault.ShopRun;
 
 /**
- * Invalid records, one just below the size limit of the sink's dead letter producer and one above it. The producer refuses the dead letter
- * of the larger one, so the task must fail at this record and name the option that the operator has to raise.
+ * Invalid records, one just below the size limit of the sink's dead letter producer and one above it. The producer
+ * refuses the dead letter of the larger one, so the task must fail at this record and name the option that the operator
+ * has to raise.
  */
 public record PublishLargePoison(Connector connector) implements Fault {
     /** Leaves room for the headers of a dead letter. */

@@ -9,8 +9,8 @@ import java.util.Random;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
- * Orders are published again that the control has certainly applied, because it has committed their offsets. A sink without claims must
- * write them twice, however slow the machine is. If it doesn't, the control proves nothing.
+ * Orders are published again that the control has certainly applied, because it has committed their offsets. A sink
+ * without claims must write them twice, however slow the machine is. If it doesn't, the control proves nothing.
  */
 public record RepublishApplied(int most, long seed) implements Fault {
     @Override

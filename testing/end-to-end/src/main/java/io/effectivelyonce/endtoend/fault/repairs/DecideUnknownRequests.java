@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Answers are lost, and the sink without keys may not resend. The operator asks the provider, and records what it says with the command. */
+/**
+ * Answers are lost, and the sink without keys may not resend. The operator asks the provider, and records what it says
+ * with the command.
+ */
 public record DecideUnknownRequests() implements Fault {
     private static final String OPTION = "behavior.on.unknown";
 

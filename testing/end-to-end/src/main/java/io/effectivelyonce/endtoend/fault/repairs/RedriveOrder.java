@@ -7,7 +7,10 @@ import io.effectivelyonce.endtoend.environment.Sink;
 import io.effectivelyonce.endtoend.fault.Fault;
 import io.effectivelyonce.endtoend.fault.ShopRun;
 
-/** A constraint makes a valid order a dead letter. The operator drops it, and re-drives the order twice with the command. */
+/**
+ * A constraint makes a valid order a dead letter. The operator drops it, and re-drives the order twice with the
+ * command.
+ */
 public record RedriveOrder() implements Fault {
     private static final Limit LIMIT = Limit.ofSeconds(120);
 

@@ -9,8 +9,8 @@ import io.effectivelyonce.endtoend.fault.ShopRun;
 import java.util.stream.Stream;
 
 /**
- * The operator replays the last seconds with the command, and takes no for an answer. The audit shows whether its {@code safe} was true. It
- * must refuse the control.
+ * The operator replays the last seconds with the command, and takes no for an answer. The audit shows whether its
+ * {@code safe} was true. It must refuse the control.
  */
 public record Replay(Connector first, int seconds) implements Fault {
     @Override

@@ -7,7 +7,10 @@ import io.effectivelyonce.endtoend.environment.Sink;
 import io.effectivelyonce.endtoend.fault.Fault;
 import io.effectivelyonce.endtoend.fault.ShopRun;
 
-/** A constraint stops a sink that tolerates no errors. The operator skips the order with the command, drops the constraint, and reapplies it. */
+/**
+ * A constraint stops a sink that tolerates no errors. The operator skips the order with the command, drops the
+ * constraint, and reapplies it.
+ */
 public record SkipOrder() implements Fault {
     private static final Limit LIMIT = Limit.ofSeconds(120);
 

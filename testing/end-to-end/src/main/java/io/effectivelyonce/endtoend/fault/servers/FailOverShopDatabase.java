@@ -12,8 +12,9 @@ import java.sql.SQLException;
 import java.util.UUID;
 
 /**
- * A standby replaces the shop's database while the source holds a batch that Kafka has and the standby lacks. Other events then have the keys
- * of its rows, and must be published. They are of an aggregate of their own, because the audit would take lost orders for effects without a cause.
+ * A standby replaces the shop's database while the source holds a batch that Kafka has and the standby lacks. Other
+ * events then have the keys of its rows, and must be published. They are of an aggregate of their own, because the
+ * audit would take lost orders for effects without a cause.
  */
 public record FailOverShopDatabase(int rows) implements Fault {
 

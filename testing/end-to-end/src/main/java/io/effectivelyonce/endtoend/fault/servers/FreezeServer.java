@@ -5,7 +5,9 @@ import io.effectivelyonce.endtoend.fault.Outage;
 import io.effectivelyonce.endtoend.fault.ShopRun;
 import java.time.Duration;
 
-/** A server is frozen: it accepts connections but answers nothing. Later it continues and processes the old requests. */
+/**
+ * A server is frozen: it accepts connections but answers nothing. Later it continues and processes the old requests.
+ */
 public record FreezeServer(Server server, Duration length) implements Outage {
     @Override
     public String kind() {

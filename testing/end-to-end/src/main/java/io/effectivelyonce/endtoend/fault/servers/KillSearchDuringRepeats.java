@@ -9,12 +9,12 @@ import io.effectivelyonce.endtoend.fault.ShopRun;
 import java.time.Duration;
 
 /**
- * The search server is killed after requests were repeated. For a while it executes requests, but its responses are lost, and it doesn't
- * sync its translog to disk. When it responds again, to the repeated requests, every document is already in the index but none is on disk.
- * Even so, each document below a committed offset must survive the kill.
+ * The search server is killed after requests were repeated. For a while it executes requests, but its responses are
+ * lost, and it doesn't sync its translog to disk. When it responds again, to the repeated requests, every document is
+ * already in the index but none is on disk. Even so, each document below a committed offset must survive the kill.
  *
- * <p>The connector is paused first, so that it then reads all events at once. Otherwise it would send only as many as fit into its requests
- * in flight, and wait for a response before the others.
+ * <p>The connector is paused first, so that it then reads all events at once. Otherwise it would send only as many as
+ * fit into its requests in flight, and wait for a response before the others.
  */
 public record KillSearchDuringRepeats(Duration paused) implements Fault {
     @Override

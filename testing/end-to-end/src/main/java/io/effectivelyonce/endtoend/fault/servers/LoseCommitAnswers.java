@@ -3,7 +3,10 @@ package io.effectivelyonce.endtoend.fault.servers;
 import io.effectivelyonce.endtoend.fault.Fault;
 import io.effectivelyonce.endtoend.fault.ShopRun;
 
-/** A COMMIT succeeds, but the connection is closed before the response arrives, so the client doesn't know whether it succeeded. */
+/**
+ * A COMMIT succeeds, but the connection is closed before the response arrives, so the client doesn't know whether it
+ * succeeded.
+ */
 public record LoseCommitAnswers(int times) implements Fault {
     @Override
     public String kind() {

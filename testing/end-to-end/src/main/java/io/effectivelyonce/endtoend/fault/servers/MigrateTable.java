@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * A migration changes a table while events are processed. The type of a column changes and changes back, and a new NOT NULL column is added
- * that no statement fills. This isn't the fault of any event, so the sink must wait until the operator gives the column a default.
+ * A migration changes a table while events are processed. The type of a column changes and changes back, and a new NOT
+ * NULL column is added that no statement fills. This isn't the fault of any event, so the sink must wait until the
+ * operator gives the column a default.
  */
 public record MigrateTable(String table, String column) implements Fault {
     private static final List<MigrateTable> TABLES = List.of(

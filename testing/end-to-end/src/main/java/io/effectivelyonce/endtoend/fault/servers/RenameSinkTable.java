@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * A table that the sink needs is renamed. A task that has already written must wait for it. A task that starts must fail with the name of
- * the table, and not create an empty one. Then the operator gives the table its old name back.
+ * A table that the sink needs is renamed. A task that has already written must wait for it. A task that starts must
+ * fail with the name of the table, and not create an empty one. Then the operator gives the table its old name back.
  */
 public record RenameSinkTable(String table) implements Fault {
     private static final List<String> TABLES = List.of("processed_events", "processed_offsets", "invoices");

@@ -6,8 +6,8 @@ import io.effectivelyonce.localstack.postgres.PgBouncerServer;
 import java.util.Optional;
 
 /**
- * The sink's password is rotated behind a pooler, which refuses the old one with its own error message. The new password is written to the
- * file that the workers read, and the sink must find it there without a restart.
+ * The sink's password is rotated behind a pooler, which refuses the old one with its own error message. The new
+ * password is written to the file that the workers read, and the sink must find it there without a restart.
  */
 public record RotatePassword() implements Fault {
     private static final String REFUSED = "08P01";

@@ -5,7 +5,10 @@ import io.effectivelyonce.endtoend.fault.Outage;
 import io.effectivelyonce.endtoend.fault.ShopRun;
 import java.time.Duration;
 
-/** The business database shuts down immediately during a request, without a checkpoint, and recovers when it starts again. */
+/**
+ * The business database shuts down immediately during a request, without a checkpoint, and recovers when it starts
+ * again.
+ */
 public record ShutDownImmediately(Duration length) implements Outage {
     @Override
     public String kind() {

@@ -6,7 +6,10 @@ import io.effectivelyonce.endtoend.proxy.SlowQueue;
 import java.time.Duration;
 import java.util.List;
 
-/** Every server that a sink writes to is so slow that work piles up and requests time out, and each finishes them all the same. */
+/**
+ * Every server that a sink writes to is so slow that work piles up and requests time out, and each finishes them all
+ * the same.
+ */
 public record SlowServers(Duration length) implements Outage {
     private static final Duration PER_ITEM = Duration.ofMillis(400);
     private static final String DELAY = """

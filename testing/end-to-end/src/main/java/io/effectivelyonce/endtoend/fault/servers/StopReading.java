@@ -6,8 +6,9 @@ import io.effectivelyonce.endtoend.fault.ShopRun;
 import java.time.Duration;
 
 /**
- * The business database stops reading in the middle of a COPY. The sink must close the connection on its own, because its read timeout
- * doesn't apply while it is still writing. Only an event nearly as large as the producer's limit fills the buffers between them.
+ * The business database stops reading in the middle of a COPY. The sink must close the connection on its own, because
+ * its read timeout doesn't apply while it is still writing. Only an event nearly as large as the producer's limit fills
+ * the buffers between them.
  */
 public record StopReading(Duration length) implements Fault {
     @Override

@@ -10,8 +10,8 @@ import org.elasticsearch.plugins.AnalysisPlugin;
 import org.elasticsearch.plugins.Plugin;
 
 /**
- * Defines analyzers that the mapping of the index of users and API keys refers to, because their module is not published. They change
- * nothing, because the tests don't search by e-mail address.
+ * Defines analyzers that the mapping of the index of users and API keys refers to, because their module is not
+ * published. They change nothing, because the tests don't search by e-mail address.
  */
 public final class EmailAnalysisPlugin extends Plugin implements AnalysisPlugin {
     @Override

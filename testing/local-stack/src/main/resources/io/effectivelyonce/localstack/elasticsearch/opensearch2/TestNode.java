@@ -27,7 +27,8 @@ public final class TestNode extends Node {
         Settings.Builder builder = Settings.builder();
         properties.stringPropertyNames().forEach(name -> builder.put(name, properties.getProperty(name)));
         Settings settings = builder.build();
-        Path configuration = Files.createDirectories(Path.of(settings.get("path.data")).resolve("config"));
+        Path configuration =
+                Files.createDirectories(Path.of(settings.get("path.data")).resolve("config"));
         Environment environment = InternalSettingsPreparer.prepareEnvironment(
                 settings, Map.of(), configuration, () -> settings.get("node.name"));
         LogConfigurator.configureWithoutConfig(settings);

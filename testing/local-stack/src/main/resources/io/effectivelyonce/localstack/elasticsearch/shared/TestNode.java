@@ -24,15 +24,16 @@ public final class TestNode {
 
     public static void main(String[] arguments) throws Exception {
         Settings settings = settings(Path.of(arguments[0]));
-        Path configuration = Files.createDirectories(Path.of(settings.get("path.data")).resolve("config"));
+        Path configuration =
+                Files.createDirectories(Path.of(settings.get("path.data")).resolve("config"));
         Environment environment = InternalSettingsPreparer.prepareEnvironment(
                 settings, Map.of(), configuration, () -> settings.get("node.name"));
         LogConfigurator.configureWithoutConfig(settings);
         // without this the server's logging API has no factory, and the node fails at its first log message
         LogConfigurator.configureESLogging();
 
-        PluginsLoader plugins = PluginsLoader.createPluginsLoader(
-                Modules.of(environment.modulesDir()), Set.of(), Map.of(), false);
+        PluginsLoader plugins =
+                PluginsLoader.createPluginsLoader(Modules.of(environment.modulesDir()), Set.of(), Map.of(), false);
         Node node = new Node(environment, plugins);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> close(node), "close"));
         node.start();
