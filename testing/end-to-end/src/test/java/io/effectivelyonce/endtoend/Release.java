@@ -50,9 +50,14 @@ enum Release {
             "0.4.0",
             "common/core common/sink common/http common/database outbox-smt outbox-source dedupe-jdbc-sink es-versioned-sink"
                     + " idempotent-http-sink"),
-    LAST(
+    SIXTH(
             "8f8ffecf442b77fdd255a5f2c714905f5d37bae7",
             "0.5.0",
+            "common/core common/sink common/http common/database outbox-smt outbox-source dedupe-jdbc-sink es-versioned-sink"
+                    + " idempotent-http-sink"),
+    LAST(
+            "b561a45fafeb8afc5f5281b209614121219ec3b1",
+            "0.6.0",
             "common/core common/sink common/http common/database outbox-smt outbox-source dedupe-jdbc-sink es-versioned-sink"
                     + " idempotent-http-sink");
 

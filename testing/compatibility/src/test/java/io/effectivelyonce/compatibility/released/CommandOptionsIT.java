@@ -10,12 +10,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests that the command keeps its subcommands and flags, and the exit codes that need no server. */
+/** Tests that the command keeps its subcommands, flags and shell functions, and the exit codes that need no server. */
 class CommandOptionsIT {
     private static final PackagedCommand command = PackagedCommand.SHARED;
 
     /** The beginning of a line of the help that describes a flag, with {@code =} if it takes a value. */
     private static final Pattern FLAG = Pattern.compile("^ {2,6}(?:-\\w, )?(--[\\w-]+=?)", Pattern.MULTILINE);
+
+    private static final Pattern FUNCTION = Pattern.compile("^(\\w+)\\(\\)", Pattern.MULTILINE);
 
     static List<String> subcommands() throws IOException {
         return ReleasedFile.linesOfEachRelease("command/flags.txt");
@@ -31,6 +33,14 @@ class CommandOptionsIT {
         assertThat(help.exitCode()).as(help.err()).isZero();
         assertThat(FLAG.matcher(help.out()).results().map(flag -> flag.group(1)))
                 .contains(subcommandAndFlags[1].split(" ", -1));
+    }
+
+    @Test
+    void keepsShellFunctions() throws Exception {
+        String script = command.packaged("bin/effectively-once-functions.sh");
+
+        assertThat(FUNCTION.matcher(script).results().map(function -> function.group(1)))
+                .containsAll(ReleasedFile.linesOfEachRelease("command/functions.txt"));
     }
 
     @Test

@@ -97,6 +97,11 @@ final class PackagedCommand {
         }
     }
 
+    /** The text of a file of the archive. */
+    String packaged(String name) throws IOException {
+        return Files.readString(home.resolve(name));
+    }
+
     /** A new file with this text, for an argument. */
     Path file(String text) throws IOException {
         return Files.writeString(Files.createTempFile(folder, "argument-", ".json"), text);
