@@ -21,9 +21,11 @@ import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.sink.SinkTaskContext;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the memory of a task doesn't grow with the number of processed records. */
+@Tag("system")
 class TaskMemoryTest {
     private static final int PARTITIONS = 1_000;
     private static final int RECORDS_A_SECOND = 10;

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 @Tag("compatibility")
+@Tag("system")
 class MariaDbGuaranteesIT extends AbstractMySqlGuaranteesIT {
     @RegisterExtension
     static final MySqlExtension DATABASE = new MySqlExtension(MySqlVersion.MARIADB);

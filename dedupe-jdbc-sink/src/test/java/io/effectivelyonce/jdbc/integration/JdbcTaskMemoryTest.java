@@ -16,10 +16,12 @@ import java.util.Map;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** However many records wait in Kafka, a task with default settings keeps few of them in memory. */
+@Tag("system")
 class JdbcTaskMemoryTest {
     private static final long BAR = 64L << 20;
 

@@ -13,10 +13,12 @@ import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.header.ConnectHeaders;
 import org.apache.kafka.connect.sink.SinkRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A task with the default options buffers little, however many records wait in Kafka. */
+@Tag("system")
 class ElasticsearchTaskMemoryTest {
     private static final long BAR = 64L << 20;
 

@@ -3,9 +3,11 @@ package io.effectivelyonce.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What {@code status} says of an HTTP sink. */
+@Tag("system")
 class HttpStatusIT extends AbstractCommandIT {
 
     @Test

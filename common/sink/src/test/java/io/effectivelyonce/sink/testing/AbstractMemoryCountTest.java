@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import org.apache.kafka.connect.storage.Converter;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Compares the memory that a sink's task counts with the measured heap. */
+@Tag("system")
 public abstract class AbstractMemoryCountTest {
 
     /** Starts a task whose records get no outcome. */

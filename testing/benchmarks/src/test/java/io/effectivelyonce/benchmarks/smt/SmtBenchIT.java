@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.benchmarks.Report;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openjdk.jmh.runner.RunnerException;
 
-class SmtBenchTest {
+/** JMH holds a lock for the whole machine, so this test fails beside another build that runs it. */
+@Tag("slow")
+class SmtBenchIT {
     @Test
     void everyWorkRunsThroughBothTransforms() throws RunnerException {
         Report report = new SmtBench().run(SmtBench.Length.SMOKE);
