@@ -97,6 +97,23 @@ services:
       timeout: 10s
       retries: 24
 
+  # Receives the shop's mails and relays none. Its page shows them: http://localhost:8025
+  mailpit:
+    image: axllent/mailpit:v1.30.1
+    environment:
+      MP_DATABASE: /data/mails.db
+      MP_DISABLE_VERSION_CHECK: "true"
+      MP_SMTP_DISABLE_RDNS: "true"
+    volumes:
+      - mailpit:/data
+    ports:
+      - "127.0.0.1:8025:8025"
+    healthcheck:
+      test: ["CMD", "/mailpit", "readyz"]
+      interval: 2s
+      timeout: 5s
+      retries: 60
+
   connect:
     image: apache/kafka:4.3.1
     command: ["/opt/kafka/bin/connect-distributed.sh", "/connect-configs/worker.properties"]
@@ -107,6 +124,8 @@ services:
       POSTGRES_USER: postgres
       POSTGRES_PASSWORD: ${POSTGRES_PASSWORD:?write POSTGRES_PASSWORD=choose-one into the file .env}
       ELASTICSEARCH_URL: http://elasticsearch:9200
+      SMTP_HOST: mailpit
+      SMTP_PORT: "1025"
       # your mail provider, for the connector sink-emails, which isn't created automatically
       MAIL_API_URL: ${MAIL_API_URL:-}
       MAIL_API_KEY: ${MAIL_API_KEY:-}
@@ -150,6 +169,8 @@ services:
       postgres:
         condition: service_healthy
       elasticsearch:
+        condition: service_healthy
+      mailpit:
         condition: service_healthy
     healthcheck:
       test: ["CMD", "wget", "-q", "-O", "/dev/null", "http://localhost:8083/health"]
@@ -220,3 +241,4 @@ volumes:
   kafka:
   postgres:
   elasticsearch:
+  mailpit:

@@ -1,6 +1,7 @@
 package io.effectivelyonce.endtoend;
 
 import io.effectivelyonce.endtoend.environment.Pipeline;
+import io.effectivelyonce.localstack.mail.Mailpit;
 import io.effectivelyonce.localstack.mysql.MySqlServer;
 import io.effectivelyonce.localstack.mysql.MySqlVersion;
 import io.effectivelyonce.localstack.server.DebianPackage;
@@ -16,26 +17,41 @@ import java.util.stream.Stream;
 
 /**
  * The servers, programs and variables that the commands of the manual need. Both {@code bin/stack} and the test of the
- * guides start this stack. It has MariaDB only on a system that can get it, because just one guide needs that server.
+ * guides start this stack. It has MariaDB and Mailpit only on a system that can get them, because each of these servers
+ * is needed by just one guide.
  */
-record ManualStack(Pipeline pipeline, SchemaRegistry registry) implements AutoCloseable {
+record ManualStack(Pipeline pipeline, SchemaRegistry registry, Optional<Mailpit> mailpit) implements AutoCloseable {
     private static final String MARIADB_CLIENT = "usr/bin/mariadb";
 
     /** Starts the stack with its data in the folder, and writes {@link #variablesFile}. */
     static ManualStack start(Checkout checkout, Path folder) throws IOException, SQLException {
+        Optional<Mailpit> mailpit = Mailpit.startIfAvailable(folder.resolve("servers"));
+        try {
+            return start(checkout, folder, mailpit);
+        } catch (IOException | SQLException | RuntimeException e) {
+            mailpit.ifPresent(Mailpit::close);
+            throw e;
+        }
+    }
+
+    private static ManualStack start(Checkout checkout, Path folder, Optional<Mailpit> mailpit)
+            throws IOException, SQLException {
         boolean withMariaDb = MySqlVersion.MARIADB.isAvailable();
         Path avro = AvroPlugin.in(checkout, folder);
         Pipeline pipeline = Pipeline.start(
                 checkout,
                 folder.resolve("servers"),
                 // No other worker could take over, so this one should keep its tasks if the machine stalls.
-                worker -> worker.log4j().plugin(avro).longTimeouts(),
+                worker -> {
+                    worker.log4j().plugin(avro).longTimeouts();
+                    mailpit.ifPresent(server -> server.variables().forEach(worker::env));
+                },
                 plan -> {
                     if (withMariaDb) {
                         plan.mysql(MySqlVersion.MARIADB);
                     }
                 });
-        ManualStack stack = new ManualStack(pipeline, new SchemaRegistry());
+        ManualStack stack = new ManualStack(pipeline, new SchemaRegistry(), mailpit);
         try {
             pipeline.createQueues();
             // The CLI looks for Kafka's transforms where an installation has them, beside the configuration's folder.
@@ -61,7 +77,7 @@ record ManualStack(Pipeline pipeline, SchemaRegistry registry) implements AutoCl
         Path cli = checkout.root().resolve("cli/target/unpacked/unpacked/bin/effectively-once");
         writeLauncher(bin, cli, pipeline.stack().connect().commandEnvironment());
 
-        Map<String, String> variables = StackState.Running.of(pipeline).variables();
+        Map<String, String> variables = StackState.Running.of(this).variables();
         variables.put("REGISTRY_URL", registry.url());
         if (withMariaDb) {
             MySqlServer server = pipeline.stack().mysql();
@@ -114,6 +130,8 @@ record ManualStack(Pipeline pipeline, SchemaRegistry registry) implements AutoCl
     public void close() {
         try (registry) {
             pipeline.close();
+        } finally {
+            mailpit.ifPresent(Mailpit::close);
         }
     }
 }

@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
         name = "stack",
         synopsisSubcommandLabel = "(up | down | status | env)",
         description =
-                "Runs PostgreSQL, MariaDB, Kafka, Elasticsearch and a Connect worker with the plugins of this checkout in the background.")
+                "Runs PostgreSQL, MariaDB, Kafka, Elasticsearch, Mailpit and a Connect worker with the plugins of this checkout in the background.")
 public final class StackCommand implements Runnable {
     private static final Limit START = Limit.ofSeconds(300);
     private static final Limit STOP = Limit.ofSeconds(120);
@@ -116,7 +116,7 @@ public final class StackCommand implements Runnable {
             description = "Runs the stack until the process is ended. The command up starts this in the background.")
     void keep() throws IOException, SQLException, InterruptedException {
         try (ManualStack stack = ManualStack.start(Checkout.find(), folder)) {
-            state().remember(stack.pipeline());
+            state().remember(stack);
             new CountDownLatch(1).await();
         }
     }

@@ -2,6 +2,7 @@ package io.effectivelyonce.endtoend;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.endtoend.environment.Pipeline;
+import io.effectivelyonce.localstack.mail.Mailpit;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.URI;
@@ -22,9 +23,9 @@ final class StackState {
         this.file = file;
     }
 
-    /** Writes the file for a pipeline that runs in this process. */
-    void remember(Pipeline pipeline) throws IOException {
-        Running running = Running.of(pipeline);
+    /** Writes the file for a stack that runs in this process. */
+    void remember(ManualStack stack) throws IOException {
+        Running running = Running.of(stack);
         // so that a reader finds either the whole file or none
         Path draft = file.resolveSibling("state.draft");
         json.writeValue(draft.toFile(), running);
@@ -56,6 +57,8 @@ final class StackState {
      *
      * @param pid the process that runs it
      * @param began the start time of that process in milliseconds, because process ids are reused
+     * @param smtp the host and port of Mailpit's SMTP server; null if the stack has no Mailpit
+     * @param mailpit the URL of Mailpit's page; null if the stack has no Mailpit
      */
     record Running(
             long pid,
@@ -69,10 +72,13 @@ final class StackState {
             String elasticsearch,
             String mails,
             String mailKey,
+            String smtp,
+            String mailpit,
             String logs) {
 
-        /** The stack of a pipeline that runs in this process. */
-        static Running of(Pipeline pipeline) {
+        /** The state of a stack that runs in this process. */
+        static Running of(ManualStack stack) {
+            Pipeline pipeline = stack.pipeline();
             return new Running(
                     ProcessHandle.current().pid(),
                     startOf(ProcessHandle.current()),
@@ -85,6 +91,10 @@ final class StackState {
                     pipeline.stack().elasticsearch().url(),
                     pipeline.mail().url() + "/emails",
                     pipeline.mail().apiKey(),
+                    stack.mailpit()
+                            .map(server -> server.host() + ":" + server.port())
+                            .orElse(null),
+                    stack.mailpit().map(Mailpit::url).orElse(null),
                     pipeline.stack().logs().toString());
         }
 
@@ -103,6 +113,12 @@ final class StackState {
             variables.put("ELASTICSEARCH_URL", elasticsearch);
             variables.put("MAIL_API_URL", mails.substring(0, mails.lastIndexOf('/')));
             variables.put("MAIL_API_KEY", mailKey);
+            if (mailpit != null) {
+                URI server = URI.create("smtp://" + smtp);
+                variables.put("SMTP_HOST", server.getHost());
+                variables.put("SMTP_PORT", Integer.toString(server.getPort()));
+                variables.put("MAILPIT_URL", mailpit);
+            }
             return variables;
         }
 
@@ -124,6 +140,12 @@ final class StackState {
             out.println("Elasticsearch  " + elasticsearch);
             out.println("Mails          " + mails);
             out.println("Mail API key   " + mailKey);
+            if (mailpit == null) {
+                out.println("SMTP           none. " + Mailpit.MISSING + ".");
+            } else {
+                out.println("SMTP           " + smtp);
+                out.println("Mailpit        " + mailpit);
+            }
             out.println("Logs           " + logs);
             out.println();
             out.println("Set the variables that the manual uses:");

@@ -3,6 +3,7 @@ package io.effectivelyonce.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.endtoend.environment.Connector;
+import io.effectivelyonce.localstack.mail.Mailpit;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.UncheckedIOException;
@@ -205,7 +206,16 @@ class ComposeTest {
                 .contains(
                         "kafka:/var/lib/kafka/data",
                         "postgres:/var/lib/postgresql",
-                        "elasticsearch:/usr/share/elasticsearch/data");
+                        "elasticsearch:/usr/share/elasticsearch/data",
+                        "mailpit:/data");
+    }
+
+    @Test
+    void sendsMailsToMailpit() {
+        assertThat(service("mailpit").get("image")).isEqualTo("axllent/mailpit:v" + Mailpit.VERSION);
+        assertThat(service("mailpit").get("ports")).isEqualTo(List.of("127.0.0.1:8025:8025"));
+        assertThat(environment("connect").get("SMTP_HOST")).isEqualTo("mailpit");
+        assertThat(environment("connect").get("SMTP_PORT")).isEqualTo("1025");
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.endtoend.environment.Connector;
+import io.effectivelyonce.localstack.mail.Mailpit;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -85,10 +86,30 @@ class StackIT {
         assertThat(used.code()).as(used.text()).isZero();
         assertThat(used.text()).contains("dead-letters.business");
 
+        if (Mailpit.isAvailable()) {
+            assertMailpitReceivesMail(state);
+        }
+
         assertThat(stack("down")).isZero();
         assertThat(ProcessHandle.of(keeper)).isEmpty();
         assertThatThrownBy(() -> post(worker, "{}")).isInstanceOf(IOException.class);
         assertThat(stack("status")).isEqualTo(1);
+    }
+
+    private void assertMailpitReceivesMail(JsonNode state) throws IOException, InterruptedException {
+        assertThat(stack("status")).isZero();
+        assertThat(said())
+                .contains(state.path("smtp").asText(), state.path("mailpit").asText());
+        assertThat(stack("env")).isZero();
+        String sendMail = """
+                printf 'Subject: Over SMTP\\r\\n\\r\\nHello\\r\\n' |
+                  curl -sS smtp://$SMTP_HOST:$SMTP_PORT --mail-from a@example.com --mail-rcpt b@example.com -T -
+                curl -fsS $MAILPIT_URL/api/v1/messages
+                """;
+
+        ProgramOutput sent = ProgramOutput.of(new ProcessBuilder("sh", "-c", said() + sendMail), Duration.ofMinutes(3));
+
+        assertThat(sent.text()).contains("\"Subject\":\"Over SMTP\"");
     }
 
     private int stack(String command) throws IOException, InterruptedException {

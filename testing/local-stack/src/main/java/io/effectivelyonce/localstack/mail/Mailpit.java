@@ -14,6 +14,8 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -66,6 +68,11 @@ public final class Mailpit extends AbstractServer implements AutoCloseable {
         return server;
     }
 
+    /** Starts a server like {@link #start(Path)}, or none if Mailpit isn't {@linkplain #isAvailable() available}. */
+    public static Optional<Mailpit> startIfAvailable(Path folder) {
+        return isAvailable() ? Optional.of(start(folder)) : Optional.empty();
+    }
+
     private static CondaPackage conda() {
         return CondaPackage.named(NAME, VERSION);
     }
@@ -78,6 +85,11 @@ public final class Mailpit extends AbstractServer implements AutoCloseable {
     /** The port of the SMTP server. */
     public int port() {
         return smtpPort;
+    }
+
+    /** The environment variables from which the sample of the SMTP sink takes its server. */
+    public Map<String, String> variables() {
+        return Map.of("SMTP_HOST", HOST, "SMTP_PORT", Integer.toString(smtpPort));
     }
 
     /** The URL of the page that shows the mails, without a trailing slash. */
