@@ -39,6 +39,7 @@
     <module>common/sink</module>
     <module>common/http</module>
     <module>common/database</module>
+    <module>common/delivery</module>
     <module>testing/local-stack/parts</module>
     <module>testing/local-stack</module>
     <module>dedupe-jdbc-sink</module>

@@ -17,6 +17,11 @@
   <dependencies>
     <dependency>
       <groupId>io.effectivelyonce</groupId>
+      <artifactId>delivery-common</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.effectivelyonce</groupId>
       <artifactId>sink-common</artifactId>
       <version>${project.version}</version>
     </dependency>
@@ -33,11 +38,6 @@
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
-    </dependency>
-    <dependency>
-      <!-- loops and escaping in the bodies of requests -->
-      <groupId>com.samskivert</groupId>
-      <artifactId>jmustache</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>

@@ -2,8 +2,8 @@ package io.effectivelyonce.http;
 
 import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.database.RefreshableConnectionConfig;
+import io.effectivelyonce.delivery.table.TableConnection;
 import io.effectivelyonce.http.config.HttpSinkConfig;
-import io.effectivelyonce.http.table.TableConnection;
 import io.effectivelyonce.httpcommon.AsyncSender;
 import io.effectivelyonce.httpcommon.HttpClientConfig;
 import io.effectivelyonce.httpcommon.HttpSender;

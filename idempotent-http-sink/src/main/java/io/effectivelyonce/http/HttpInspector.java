@@ -2,16 +2,17 @@ package io.effectivelyonce.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.effectivelyonce.http.config.DeliveryOptions;
+import io.effectivelyonce.delivery.config.DeliveryOptions;
+import io.effectivelyonce.delivery.table.Claim;
+import io.effectivelyonce.delivery.table.ClaimResponse;
+import io.effectivelyonce.delivery.table.DeliveryTableInspector;
+import io.effectivelyonce.delivery.table.NoRequestLog;
 import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.http.config.HttpSinkOptions;
 import io.effectivelyonce.http.config.RequestOptions;
+import io.effectivelyonce.http.config.TableOptions;
 import io.effectivelyonce.http.request.DeliveryRequest;
 import io.effectivelyonce.http.request.RequestConverter;
-import io.effectivelyonce.http.table.Claim;
-import io.effectivelyonce.http.table.ClaimResponse;
-import io.effectivelyonce.http.table.DeliveryTableInspector;
-import io.effectivelyonce.http.table.NoRequestLog;
 import io.effectivelyonce.sink.inspect.DedupeTable;
 import io.effectivelyonce.sink.inspect.Effect;
 import io.effectivelyonce.sink.inspect.Evidence;
@@ -69,7 +70,7 @@ public final class HttpInspector extends SinkInspector<DeliveryRequest> {
                     DeliveryOptions.PASSWORD);
             target.deliveryTableUrl().ifPresent(url -> props.put(DeliveryOptions.URL, url));
             String origin = Matcher.quoteReplacement(target.url().replaceFirst("/$", ""));
-            for (String option : List.of(RequestOptions.URL, DeliveryOptions.RECONCILE_URL)) {
+            for (String option : List.of(RequestOptions.URL, TableOptions.RECONCILE_URL)) {
                 props.computeIfPresent(
                         option,
                         (name, url) -> url.isBlank()

@@ -1,14 +1,15 @@
 package io.effectivelyonce.http;
 
+import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.core.memory.MemoryPool;
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.database.RefreshableConnectionConfig;
+import io.effectivelyonce.delivery.DeliveryMetrics;
+import io.effectivelyonce.delivery.DeliveryWriter;
 import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.http.config.HttpSinkOptions;
-import io.effectivelyonce.http.config.ReceiverConfig;
 import io.effectivelyonce.http.credentials.ConfiguredCredentials;
-import io.effectivelyonce.http.delivery.DeliveryMetrics;
-import io.effectivelyonce.http.delivery.HttpSinkWriter;
+import io.effectivelyonce.http.delivery.RequestSender;
 import io.effectivelyonce.http.request.DeliveryRequest;
 import io.effectivelyonce.http.request.RequestConverter;
 import io.effectivelyonce.httpcommon.AsyncSender;
@@ -60,17 +61,19 @@ public final class IdempotentHttpSinkTask extends AbstractSinkTask<DeliveryReque
         database =
                 config.deliveryTable().map(table -> new RefreshableConnectionConfig(table.connection(config.name())));
         client = config.client();
-        ReceiverConfig receiver = config.receiver();
+
         tokens = environment.newSender(client, TOKEN_TIMEOUT, TOKEN_TIMEOUT);
         credentials = ConfiguredCredentials.of(config.credentials(), tokens);
-        HttpSinkWriter writer = new HttpSinkWriter(
+        AsyncSender http = environment.newSender(client, config.connectTimeout(), config.requestTimeout());
+        Scheduler scheduler = environment.scheduler();
+        DeliveryMetrics measured = new DeliveryMetrics(metrics);
+        DeliveryWriter<DeliveryRequest> writer = new DeliveryWriter<>(
                 config,
-                environment.newSender(client, receiver.connectTimeout(), receiver.requestTimeout()),
-                credentials,
+                thread -> new RequestSender(config, http, credentials, thread, measured, scheduler),
                 database.map(connection -> environment.newTableConnection(config, connection)),
-                environment.scheduler(),
+                scheduler,
                 tolerance,
-                new DeliveryMetrics(metrics));
+                measured);
         return new Parts<>(converter, writer, config.limits().sharing(memory));
     }
 

@@ -1,12 +1,13 @@
 package io.effectivelyonce.http;
 
 import io.effectivelyonce.core.connector.ServerCheck;
+import io.effectivelyonce.delivery.oauth.NoCredentialsException;
+import io.effectivelyonce.delivery.oauth.OAuthOptions;
+import io.effectivelyonce.delivery.table.DeliveryTableValidator;
 import io.effectivelyonce.http.auth.AuthType;
-import io.effectivelyonce.http.auth.CredentialOptions;
 import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.http.config.RequestOptions;
 import io.effectivelyonce.http.credentials.ConfiguredCredentials;
-import io.effectivelyonce.http.credentials.NoCredentialsException;
 import io.effectivelyonce.httpcommon.ConnectionProbe;
 import io.effectivelyonce.httpcommon.ConnectionProbe.Problem;
 import io.effectivelyonce.httpcommon.HttpClientConfig;
@@ -39,7 +40,7 @@ final class ReceiverValidator {
     private Map<String, String> check() throws InterruptedException, ExecutionException {
         Map<String, String> problems = new TreeMap<>(checkReceiver());
         config.deliveryTable()
-                .map(table -> DeliveryTableValidator.problems(table, stepTimeout))
+                .map(table -> DeliveryTableValidator.problems(table, "idempotent-http-sink-validate", stepTimeout))
                 .ifPresent(problems::putAll);
         return problems;
     }
@@ -58,7 +59,7 @@ final class ReceiverValidator {
             CompletableFuture<Optional<NoCredentialsException>> fetched = new CompletableFuture<>();
             ConfiguredCredentials.of(config.credentials(), sender).prepare(Runnable::run, fetched::complete);
             return fetched.get()
-                    .map(missing -> Map.of(CredentialOptions.TOKEN_URL, missing.getMessage() + ServerCheck.REMEDY))
+                    .map(missing -> Map.of(OAuthOptions.TOKEN_URL, missing.getMessage() + ServerCheck.REMEDY))
                     .orElse(Map.of());
         }
     }

@@ -1,6 +1,7 @@
 package io.effectivelyonce.http.auth;
 
 import io.effectivelyonce.core.config.OptionGroup;
+import io.effectivelyonce.delivery.oauth.OAuthOptions;
 import io.effectivelyonce.httpcommon.StatusCodes;
 import java.util.List;
 import org.apache.kafka.common.config.ConfigDef;
@@ -16,16 +17,6 @@ public final class CredentialOptions {
     public static final String API_KEY = "api.key.value";
     public static final String FILE = "credentials.file";
 
-    public static final String TOKEN_URL = "oauth2.token.url";
-    public static final String CLIENT_ID = "oauth2.client.id";
-    public static final String CLIENT_SECRET = "oauth2.client.secret";
-    public static final String SCOPE = "oauth2.client.scope";
-    public static final String AUTH_MODE = "oauth2.client.auth.mode";
-    public static final String RAW = "oauth2.client.auth.raw";
-    public static final String FIELDS = "oauth2.client.fields";
-    public static final String TOKEN_HEADERS = "oauth2.client.headers";
-    public static final String TOKEN_HEADER_SEPARATOR = "oauth2.client.header.separator";
-    public static final String TOKEN_PROPERTY = "oauth2.token.property";
     public static final String RENEW_ON = "oauth2.token.renew.on.status.codes";
 
     public static final String WEBHOOK_SECRETS = "webhook.secrets";
@@ -33,7 +24,14 @@ public final class CredentialOptions {
 
     /** The options that the credentials file can contain. */
     public static final List<String> IN_FILE = List.of(
-            USER, PASSWORD, BEARER_TOKEN, API_KEY, CLIENT_ID, CLIENT_SECRET, WEBHOOK_SECRETS, HmacConfig.SECRET);
+            USER,
+            PASSWORD,
+            BEARER_TOKEN,
+            API_KEY,
+            OAuthOptions.CLIENT_ID,
+            OAuthOptions.CLIENT_SECRET,
+            WEBHOOK_SECRETS,
+            HmacConfig.SECRET);
 
     private CredentialOptions() {}
 
@@ -77,53 +75,15 @@ public final class CredentialOptions {
     }
 
     private static void oauth(OptionGroup group) {
-        group.text(
-                        TOKEN_URL,
-                        Importance.MEDIUM,
-                        "The address for fetching tokens, such as https://login.example.com/oauth2/token.")
-                .text(CLIENT_ID, Importance.MEDIUM, "The client's id at the token server.")
-                .password(CLIENT_SECRET, Importance.MEDIUM, "The client's secret at the token server.")
-                .text(
-                        SCOPE,
-                        Importance.LOW,
-                        "The scope to request. Empty: none is sent. Confluent's connector sends the scope 'any' by default.")
-                .choice(
-                        AUTH_MODE,
-                        List.of("header", "url"),
-                        Importance.LOW,
-                        "How the client's id and secret are sent to the token server. header: with basic authentication. url: in the"
-                                + " body, as client_id and client_secret.")
-                .flag(
-                        RAW,
-                        Importance.LOW,
-                        "Whether basic authentication uses the id and secret unchanged. The standard requires them to be form-encoded,"
-                                + " which only changes characters other than letters, digits and *-._; some token servers don't expect that.")
-                .password(
-                        FIELDS,
-                        Importance.LOW,
-                        "Additional fields of the token request, such as audience=https://api.example.com&resource=mails.")
-                .password(
-                        TOKEN_HEADERS,
-                        Importance.LOW,
-                        "Additional headers of the token request, such as X-Tenant:shop|Accept:application/json.")
-                .name(
-                        TOKEN_HEADER_SEPARATOR,
-                        "|",
-                        Importance.LOW,
-                        "The separator between the headers in oauth2.client.headers.")
-                .name(
-                        TOKEN_PROPERTY,
-                        "access_token",
-                        Importance.LOW,
-                        "The field of the token server's response that contains the token.")
-                .add(
-                        RENEW_ON,
-                        ConfigDef.Type.STRING,
-                        "401",
-                        StatusCodes.VALIDATOR,
-                        Importance.LOW,
-                        "Statuses of the receiver that mean that the token has expired, so that a new one is fetched. For a token that came"
-                                + " without expires_in, 403 means that too.");
+        OAuthOptions.define(group);
+        group.add(
+                RENEW_ON,
+                ConfigDef.Type.STRING,
+                "401",
+                StatusCodes.VALIDATOR,
+                Importance.LOW,
+                "Statuses of the receiver that mean that the token has expired, so that a new one is fetched. For a token that came"
+                        + " without expires_in, 403 means that too.");
     }
 
     private static void webhooks(OptionGroup group) {

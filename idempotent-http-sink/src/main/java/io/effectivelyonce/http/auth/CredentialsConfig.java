@@ -1,9 +1,10 @@
 package io.effectivelyonce.http.auth;
 
 import io.effectivelyonce.core.config.OptionValues;
+import io.effectivelyonce.delivery.oauth.CredentialsFile;
+import io.effectivelyonce.delivery.oauth.OAuthConfig;
 import io.effectivelyonce.httpcommon.StatusCodes;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -17,6 +18,7 @@ import org.apache.kafka.common.config.ConfigException;
  * @param file a file whose entries override the secrets
  * @param apiKeyName the header of an API key
  * @param oauth how tokens are fetched
+ * @param renewOn statuses of the receiver that mean that the token has expired
  * @param webhookPrefix the prefix of the signature headers; empty if requests aren't signed
  * @param hmac how the body alone is signed
  */
@@ -26,6 +28,7 @@ public record CredentialsConfig(
         Optional<Path> file,
         String apiKeyName,
         Optional<OAuthConfig> oauth,
+        StatusCodes renewOn,
         Optional<String> webhookPrefix,
         Optional<HmacConfig> hmac) {
 
@@ -41,7 +44,8 @@ public record CredentialsConfig(
                 secrets,
                 values.optional(CredentialOptions.FILE).map(Path::of),
                 values.text(CredentialOptions.API_KEY_NAME),
-                type == AuthType.OAUTH2 ? Optional.of(oauth(values)) : Optional.empty(),
+                type == AuthType.OAUTH2 ? Optional.of(OAuthConfig.of(values)) : Optional.empty(),
+                StatusCodes.parse(values.text(CredentialOptions.RENEW_ON)),
                 signs(secrets, file) ? Optional.of(values.text(CredentialOptions.WEBHOOK_PREFIX)) : Optional.empty(),
                 HmacConfig.of(values));
     }
@@ -54,20 +58,6 @@ public record CredentialsConfig(
         } catch (IOException e) {
             throw new ConfigException(CredentialOptions.FILE + ": must be a readable properties file on every worker");
         }
-    }
-
-    private static OAuthConfig oauth(OptionValues values) {
-        return new OAuthConfig(
-                URI.create(values.text(CredentialOptions.TOKEN_URL)),
-                values.text(CredentialOptions.SCOPE),
-                values.is(CredentialOptions.AUTH_MODE, "url"),
-                values.getBoolean(CredentialOptions.RAW),
-                values.text(CredentialOptions.FIELDS),
-                TokenHeaders.parse(
-                        values.text(CredentialOptions.TOKEN_HEADERS),
-                        values.text(CredentialOptions.TOKEN_HEADER_SEPARATOR)),
-                values.text(CredentialOptions.TOKEN_PROPERTY),
-                StatusCodes.parse(values.text(CredentialOptions.RENEW_ON)));
     }
 
     /** Doesn't show the secrets. */

@@ -2,9 +2,10 @@ package io.effectivelyonce.http.auth;
 
 import io.effectivelyonce.core.config.OptionRules;
 import io.effectivelyonce.core.config.OptionValues;
+import io.effectivelyonce.delivery.oauth.CredentialsFile;
+import io.effectivelyonce.delivery.oauth.OAuthOptions;
 import io.effectivelyonce.httpcommon.HeaderSyntax;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +18,7 @@ public final class CredentialsValidator {
             AuthType.BASIC, List.of(CredentialOptions.USER, CredentialOptions.PASSWORD),
             AuthType.BEARER, List.of(CredentialOptions.BEARER_TOKEN),
             AuthType.API_KEY, List.of(CredentialOptions.API_KEY),
-            AuthType.OAUTH2,
-                    List.of(CredentialOptions.TOKEN_URL, CredentialOptions.CLIENT_ID, CredentialOptions.CLIENT_SECRET));
+            AuthType.OAUTH2, List.of(OAuthOptions.TOKEN_URL, OAuthOptions.CLIENT_ID, OAuthOptions.CLIENT_SECRET));
 
     private final OptionValues values;
     private final OptionRules rules;
@@ -79,33 +79,16 @@ public final class CredentialsValidator {
     }
 
     private void checkFormats() {
-        if (values.isSet(CredentialOptions.TOKEN_URL) && !isUrl(values.text(CredentialOptions.TOKEN_URL))) {
-            rules.refuse(
-                    CredentialOptions.TOKEN_URL,
-                    "must start with http:// or https:// and name a host, without"
-                            + " credentials, as in https://login.example.com/oauth2/token");
-        }
+        OAuthOptions.check(values, rules);
+
         if (!HeaderSyntax.isName(values.text(CredentialOptions.API_KEY_NAME))) {
             rules.refuse(CredentialOptions.API_KEY_NAME, "is not a valid header name");
         }
-        rules.parse(
-                CredentialOptions.TOKEN_HEADERS,
-                headers -> TokenHeaders.parse(headers, values.text(CredentialOptions.TOKEN_HEADER_SEPARATOR)));
+
         if (isSet(CredentialOptions.WEBHOOK_SECRETS)) {
             rules.parse(
                     CredentialOptions.WEBHOOK_SECRETS,
                     secrets -> WebhookSecrets.parse(file.getProperty(CredentialOptions.WEBHOOK_SECRETS, secrets)));
-        }
-    }
-
-    private static boolean isUrl(String url) {
-        try {
-            URI uri = URI.create(url);
-            return ("http".equalsIgnoreCase(uri.getScheme()) || "https".equalsIgnoreCase(uri.getScheme()))
-                    && uri.getHost() != null
-                    && uri.getRawUserInfo() == null;
-        } catch (IllegalArgumentException e) {
-            return false;
         }
     }
 

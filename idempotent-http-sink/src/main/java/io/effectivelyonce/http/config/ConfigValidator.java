@@ -1,19 +1,19 @@
 package io.effectivelyonce.http.config;
 
+import static io.effectivelyonce.delivery.config.DeliveryOptions.ON_UNKNOWN;
+import static io.effectivelyonce.delivery.config.DeliveryOptions.TABLE;
 import static io.effectivelyonce.http.auth.CredentialOptions.API_KEY_NAME;
 import static io.effectivelyonce.http.auth.CredentialOptions.WEBHOOK_SECRETS;
-import static io.effectivelyonce.http.config.DeliveryOptions.ON_UNKNOWN;
-import static io.effectivelyonce.http.config.DeliveryOptions.RECONCILE_TEXT;
-import static io.effectivelyonce.http.config.DeliveryOptions.RECONCILE_URL;
-import static io.effectivelyonce.http.config.DeliveryOptions.TABLE;
 import static io.effectivelyonce.http.config.IdempotencyOptions.BODY_FIELD;
 import static io.effectivelyonce.http.config.RequestOptions.BODY;
 import static io.effectivelyonce.http.config.RequestOptions.BODY_FORMAT;
+import static io.effectivelyonce.http.config.TableOptions.RECONCILE_TEXT;
+import static io.effectivelyonce.http.config.TableOptions.RECONCILE_URL;
 
 import io.effectivelyonce.core.config.OptionRules;
 import io.effectivelyonce.core.config.OptionValues;
-import io.effectivelyonce.database.DriverSettingsValidator;
-import io.effectivelyonce.database.TableName;
+import io.effectivelyonce.delivery.config.DeliveryOptions;
+import io.effectivelyonce.delivery.oauth.OAuthOptions;
 import io.effectivelyonce.http.auth.CredentialOptions;
 import io.effectivelyonce.http.auth.CredentialsValidator;
 import io.effectivelyonce.http.config.RequestConfig.BodyFormat;
@@ -41,7 +41,7 @@ final class ConfigValidator {
 
         OtherSinkKeys.check(values, rules);
         if (rules.areValid(RequestOptions.URL)) {
-            List<String> urls = List.of(values.text(RequestOptions.URL), values.text(CredentialOptions.TOKEN_URL));
+            List<String> urls = List.of(values.text(RequestOptions.URL), values.text(OAuthOptions.TOKEN_URL));
             HttpSettingsValidator.check(ClientOptions.settings(values.configured()), rules, RequestOptions.URL, urls);
         }
     }
@@ -96,23 +96,17 @@ final class ConfigValidator {
     /** An empty list of statuses is valid only if the response rules define what a success is. */
     private static void checkSuccessStatuses(OptionValues values, OptionRules rules) {
         boolean none = values.text(RetryOptions.SUCCESS).replace(",", "").isBlank();
-        if (none && !values.text(RetryOptions.RULES).toLowerCase(Locale.ROOT).contains("success:")) {
+        if (none && !values.text(DeliveryOptions.RULES).toLowerCase(Locale.ROOT).contains("success:")) {
             rules.refuse(
                     RetryOptions.SUCCESS,
                     "is empty, so no request could ever succeed; remove it to use the default, or set "
-                            + RetryOptions.RULES + "=success:200");
+                            + DeliveryOptions.RULES + "=success:200");
         }
     }
 
     private static void checkDeliveryTable(OptionValues values, OptionRules rules) {
-        rules.ifSet(TABLE).requires(DeliveryOptions.URL);
-        rules.ifSet(DeliveryOptions.URL).requires(TABLE, "name a table, such as deliveries");
-        values.optional(DeliveryOptions.URL)
-                .flatMap(new DriverSettingsValidator(DeliveryOptions.NAMES)::urlProblem)
-                .ifPresent(problem -> rules.report(DeliveryOptions.URL, problem));
-        if (values.isSet(TABLE)) {
-            rules.parse(TABLE, TableName::parse);
-        } else if (!values.is(ON_UNKNOWN, "", "resend")) {
+        DeliveryOptions.check(values, rules);
+        if (!values.isSet(TABLE) && !values.is(ON_UNKNOWN, "", "resend")) {
             rules.refuse(
                     ON_UNKNOWN,
                     "can only be " + values.text(ON_UNKNOWN) + " with a " + TABLE

@@ -1,6 +1,7 @@
 package io.effectivelyonce.http.config;
 
 import io.effectivelyonce.core.config.OptionValues;
+import io.effectivelyonce.delivery.config.DeliveryOptions;
 import io.effectivelyonce.http.auth.CredentialOptions;
 import io.effectivelyonce.http.config.RequestConfig.BodyFormat;
 import io.effectivelyonce.http.config.RequestConfig.NullValues;

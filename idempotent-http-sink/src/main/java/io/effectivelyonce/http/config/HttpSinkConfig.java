@@ -1,7 +1,12 @@
 package io.effectivelyonce.http.config;
 
-import io.effectivelyonce.core.RetryConfig;
 import io.effectivelyonce.core.config.OptionValues;
+import io.effectivelyonce.delivery.config.AgeLimits;
+import io.effectivelyonce.delivery.config.DeliveryConfig;
+import io.effectivelyonce.delivery.config.DeliveryOptions;
+import io.effectivelyonce.delivery.config.OnUnknown;
+import io.effectivelyonce.delivery.config.ResponseRules;
+import io.effectivelyonce.delivery.template.MustacheTemplate;
 import io.effectivelyonce.http.auth.CredentialsConfig;
 import io.effectivelyonce.http.config.RequestConfig.BodyFormat;
 import io.effectivelyonce.http.config.RequestConfig.NullValues;
@@ -9,30 +14,21 @@ import io.effectivelyonce.http.template.UrlTemplate;
 import io.effectivelyonce.httpcommon.HttpClientConfig;
 import io.effectivelyonce.httpcommon.HttpSettings;
 import io.effectivelyonce.httpcommon.StatusCodes;
-import io.effectivelyonce.sink.Limits;
-import io.effectivelyonce.sink.RecordException.Reaction;
-import io.effectivelyonce.sink.config.RedriveOptions;
-import io.effectivelyonce.sink.event.EventIdExtractor;
-import io.effectivelyonce.sink.event.EventIdOptions;
 import io.effectivelyonce.sink.json.UnavailableValue;
 import io.effectivelyonce.sink.json.ValueFormat;
-import io.effectivelyonce.sink.replay.TooOldBehavior;
 import io.effectivelyonce.sink.selector.RecordTemplate;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigException;
 
 /** The parsed and validated configuration of a connector. */
-public final class HttpSinkConfig {
-    /** A task needs memory only for the requests in flight and for those that wait for them. */
-    private static final long BUFFERED_BYTES = 16L * 1024 * 1024;
+public final class HttpSinkConfig extends DeliveryConfig {
 
     private final Map<String, String> props;
     private final OptionValues values;
-    private final String name;
 
     /** @throws ConfigException naming the option, if a value is invalid or missing */
     public HttpSinkConfig(Map<String, String> configured) {
@@ -40,14 +36,9 @@ public final class HttpSinkConfig {
     }
 
     HttpSinkConfig(OptionValues values) {
+        super(values, "http");
         this.values = values;
         this.props = values.configured();
-        this.name = props.getOrDefault("name", "http");
-    }
-
-    /** The connector's name. */
-    public String name() {
-        return name;
     }
 
     /** Returns the text of all options that have placeholders. It may contain secrets. */
@@ -55,13 +46,42 @@ public final class HttpSinkConfig {
         return TemplateOptions.withPlaceholders().stream().map(values::text).collect(Collectors.joining(" "));
     }
 
-    public ReceiverConfig receiver() {
-        double rate = values.getDouble(ReceiverOptions.RATE);
-        return new ReceiverConfig(
-                values.getDuration(ReceiverOptions.CONNECT_TIMEOUT),
-                values.getDuration(ReceiverOptions.REQUEST_TIMEOUT),
-                values.getInt(ReceiverOptions.IN_FLIGHT),
-                rate > 0 ? OptionalDouble.of(rate) : OptionalDouble.empty());
+    /** How long establishing a connection may take. */
+    public Duration connectTimeout() {
+        return values.getDuration(ReceiverOptions.CONNECT_TIMEOUT);
+    }
+
+    @Override
+    public Duration requestTimeout() {
+        return values.getDuration(ReceiverOptions.REQUEST_TIMEOUT);
+    }
+
+    /**
+     * Without keys a claim lasts until its request can no longer be in flight. With keys another task may repeat it
+     * before.
+     */
+    @Override
+    public Duration lease() {
+        return reliesOnKeys() ? SEND_WITHIN : SEND_WITHIN.plus(requestTimeout()).plus(RECORD_WITHIN);
+    }
+
+    @Override
+    public Duration keyWindow() {
+        return idempotency().window();
+    }
+
+    @Override
+    public AgeLimits ageLimits() {
+        boolean repeatable =
+                deliveryTable().isEmpty() && RequestConfig.isIdempotent(values.text(RequestOptions.METHOD));
+        return ageLimits(
+                repeatable ? Optional.empty() : values.getTimeLimit(DeliveryOptions.KEY_WINDOW),
+                DeliveryOptions.KEY_WINDOW);
+    }
+
+    @Override
+    protected List<String> responseFields() {
+        return values.getList(DeliveryOptions.RESPONSE_FIELDS);
     }
 
     public IdempotencyConfig idempotency() {
@@ -71,66 +91,22 @@ public final class HttpSinkConfig {
                 values.is(IdempotencyOptions.FORMAT, "quoted"),
                 values.text(IdempotencyOptions.PREFIX),
                 values.getInt(IdempotencyOptions.MAX_LENGTH),
-                values.getDuration(IdempotencyOptions.WINDOW));
-    }
-
-    /** The delivery table; empty if requests aren't recorded. */
-    public Optional<DeliveryTableConfig> deliveryTable() {
-        String table = values.text(DeliveryOptions.TABLE);
-        if (table.isEmpty()) {
-            return Optional.empty();
-        }
-
-        return Optional.of(new DeliveryTableConfig(
-                table,
-                values.getBoolean(DeliveryOptions.CREATE),
-                values.optional(DeliveryOptions.CONSUMER).orElse(name),
-                values.text(DeliveryOptions.URL),
-                values.text(DeliveryOptions.USER),
-                values.text(DeliveryOptions.PASSWORD),
-                values.getList(DeliveryOptions.RESPONSE_FIELDS),
-                redrives() || values.getBoolean(DeliveryOptions.RESEND_REJECTED)));
-    }
-
-    public boolean namesConsumer() {
-        return !values.text(DeliveryOptions.CONSUMER).isEmpty();
-    }
-
-    public boolean redrives() {
-        return values.getBoolean(RedriveOptions.REDRIVE);
+                values.getDuration(DeliveryOptions.KEY_WINDOW));
     }
 
     /**
      * Whether the receiver recognises a repeated request. Receivers of webhooks are only advised to, so the user's
      * choice comes first.
      */
+    @Override
     public boolean reliesOnKeys() {
         return idempotency().enabled()
                 || (credentials().webhookPrefix().isPresent()
                         && values.text(DeliveryOptions.ON_UNKNOWN).isEmpty());
     }
 
-    public AgeLimits ageLimits() {
-        boolean repeatable =
-                deliveryTable().isEmpty() && RequestConfig.isIdempotent(values.text(RequestOptions.METHOD));
-        return new AgeLimits(
-                repeatable ? Optional.empty() : values.getTimeLimit(IdempotencyOptions.WINDOW),
-                values.getTimeLimit(IdempotencyOptions.MAX_AGE),
-                deliveryTable().flatMap(table -> values.getTimeLimit(DeliveryOptions.RETENTION)),
-                values.optional(TooOldBehavior.OPTION)
-                        .map(word -> values.getChoice(TooOldBehavior.OPTION, TooOldBehavior.class)));
-    }
-
     public Duration settlingTime() {
-        return values.getDuration(DeliveryOptions.RECONCILE_SETTLE);
-    }
-
-    public OnUnknown onUnknown() {
-        String chosen = values.text(DeliveryOptions.ON_UNKNOWN);
-        if (chosen.isEmpty()) {
-            return deliveryTable().isPresent() ? OnUnknown.FAIL : OnUnknown.RESEND;
-        }
-        return values.getChoice(DeliveryOptions.ON_UNKNOWN, OnUnknown.class);
+        return values.getDuration(TableOptions.RECONCILE_SETTLE);
     }
 
     /** Whether the URL depends on the record, so that status 404 may be caused by a single record. */
@@ -153,7 +129,7 @@ public final class HttpSinkConfig {
                 HeaderTemplates.of(props).headers(),
                 format,
                 values.optional(RequestOptions.BODY).map(template -> BodyTemplates.parse(format, template)),
-                TemplateOptions.templates(values),
+                MustacheTemplate.byOption(values),
                 values.text(RequestOptions.PREFIX) + (array ? "[" : ""),
                 (array ? "]" : "") + values.text(RequestOptions.SUFFIX),
                 new ValueFormat(
@@ -175,18 +151,10 @@ public final class HttpSinkConfig {
     private Optional<ReconcileConfig> reconciliation() {
         return onUnknown() == OnUnknown.RECONCILE
                 ? Optional.of(new ReconcileConfig(
-                        url(DeliveryOptions.RECONCILE_URL),
-                        StatusCodes.parse(values.text(DeliveryOptions.RECONCILE_STATUSES)),
-                        RecordTemplate.parse(values.text(DeliveryOptions.RECONCILE_TEXT))))
+                        url(TableOptions.RECONCILE_URL),
+                        StatusCodes.parse(values.text(TableOptions.RECONCILE_STATUSES)),
+                        RecordTemplate.parse(values.text(TableOptions.RECONCILE_TEXT))))
                 : Optional.empty();
-    }
-
-    public EventIdExtractor eventId() {
-        return EventIdOptions.extractor(values);
-    }
-
-    public Reaction onMissingId() {
-        return EventIdOptions.onMissingId(values);
     }
 
     /** The credentials for the receiver. */
@@ -208,30 +176,15 @@ public final class HttpSinkConfig {
         return ClientOptions.settings(props);
     }
 
-    public RetryConfig retry() {
-        return RetryConfig.of(values);
-    }
-
+    @Override
     public Duration longestRequestedPause() {
         return values.getDuration(RetryOptions.RETRY_AFTER_MAX);
     }
 
-    public Optional<Duration> recordTimeout() {
-        return values.getTimeLimit(RetryOptions.RECORD_TIMEOUT);
-    }
-
-    public int maxErrorLength() {
-        return values.getInt(RetryOptions.ERROR_LENGTH);
-    }
-
     public ResponseRules answers() {
         return new ResponseRules(
-                ResponseRules.parse(values.text(RetryOptions.RULES)),
+                ResponseRules.parse(values.text(DeliveryOptions.RULES)),
                 StatusCodes.parse(values.text(RetryOptions.SUCCESS)),
                 StatusCodes.parse(values.text(RetryOptions.RETRY)));
-    }
-
-    public Limits limits() {
-        return Limits.of(values.getInt(ReceiverOptions.BUFFERED), BUFFERED_BYTES);
     }
 }

@@ -21,7 +21,7 @@ public final class HttpSinkOptions extends SinkOptions {
         RequestOptions.define(new OptionGroup(options, "Requests"));
         TemplateOptions.define(new OptionGroup(options, "Templates"));
         IdempotencyOptions.define(new OptionGroup(options, "Idempotency keys"));
-        DeliveryOptions.define(new OptionGroup(options, "Delivery table"));
+        TableOptions.define(new OptionGroup(options, "Delivery table"));
         RetryOptions.define(new OptionGroup(options, "Responses and retries"));
         CredentialOptions.define(options);
         ClientOptions.define(options);

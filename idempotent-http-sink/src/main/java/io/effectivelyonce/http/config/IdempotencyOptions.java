@@ -1,6 +1,7 @@
 package io.effectivelyonce.http.config;
 
 import io.effectivelyonce.core.config.OptionGroup;
+import io.effectivelyonce.delivery.config.DeliveryOptions;
 import io.effectivelyonce.sink.config.SelectorValidator;
 import io.effectivelyonce.sink.event.EventIdOptions;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
@@ -17,8 +18,6 @@ public final class IdempotencyOptions {
     static final String FORMAT = "idempotency.key.format";
     static final String PREFIX = "idempotency.key.prefix";
     public static final String MAX_LENGTH = "idempotency.key.max.length";
-    public static final String WINDOW = "key.window.ms";
-    public static final String MAX_AGE = "max.record.age.ms";
 
     private static final long DAY = 86_400_000;
 
@@ -55,7 +54,7 @@ public final class IdempotencyOptions {
                         "The maximum length of a key that the receiver accepts. A longer key makes the record invalid, because two"
                                 + " truncated keys could be the same.")
                 .add(
-                        WINDOW,
+                        DeliveryOptions.KEY_WINDOW,
                         ConfigDef.Type.LONG,
                         DAY,
                         Range.between(1_000, 36_500 * DAY),
@@ -66,7 +65,7 @@ public final class IdempotencyOptions {
                                 + " table, this time begins again when the task restarts, and it doesn't limit PUT and"
                                 + " DELETE requests.")
                 .add(
-                        MAX_AGE,
+                        DeliveryOptions.MAX_AGE,
                         ConfigDef.Type.LONG,
                         -1L,
                         Range.atLeast(-1),

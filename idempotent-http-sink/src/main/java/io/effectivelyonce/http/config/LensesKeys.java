@@ -1,6 +1,7 @@
 package io.effectivelyonce.http.config;
 
 import io.effectivelyonce.core.RetryConfig;
+import io.effectivelyonce.delivery.oauth.OAuthOptions;
 import io.effectivelyonce.http.auth.CredentialOptions;
 import java.util.Map;
 import java.util.Optional;
@@ -24,12 +25,12 @@ final class LensesKeys {
             Map.entry("authentication.type", CredentialOptions.TYPE),
             Map.entry("authentication.basic.username", CredentialOptions.USER),
             Map.entry("authentication.basic.password", CredentialOptions.PASSWORD),
-            Map.entry("authentication.oauth2.token.url", CredentialOptions.TOKEN_URL),
-            Map.entry("authentication.oauth2.client.id", CredentialOptions.CLIENT_ID),
-            Map.entry("authentication.oauth2.client.secret", CredentialOptions.CLIENT_SECRET),
-            Map.entry("authentication.oauth2.token.property", CredentialOptions.TOKEN_PROPERTY),
-            Map.entry("authentication.oauth2.client.scope", CredentialOptions.SCOPE),
-            Map.entry("authentication.oauth2.client.headers", CredentialOptions.TOKEN_HEADERS),
+            Map.entry("authentication.oauth2.token.url", OAuthOptions.TOKEN_URL),
+            Map.entry("authentication.oauth2.client.id", OAuthOptions.CLIENT_ID),
+            Map.entry("authentication.oauth2.client.secret", OAuthOptions.CLIENT_SECRET),
+            Map.entry("authentication.oauth2.token.property", OAuthOptions.TOKEN_PROPERTY),
+            Map.entry("authentication.oauth2.client.scope", OAuthOptions.SCOPE),
+            Map.entry("authentication.oauth2.client.headers", OAuthOptions.TOKEN_HEADERS),
             Map.entry(
                     "connection.timeout.ms",
                     ReceiverOptions.CONNECT_TIMEOUT + " and " + ReceiverOptions.REQUEST_TIMEOUT),

@@ -4,6 +4,7 @@ import io.effectivelyonce.core.RetryConfig;
 import io.effectivelyonce.core.config.ForeignOptions;
 import io.effectivelyonce.core.config.OptionRules;
 import io.effectivelyonce.core.config.OptionValues;
+import io.effectivelyonce.delivery.oauth.OAuthOptions;
 import io.effectivelyonce.http.auth.CredentialOptions;
 import java.util.Map;
 import java.util.Optional;
@@ -38,9 +39,9 @@ final class OtherSinkKeys {
             .alias(AUTHORIZATION_TYPE, CredentialOptions.TYPE, type -> type.equalsIgnoreCase("static") ? "NONE" : type)
             .alias("http.ssl.truststore.location", "https.ssl.truststore.location")
             .alias("http.ssl.truststore.password", "https.ssl.truststore.password")
-            .alias("oauth2.access.token.url", CredentialOptions.TOKEN_URL)
-            .alias("oauth2.client.authorization.mode", CredentialOptions.AUTH_MODE)
-            .alias("oauth2.response.token.property", CredentialOptions.TOKEN_PROPERTY)
+            .alias("oauth2.access.token.url", OAuthOptions.TOKEN_URL)
+            .alias("oauth2.client.authorization.mode", OAuthOptions.AUTH_MODE)
+            .alias("oauth2.response.token.property", OAuthOptions.TOKEN_PROPERTY)
             .alias("decimal.format", RequestOptions.DECIMALS)
             .ignored("requests with the same key are always sent in order", "deletes.send.in.order")
             .ignored("requests are retried until " + RetryConfig.TIMEOUT + " has passed", "max.retries")
@@ -61,7 +62,7 @@ final class OtherSinkKeys {
             .refused("oauth2.jwt.enabled", "use auth.type=OAUTH2 with a client secret", "false")
             .refused("oauth2.flow.type", "only client credentials are supported", "client_credentials")
             .refused("oauth2.refresh.token", "use client credentials")
-            .refused("oauth2.query.params", "use " + CredentialOptions.FIELDS)
+            .refused("oauth2.query.params", "use " + OAuthOptions.FIELDS)
             .refused("oauth2.grant.type", "only client credentials are supported", "client_credentials")
             .refused("oauth2.request.grant.type.property", STANDARD_FIELDS, "grant_type")
             .refused("oauth2.request.client.id.property", STANDARD_FIELDS, "client_id")

@@ -2,6 +2,7 @@ package io.effectivelyonce.http.config;
 
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.core.connector.ServerCheck;
+import io.effectivelyonce.delivery.config.DeliveryOptions;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigDef.Range;
@@ -10,15 +11,12 @@ import org.apache.kafka.common.config.ConfigDef.Range;
 public final class ReceiverOptions {
     static final String CONNECT_TIMEOUT = "http.connect.timeout.ms";
     static final String REQUEST_TIMEOUT = "http.request.timeout.ms";
-    static final String IN_FLIGHT = "max.in.flight.requests";
-    static final String RATE = "max.requests.per.second";
-    static final String BUFFERED = "max.buffered.records";
 
     private ReceiverOptions() {}
 
     static void define(OptionGroup group) {
         group.add(
-                        IN_FLIGHT,
+                        DeliveryOptions.IN_FLIGHT,
                         ConfigDef.Type.INT,
                         16,
                         Range.between(1, 1_000),
@@ -26,7 +24,7 @@ public final class ReceiverOptions {
                         "The maximum number of requests that a task has in flight. Records with the same key are always sent one after"
                                 + " the other, each after the outcome of the previous one.")
                 .add(
-                        RATE,
+                        DeliveryOptions.RATE,
                         ConfigDef.Type.DOUBLE,
                         0.0,
                         Range.atLeast(0),
@@ -49,7 +47,7 @@ public final class ReceiverOptions {
                         "How long a request may take from its start to the last byte of the response, in milliseconds. After"
                                 + " that, it is unknown whether it was processed.")
                 .add(
-                        BUFFERED,
+                        DeliveryOptions.BUFFERED,
                         ConfigDef.Type.INT,
                         5_000,
                         Range.between(1, 1_000_000),

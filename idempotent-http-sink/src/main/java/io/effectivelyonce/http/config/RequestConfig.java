@@ -1,7 +1,7 @@
 package io.effectivelyonce.http.config;
 
+import io.effectivelyonce.delivery.template.MustacheTemplate;
 import io.effectivelyonce.http.template.BodyTemplate;
-import io.effectivelyonce.http.template.MustacheTemplate;
 import io.effectivelyonce.http.template.UrlTemplate;
 import io.effectivelyonce.sink.json.ValueFormat;
 import java.util.List;

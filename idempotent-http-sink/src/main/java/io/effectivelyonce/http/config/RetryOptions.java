@@ -1,6 +1,8 @@
 package io.effectivelyonce.http.config;
 
 import io.effectivelyonce.core.config.OptionGroup;
+import io.effectivelyonce.delivery.config.DeliveryOptions;
+import io.effectivelyonce.delivery.config.ResponseRules;
 import io.effectivelyonce.httpcommon.StatusCodes;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
@@ -10,11 +12,7 @@ import org.apache.kafka.common.config.ConfigDef.Range;
 public final class RetryOptions {
     static final String SUCCESS = "success.status.codes";
     public static final String RETRY = "retry.on.status.codes";
-    public static final String RULES = "response.rules";
     static final String RETRY_AFTER_MAX = "retry.after.max.ms";
-    public static final String RECORD_TIMEOUT = "record.retry.timeout.ms";
-
-    static final String ERROR_LENGTH = "response.error.max.length";
 
     private static final long HOUR = 3_600_000;
 
@@ -44,7 +42,7 @@ public final class RetryOptions {
                                 + " all failed. If the address contains a part of the record, 404, 405 and 410 reject"
                                 + " the record after its eighth failure.")
                 .add(
-                        RULES,
+                        DeliveryOptions.RULES,
                         ConfigDef.Type.STRING,
                         "",
                         ResponseRules.VALIDATOR,
@@ -57,7 +55,7 @@ public final class RetryOptions {
                                 + " request at the moment, so all records wait. delay: only the records with this key wait, as"
                                 + " for a rate limit of one channel. unknown: it is unknown whether the request was processed.")
                 .add(
-                        ERROR_LENGTH,
+                        DeliveryOptions.ERROR_LENGTH,
                         ConfigDef.Type.INT,
                         0,
                         Range.between(0, 16_384),
@@ -73,7 +71,7 @@ public final class RetryOptions {
                         Importance.LOW,
                         "The longest pause that the receiver can request with Retry-After or RateLimit, in milliseconds.")
                 .add(
-                        RECORD_TIMEOUT,
+                        DeliveryOptions.RECORD_TIMEOUT,
                         ConfigDef.Type.LONG,
                         -1L,
                         Range.atLeast(-1),

@@ -3,15 +3,13 @@ package io.effectivelyonce.http.config;
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.core.config.OptionRules;
 import io.effectivelyonce.core.config.OptionValues;
-import io.effectivelyonce.http.template.Markup;
-import io.effectivelyonce.http.template.MustacheTemplate;
+import io.effectivelyonce.delivery.template.Markup;
+import io.effectivelyonce.delivery.template.MustacheTemplate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 
 /** Options for Mustache templates, whose results are placed in the body. */
@@ -48,20 +46,9 @@ final class TemplateOptions {
     static List<String> withPlaceholders() {
         List<String> options = new ArrayList<>(HeaderTemplates.WITH_PLACEHOLDERS);
         options.addAll(List.of(
-                RequestOptions.URL,
-                RequestOptions.BODY,
-                DeliveryOptions.RECONCILE_URL,
-                DeliveryOptions.RECONCILE_TEXT));
+                RequestOptions.URL, RequestOptions.BODY, TableOptions.RECONCILE_URL, TableOptions.RECONCILE_TEXT));
         Arrays.stream(Markup.values()).map(Markup::option).forEach(options::add);
         return options;
-    }
-
-    /** The templates that are set, by their options. */
-    static Map<String, MustacheTemplate> templates(OptionValues values) {
-        return Arrays.stream(Markup.values())
-                .filter(markup -> !values.text(markup.option()).isEmpty())
-                .collect(Collectors.toMap(
-                        Markup::option, markup -> MustacheTemplate.parse(markup, values.text(markup.option()))));
     }
 
     static void check(OptionValues values, OptionRules rules) {

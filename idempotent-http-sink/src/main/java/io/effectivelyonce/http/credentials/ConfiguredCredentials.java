@@ -1,5 +1,8 @@
 package io.effectivelyonce.http.credentials;
 
+import io.effectivelyonce.delivery.oauth.NoCredentialsException;
+import io.effectivelyonce.delivery.oauth.OAuthTokens;
+import io.effectivelyonce.delivery.oauth.Secrets;
 import io.effectivelyonce.http.auth.AuthType;
 import io.effectivelyonce.http.auth.CredentialOptions;
 import io.effectivelyonce.http.auth.CredentialsConfig;
@@ -53,10 +56,7 @@ public final class ConfiguredCredentials {
             CredentialsConfig config, AsyncSender sender, InstantSource clock, LongSupplier nanos) {
         Secrets secrets = new Secrets(config.secrets(), config.file(), nanos);
         return new ConfiguredCredentials(
-                config,
-                secrets,
-                config.oauth().map(oauth -> new OAuthTokens(new TokenRequest(oauth, secrets, sender), nanos)),
-                clock);
+                config, secrets, config.oauth().map(oauth -> OAuthTokens.of(oauth, secrets, sender, nanos)), clock);
     }
 
     /**
@@ -165,7 +165,7 @@ public final class ConfiguredCredentials {
             // a token without a stated lifetime is replaced only when it is refused, and some services do that with 403
             boolean mayHaveExpired =
                     status == FORBIDDEN && !tokens.orElseThrow().knowsLifetime();
-            return (mayHaveExpired || config.oauth().orElseThrow().renewOn().contains(status))
+            return (mayHaveExpired || config.renewOn().contains(status))
                     && headers.stream()
                             .filter(header -> header.getKey().equals("Authorization"))
                             .allMatch(header -> tokens.orElseThrow()

@@ -1,10 +1,16 @@
 package io.effectivelyonce.http.delivery;
 
 import io.effectivelyonce.core.Scheduler;
+import io.effectivelyonce.delivery.AttemptOutcome;
+import io.effectivelyonce.delivery.AttemptResult;
+import io.effectivelyonce.delivery.Delivery;
+import io.effectivelyonce.delivery.config.DeliveryOptions;
 import io.effectivelyonce.http.config.RequestOptions;
-import io.effectivelyonce.http.config.RetryOptions;
+import io.effectivelyonce.http.request.DeliveryRequest;
 import io.effectivelyonce.httpcommon.HttpResult;
 import java.util.Arrays;
+import java.util.Map;
+import java.util.WeakHashMap;
 import java.util.function.Consumer;
 
 /**
@@ -18,6 +24,9 @@ final class Deletions {
     /** When the latest request was sent whose response showed that, on the clock of {@link System#nanoTime()}. */
     private long provedAt;
 
+    /** When each deletion first found nothing. An entry goes with its record, whatever the record's outcome is. */
+    private final Map<Delivery<DeliveryRequest>, Long> goneSince = new WeakHashMap<>();
+
     Deletions(ReceiverClient client, Scheduler clock) {
         this.clock = clock;
         this.provedAt = clock.nanoTime();
@@ -25,16 +34,16 @@ final class Deletions {
     }
 
     /** Passes on the result of any request, unless it is a deletion that can't be trusted yet. */
-    void confirm(Delivery delivery, AttemptResult result, long sent, Consumer<AttemptResult> then) {
+    void confirm(Delivery<DeliveryRequest> delivery, AttemptResult result, long sent, Consumer<AttemptResult> then) {
         if (result.outcome() == AttemptOutcome.DELIVERED) {
             proved(sent);
         }
         long now = clock.nanoTime();
         boolean gone = result.outcome() == AttemptOutcome.DUPLICATE;
         if (gone) {
-            delivery.markGone(now);
+            goneSince.putIfAbsent(delivery, now);
         }
-        if (!gone || provedAt - delivery.goneSince() >= 0) {
+        if (!gone || provedAt - goneSince.get(delivery) >= 0) {
             then.accept(result);
             return;
         }
@@ -44,7 +53,7 @@ final class Deletions {
                 "status " + result.cause()
                         + " in response to a DELETE. The record counts as a duplicate once another request succeeds, or once the"
                         + " receiver's header Allow shows that it accepts DELETE at this address. If neither happens, check "
-                        + RequestOptions.URL + "; if that address is right, set " + RetryOptions.RULES
+                        + RequestOptions.URL + "; if that address is right, set " + DeliveryOptions.RULES
                         + "=success:404,410 until all deletions are done");
         client.ask(
                 "OPTIONS",

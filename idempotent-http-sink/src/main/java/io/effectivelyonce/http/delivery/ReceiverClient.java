@@ -1,7 +1,10 @@
 package io.effectivelyonce.http.delivery;
 
+import io.effectivelyonce.delivery.AttemptOutcome;
+import io.effectivelyonce.delivery.AttemptResult;
+import io.effectivelyonce.delivery.Delivery;
+import io.effectivelyonce.delivery.oauth.NoCredentialsException;
 import io.effectivelyonce.http.credentials.ConfiguredCredentials;
-import io.effectivelyonce.http.credentials.NoCredentialsException;
 import io.effectivelyonce.http.request.DeliveryRequest;
 import io.effectivelyonce.httpcommon.AsyncSender;
 import io.effectivelyonce.httpcommon.HttpResult;
@@ -87,7 +90,12 @@ final class ReceiverClient {
     }
 
     /** Sends a request that changes nothing, with the general headers of a record's request. */
-    void ask(String method, URI uri, Delivery delivery, Consumer<Exchange> answered, Consumer<AttemptResult> notSent) {
+    void ask(
+            String method,
+            URI uri,
+            Delivery<DeliveryRequest> delivery,
+            Consumer<Exchange> answered,
+            Consumer<AttemptResult> notSent) {
         DeliveryRequest about = delivery.request();
         long start = System.nanoTime();
         Consumer<Exchange> log = exchange -> {

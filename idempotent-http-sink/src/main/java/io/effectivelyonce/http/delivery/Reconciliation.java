@@ -1,7 +1,11 @@
 package io.effectivelyonce.http.delivery;
 
 import io.effectivelyonce.core.Scheduler;
-import io.effectivelyonce.http.config.DeliveryOptions;
+import io.effectivelyonce.delivery.AttemptOutcome;
+import io.effectivelyonce.delivery.AttemptResult;
+import io.effectivelyonce.delivery.Delivery;
+import io.effectivelyonce.http.config.TableOptions;
+import io.effectivelyonce.http.request.DeliveryRequest;
 import io.effectivelyonce.http.request.OutcomeQuery;
 import io.effectivelyonce.httpcommon.HttpResult;
 import java.nio.charset.StandardCharsets;
@@ -38,7 +42,7 @@ final class Reconciliation {
         control = control.or(() -> latest);
     }
 
-    void ask(Delivery delivery, Consumer<AttemptResult> then) {
+    void ask(Delivery<DeliveryRequest> delivery, Consumer<AttemptResult> then) {
         OutcomeQuery query = delivery.request().outcomeQuery().orElseThrow();
         boolean settled = clock.nanoTime() - delivery.doubt().orElseThrow().latest() >= settlingTime.toNanos();
         ask(delivery, query, then, done -> {
@@ -50,14 +54,14 @@ final class Reconciliation {
                 then.accept(AttemptResult.of(
                         AttemptOutcome.DELAYED,
                         CAUSE,
-                        DeliveryOptions.RECONCILE_URL
+                        TableOptions.RECONCILE_URL
                                 + " doesn't know the request, but the receiver may be working on it until "
-                                + DeliveryOptions.RECONCILE_SETTLE + " is over"));
+                                + TableOptions.RECONCILE_SETTLE + " is over"));
             }
         });
     }
 
-    private void confirmNo(Delivery delivery, OutcomeQuery query, Consumer<AttemptResult> then) {
+    private void confirmNo(Delivery<DeliveryRequest> delivery, OutcomeQuery query, Consumer<AttemptResult> then) {
         Consumer<Boolean> onControl = found -> {
             if (found) {
                 delivery.clearDoubt();
@@ -67,10 +71,10 @@ final class Reconciliation {
             then.accept(AttemptResult.of(
                             AttemptOutcome.UNRESOLVED,
                             CAUSE,
-                            DeliveryOptions.RECONCILE_URL
+                            TableOptions.RECONCILE_URL
                                     + " doesn't know the request, but it hasn't reported any other request as"
                                     + " delivered either, so it may be the wrong address; check this address and "
-                                    + DeliveryOptions.RECONCILE_TEXT
+                                    + TableOptions.RECONCILE_TEXT
                                     + ", or set the status of the event in the delivery table to sent or to not_done")
                     .atOnceIf(found));
         };
@@ -82,7 +86,10 @@ final class Reconciliation {
     }
 
     private void ask(
-            Delivery delivery, OutcomeQuery query, Consumer<AttemptResult> failed, Consumer<Boolean> answered) {
+            Delivery<DeliveryRequest> delivery,
+            OutcomeQuery query,
+            Consumer<AttemptResult> failed,
+            Consumer<Boolean> answered) {
         client.ask(
                 "GET",
                 query.uri(),
@@ -101,7 +108,7 @@ final class Reconciliation {
                         failed.accept(AttemptResult.of(
                                 AttemptOutcome.UNAVAILABLE,
                                 "none",
-                                DeliveryOptions.RECONCILE_URL + " doesn't respond ("
+                                TableOptions.RECONCILE_URL + " doesn't respond ("
                                         + ((HttpResult.NoResponse) exchange.result()).message()
                                         + "); check this address"));
                     }
@@ -117,7 +124,7 @@ final class Reconciliation {
         return AttemptResult.of(
                         ResponseClassifier.whenRetried(status),
                         Integer.toString(status),
-                        DeliveryOptions.RECONCILE_URL + " responds with status " + status + body
+                        TableOptions.RECONCILE_URL + " responds with status " + status + body
                                 + ", which doesn't show whether the request was processed; check this address and the credentials")
                 .withPause(RequestedPause.in(response.headers()::firstValue, clock.instant()));
     }

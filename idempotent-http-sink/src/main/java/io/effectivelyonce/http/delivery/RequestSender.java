@@ -1,8 +1,16 @@
 package io.effectivelyonce.http.delivery;
 
 import io.effectivelyonce.core.Scheduler;
+import io.effectivelyonce.delivery.AttemptOutcome;
+import io.effectivelyonce.delivery.AttemptResult;
+import io.effectivelyonce.delivery.Delivery;
+import io.effectivelyonce.delivery.DeliveryMetrics;
+import io.effectivelyonce.delivery.Sender;
+import io.effectivelyonce.delivery.Statuses;
 import io.effectivelyonce.http.config.HttpSinkConfig;
+import io.effectivelyonce.http.credentials.ConfiguredCredentials;
 import io.effectivelyonce.http.request.DeliveryRequest;
+import io.effectivelyonce.httpcommon.AsyncSender;
 import io.effectivelyonce.httpcommon.HttpResult;
 import io.effectivelyonce.httpcommon.HttpResult.Failure;
 import java.net.URI;
@@ -10,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -17,7 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Sends single requests, and says what their responses mean. */
-final class RequestSender implements Sender {
+public final class RequestSender implements Sender<DeliveryRequest> {
     private static final Logger LOG = LoggerFactory.getLogger(RequestSender.class);
 
     private final ReceiverClient client;
@@ -36,9 +45,21 @@ final class RequestSender implements Sender {
 
     private boolean probeDue;
 
-    RequestSender(HttpSinkConfig config, ReceiverClient client, DeliveryMetrics metrics, Scheduler clock) {
+    /**
+     * Creates a sender without contacting the receiver.
+     *
+     * @param http sends to the receiver; closed with this sender
+     * @param thread runs the callbacks
+     */
+    public RequestSender(
+            HttpSinkConfig config,
+            AsyncSender http,
+            ConfiguredCredentials credentials,
+            Executor thread,
+            DeliveryMetrics metrics,
+            Scheduler clock) {
         this.clock = clock;
-        this.client = client;
+        this.client = new ReceiverClient(http, credentials, thread);
         this.classifier = new ResponseClassifier(config.answers(), config.urlDependsOnRecord());
         this.excerpts = new ResponseExcerpts(config);
         this.deletions = new Deletions(client, clock);
@@ -49,11 +70,11 @@ final class RequestSender implements Sender {
     }
 
     @Override
-    public void prepare(Delivery delivery, Runnable ready, Consumer<AttemptResult> failed) {
+    public void prepare(Delivery<DeliveryRequest> delivery, Runnable ready, Consumer<AttemptResult> failed) {
         client.prepare(probeDue ? () -> probe(delivery, ready, failed) : ready, failed);
     }
 
-    private void probe(Delivery delivery, Runnable ready, Consumer<AttemptResult> failed) {
+    private void probe(Delivery<DeliveryRequest> delivery, Runnable ready, Consumer<AttemptResult> failed) {
         client.ask(
                 "OPTIONS",
                 delivery.request().uri(),
@@ -82,34 +103,37 @@ final class RequestSender implements Sender {
     }
 
     @Override
-    public void send(Delivery delivery, Consumer<AttemptResult> then) {
+    public void send(Delivery<DeliveryRequest> delivery, Consumer<AttemptResult> then) {
         long start = clock.nanoTime();
-        metrics.sending(delivery.request().body().length);
+        DeliveryRequest request =
+                delivery.earlierBody().map(delivery.request()::withBody).orElse(delivery.request());
+        metrics.sending(request.body().length);
         Consumer<AttemptResult> ended = result -> {
             Duration took = Duration.ofNanos(clock.nanoTime() - start);
             metrics.ended(took);
-            log(delivery, result, took);
+            log(delivery, request, result, took);
             probeDue |= probes && result.mayBeDone() && result.outcome().isOutage();
             deletions.confirm(delivery, result, start, then);
         };
-        client.send(delivery.request(), keyed, exchange -> ended.accept(classify(delivery, exchange)), ended);
+        client.send(request, keyed, exchange -> ended.accept(classify(delivery, exchange)), ended);
     }
 
     /** The address is left out, because it may contain values of the record or a secret. */
-    private static void log(Delivery delivery, AttemptResult result, Duration took) {
+    private static void log(
+            Delivery<DeliveryRequest> delivery, DeliveryRequest request, AttemptResult result, Duration took) {
         if (LOG.isDebugEnabled()) {
             LOG.debug(
                     "{} for {} with {} bytes ended in {} ms: {} ({})",
-                    delivery.request().method(),
+                    request.method(),
                     delivery.pending(),
-                    delivery.request().body().length,
+                    request.body().length,
                     took.toMillis(),
                     result.outcome().name().toLowerCase(Locale.ROOT),
                     result.message().isEmpty() ? "status " + result.cause() : result.message());
         }
     }
 
-    private AttemptResult classify(Delivery delivery, ReceiverClient.Exchange exchange) {
+    private AttemptResult classify(Delivery<DeliveryRequest> delivery, ReceiverClient.Exchange exchange) {
         if (exchange.result() instanceof HttpResult.Response response) {
             AttemptResult result = classify(delivery.request(), response);
             return result.atOnceIf(!result.outcome().isSuccess()
@@ -180,12 +204,22 @@ final class RequestSender implements Sender {
     }
 
     @Override
-    public void reconcile(Delivery delivery, Consumer<AttemptResult> then) {
+    public void reconcile(Delivery<DeliveryRequest> delivery, Consumer<AttemptResult> then) {
         reconciliation.ask(delivery, then);
     }
 
     @Override
-    public void delivered(Delivery delivery) {
+    public void delivered(Delivery<DeliveryRequest> delivery) {
         delivery.request().outcomeQuery().ifPresent(reconciliation::delivered);
+    }
+
+    @Override
+    public Statuses statuses() {
+        return new HttpStatuses();
+    }
+
+    @Override
+    public void close() {
+        client.close();
     }
 }

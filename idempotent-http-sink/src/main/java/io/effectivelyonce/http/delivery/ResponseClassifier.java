@@ -1,9 +1,10 @@
 package io.effectivelyonce.http.delivery;
 
+import io.effectivelyonce.delivery.AttemptOutcome;
+import io.effectivelyonce.delivery.config.DeliveryOptions;
+import io.effectivelyonce.delivery.config.ResponseMeaning;
+import io.effectivelyonce.delivery.config.ResponseRules;
 import io.effectivelyonce.http.config.RequestOptions;
-import io.effectivelyonce.http.config.ResponseMeaning;
-import io.effectivelyonce.http.config.ResponseRules;
-import io.effectivelyonce.http.config.RetryOptions;
 import io.effectivelyonce.httpcommon.StatusCodes;
 import java.util.Locale;
 import java.util.Map;
@@ -126,7 +127,7 @@ final class ResponseClassifier {
         return CREDENTIALS.contains(status) || CONFIGURATION.contains(status)
                 ? "; check the credentials, " + RequestOptions.URL + " and " + RequestOptions.METHOD
                         + ". If this status means that the record is invalid, add reject:" + status + ":TEXT to "
-                        + RetryOptions.RULES
+                        + DeliveryOptions.RULES
                         + ", with a text that only those responses contain"
                 : "";
     }

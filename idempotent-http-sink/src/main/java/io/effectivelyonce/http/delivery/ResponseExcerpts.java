@@ -5,7 +5,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.filter.FilteringParserDelegate;
 import com.fasterxml.jackson.core.filter.JsonPointerBasedFilter;
 import com.fasterxml.jackson.core.filter.TokenFilter;
-import io.effectivelyonce.http.config.DeliveryTableConfig;
+import io.effectivelyonce.delivery.config.DeliveryTableConfig;
 import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.sink.json.JsonObjects;
 import java.io.IOException;

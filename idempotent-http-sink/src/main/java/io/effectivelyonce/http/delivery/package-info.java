@@ -1,2 +1,2 @@
-/** Sends requests: in order per record key, with many in flight, and with retries until each has an outcome. */
+/** Makes single HTTP requests, and says what their responses mean. */
 package io.effectivelyonce.http.delivery;

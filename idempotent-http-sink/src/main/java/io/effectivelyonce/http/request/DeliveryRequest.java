@@ -1,5 +1,6 @@
 package io.effectivelyonce.http.request;
 
+import io.effectivelyonce.delivery.table.Request;
 import io.effectivelyonce.http.config.RequestConfig;
 import java.net.URI;
 import java.util.List;
@@ -11,7 +12,7 @@ import java.util.UUID;
  * The request for a record. It is the same for every attempt, because it depends only on the record and the
  * configuration. Tokens and signatures aren't part of it, because they are created for each attempt.
  */
-public final class DeliveryRequest {
+public final class DeliveryRequest implements Request {
     private final String method;
     private final URI uri;
     private final List<Map.Entry<String, String>> headers;
@@ -56,6 +57,7 @@ public final class DeliveryRequest {
     }
 
     /** Whether the method is idempotent. */
+    @Override
     public boolean isIdempotent() {
         return RequestConfig.isIdempotent(method);
     }
@@ -69,10 +71,12 @@ public final class DeliveryRequest {
     }
 
     /** The bytes themselves, not a copy: don't change them. */
+    @Override
     public byte[] body() {
         return body;
     }
 
+    @Override
     public String eventId() {
         return eventId;
     }
@@ -81,6 +85,7 @@ public final class DeliveryRequest {
         return idempotencyKey;
     }
 
+    @Override
     public Optional<Object> recordKey() {
         return recordKey;
     }

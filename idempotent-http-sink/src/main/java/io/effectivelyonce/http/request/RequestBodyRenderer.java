@@ -2,11 +2,11 @@ package io.effectivelyonce.http.request;
 
 import io.effectivelyonce.core.Surrogates;
 import io.effectivelyonce.core.data.ConnectValues;
+import io.effectivelyonce.delivery.template.ValueWriter;
 import io.effectivelyonce.http.config.IdempotencyOptions;
 import io.effectivelyonce.http.config.RequestConfig;
 import io.effectivelyonce.http.config.RequestConfig.BodyFormat;
 import io.effectivelyonce.http.template.FormFields;
-import io.effectivelyonce.http.template.ValueWriter;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.json.JsonObjects;
 import java.io.ByteArrayOutputStream;

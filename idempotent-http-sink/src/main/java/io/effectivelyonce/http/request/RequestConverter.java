@@ -1,17 +1,17 @@
 package io.effectivelyonce.http.request;
 
 import io.effectivelyonce.core.memory.SizeCounter;
-import io.effectivelyonce.http.config.DeliveryOptions;
+import io.effectivelyonce.delivery.table.Request;
+import io.effectivelyonce.delivery.template.ValueWriter;
 import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.http.config.RequestConfig;
 import io.effectivelyonce.http.config.RequestConfig.NullValues;
 import io.effectivelyonce.http.config.RequestOptions;
-import io.effectivelyonce.http.template.ValueWriter;
+import io.effectivelyonce.http.config.TableOptions;
 import io.effectivelyonce.sink.Coordinates;
 import io.effectivelyonce.sink.RecordConverter;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.RecordException.Reaction;
-import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -76,8 +76,8 @@ public final class RequestConverter implements RecordConverter<DeliveryRequest> 
                 content,
                 eventId.orElse(""),
                 key,
-                recordKey(record),
-                render(DeliveryOptions.RECONCILE_URL, () -> outcomeQuery(record)));
+                Request.keyOf(record),
+                render(TableOptions.RECONCILE_URL, () -> outcomeQuery(record)));
         return new Converted<>(request, memoryOf(request), false);
     }
 
@@ -124,10 +124,5 @@ public final class RequestConverter implements RecordConverter<DeliveryRequest> 
                         query.url().render(record, values),
                         query.done(),
                         values.render(query.text(), record).orElse("")));
-    }
-
-    /** A byte array is wrapped, because arrays with the same content aren't equal. */
-    private static Optional<Object> recordKey(SinkRecord record) {
-        return Optional.ofNullable(record.key() instanceof byte[] bytes ? ByteBuffer.wrap(bytes) : record.key());
     }
 }

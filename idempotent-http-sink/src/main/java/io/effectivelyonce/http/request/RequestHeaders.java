@@ -1,10 +1,10 @@
 package io.effectivelyonce.http.request;
 
+import io.effectivelyonce.delivery.template.ValueWriter;
 import io.effectivelyonce.http.auth.CredentialsConfig;
 import io.effectivelyonce.http.config.HeaderTemplate;
 import io.effectivelyonce.http.config.IdempotencyConfig;
 import io.effectivelyonce.http.config.RequestConfig;
-import io.effectivelyonce.http.template.ValueWriter;
 import io.effectivelyonce.httpcommon.HeaderSyntax;
 import io.effectivelyonce.sink.RecordException;
 import java.util.ArrayList;

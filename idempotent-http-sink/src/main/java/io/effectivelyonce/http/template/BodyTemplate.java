@@ -1,5 +1,6 @@
 package io.effectivelyonce.http.template;
 
+import io.effectivelyonce.delivery.template.ValueWriter;
 import io.effectivelyonce.sink.RecordException;
 import org.apache.kafka.connect.sink.SinkRecord;
 

@@ -3,6 +3,8 @@ package io.effectivelyonce.http.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.effectivelyonce.delivery.config.ResponseMeaning;
+import io.effectivelyonce.delivery.config.ResponseRules;
 import io.effectivelyonce.httpcommon.StatusCodes;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

@@ -2,6 +2,7 @@ package io.effectivelyonce.http.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.delivery.AttemptOutcome;
 import io.effectivelyonce.http.config.HttpSinkConfig;
 import java.util.HashMap;
 import java.util.Map;

@@ -3,8 +3,8 @@ package io.effectivelyonce.http.integration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.delivery.table.SameRules;
 import io.effectivelyonce.http.config.HttpSinkConfig;
-import io.effectivelyonce.http.table.SameRules;
 import io.effectivelyonce.sink.config.TablesPage;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;

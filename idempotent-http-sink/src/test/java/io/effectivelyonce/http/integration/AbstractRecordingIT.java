@@ -4,8 +4,8 @@ import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.effectivelyonce.delivery.table.DeliveryTableInspector;
 import io.effectivelyonce.http.config.HttpSinkConfig;
-import io.effectivelyonce.http.table.DeliveryTableInspector;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.inspect.RequestsInDoubt;
 import io.effectivelyonce.sink.testing.SinkRecords;

@@ -1,9 +1,9 @@
 package io.effectivelyonce.http.simulation;
 
-import io.effectivelyonce.http.config.OnUnknown;
+import io.effectivelyonce.delivery.config.OnUnknown;
+import io.effectivelyonce.delivery.table.RequestStatus;
+import io.effectivelyonce.delivery.table.SimulatedDatabase;
 import io.effectivelyonce.http.simulation.SimulatedSender.Request;
-import io.effectivelyonce.http.table.RequestStatus;
-import io.effectivelyonce.http.table.SimulatedDatabase;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.simulation.SimulatedScheduler;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package io.effectivelyonce.http.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.effectivelyonce.http.config.OnUnknown;
+import io.effectivelyonce.delivery.config.OnUnknown;
 import io.effectivelyonce.sink.simulation.PlantedFault;
 import io.effectivelyonce.sink.simulation.SimulatedScheduler;
 import io.effectivelyonce.sink.simulation.Simulation;
@@ -36,7 +36,7 @@ class PlantedFaultsTest {
             a request after its lease has ended    # 18  # Deliveries       # request.sendBefore() - now > 0                       # true
             a key window from the last attempt     # 4   # Delivery         # doubt.map(Doubt::first).orElse(sent)                 # sent
             a key window from the takeover         # 74  # Delivery         # asked - stored.age().toNanos()                       # asked
-            a lease that ends during the request   # 0   # TableTransaction # .plus(sink.receiver().requestTimeout()).plus(RESULT) # .dividedBy(10)
+            a lease that ends during the request   # 0   # TableTransaction # .plus(sink.requestTimeout()).plus(RESULT) # .dividedBy(10)
             an expired claim that leaves no doubt  # 102 # DeliveryRow      # status == RequestStatus.SENDING || status == RequestStatus.UNKNOWN # status == RequestStatus.UNKNOWN
             a claim that ignores a lease           # 45  # DeliveryRow      # isLeased(now) && !claim.equals(id)                   # false
             a lost response that leaves no doubt   # 4   # RequestSender    # || none.failure() == Failure.CUT;                    # ;

@@ -2,9 +2,9 @@ package io.effectivelyonce.http.simulation;
 
 import static io.effectivelyonce.sink.simulation.SimulatedScheduler.SECOND;
 
+import io.effectivelyonce.delivery.table.RequestStatus;
+import io.effectivelyonce.delivery.table.SimulatedDatabase;
 import io.effectivelyonce.http.IdempotentHttpSinkTask;
-import io.effectivelyonce.http.table.RequestStatus;
-import io.effectivelyonce.http.table.SimulatedDatabase;
 import io.effectivelyonce.sink.simulation.ConnectFault;
 import io.effectivelyonce.sink.simulation.History;
 import io.effectivelyonce.sink.simulation.SimulatedConnect;

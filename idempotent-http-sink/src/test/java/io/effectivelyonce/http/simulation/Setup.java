@@ -1,6 +1,6 @@
 package io.effectivelyonce.http.simulation;
 
-import io.effectivelyonce.http.config.OnUnknown;
+import io.effectivelyonce.delivery.config.OnUnknown;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Locale;

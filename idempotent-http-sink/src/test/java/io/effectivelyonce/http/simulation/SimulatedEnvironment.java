@@ -2,9 +2,9 @@ package io.effectivelyonce.http.simulation;
 
 import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.database.RefreshableConnectionConfig;
+import io.effectivelyonce.delivery.table.TableConnection;
 import io.effectivelyonce.http.Environment;
 import io.effectivelyonce.http.config.HttpSinkConfig;
-import io.effectivelyonce.http.table.TableConnection;
 import io.effectivelyonce.httpcommon.AsyncSender;
 import io.effectivelyonce.httpcommon.HttpClientConfig;
 import java.time.Duration;

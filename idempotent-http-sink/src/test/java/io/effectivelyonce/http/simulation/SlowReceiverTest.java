@@ -3,8 +3,8 @@ package io.effectivelyonce.http.simulation;
 import static io.effectivelyonce.sink.simulation.SimulatedScheduler.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.delivery.config.OnUnknown;
 import io.effectivelyonce.http.IdempotentHttpSinkTask;
-import io.effectivelyonce.http.config.OnUnknown;
 import io.effectivelyonce.httpcommon.HttpResult;
 import io.effectivelyonce.sink.simulation.History;
 import io.effectivelyonce.sink.simulation.SimulatedConnect;

@@ -1,6 +1,6 @@
 package io.effectivelyonce.http.testing;
 
-import io.effectivelyonce.http.template.ValueWriter;
+import io.effectivelyonce.delivery.template.ValueWriter;
 import io.effectivelyonce.sink.json.UnavailableValue;
 import io.effectivelyonce.sink.json.ValueFormat;
 import io.effectivelyonce.sink.testing.SinkRecords;

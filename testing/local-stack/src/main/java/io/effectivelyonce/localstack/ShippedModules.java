@@ -17,7 +17,7 @@ public final class ShippedModules {
 
     /** The modules that plugins share. */
     public static List<String> shared() {
-        return List.of("common/core", "common/sink", "common/http", "common/database");
+        return List.of("common/core", "common/sink", "common/http", "common/database", "common/delivery");
     }
 
     public static List<String> all() {

@@ -52,7 +52,7 @@ class MetricsPageTest {
                         .toList());
         sections.put("dedupe-jdbc-sink", metrics("io.effectivelyonce.jdbc.writer.WriterMetrics"));
         sections.put("es-versioned-sink", metrics("io.effectivelyonce.elasticsearch.bulk.BulkMetrics"));
-        sections.put("idempotent-http-sink", metrics("io.effectivelyonce.http.delivery.DeliveryMetrics"));
+        sections.put("idempotent-http-sink", metrics("io.effectivelyonce.delivery.DeliveryMetrics"));
         sections.put("outbox-source", metrics("io.effectivelyonce.source.SourceMetrics"));
         return sections;
     }

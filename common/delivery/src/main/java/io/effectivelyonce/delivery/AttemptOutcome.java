@@ -1,0 +1,49 @@
+package io.effectivelyonce.delivery;
+
+/** What follows from an attempt. */
+public enum AttemptOutcome {
+    /** Processed or accepted, in this attempt or an earlier one. */
+    DELIVERED,
+    /** There was nothing left to do. */
+    DUPLICATE,
+    /** The record is rejected at once. */
+    INVALID,
+    /**
+     * The receiver refuses this request. It is tried a few times, because one broken server among several may refuse
+     * valid requests.
+     */
+    REFUSED,
+    /** The receiver responds with an error that may pass. */
+    FAILED,
+    /**
+     * The same, but it says nothing about the receiver's health: a conflict, or a "not found" that can't be trusted
+     * yet.
+     */
+    UNRESOLVED,
+    /** The receiver refuses the account, the address or the method. That is rarely the fault of one record. */
+    MISCONFIGURED,
+    /** An outage in which the receiver refuses the credentials, unless it does so for only one record. */
+    FORBIDDEN,
+    /** Records with this key have to wait, and nothing is wrong. */
+    DELAYED,
+    /**
+     * An outage: the receiver can't be reached, its gateway responds for it, or a refusal of the credentials is to be
+     * retried.
+     */
+    UNAVAILABLE,
+    /** An outage for which all records wait at once. */
+    PAUSED;
+
+    public boolean isSuccess() {
+        return this == DELIVERED || this == DUPLICATE;
+    }
+
+    /** Whether the receiver itself has responded with an error, so that the record may be the cause. */
+    boolean isError() {
+        return this == REFUSED || this == FAILED || this == UNRESOLVED || this == MISCONFIGURED;
+    }
+
+    public boolean isOutage() {
+        return this == UNAVAILABLE || this == PAUSED || this == FORBIDDEN;
+    }
+}

@@ -1,0 +1,400 @@
+package io.effectivelyonce.delivery;
+
+import io.effectivelyonce.delivery.config.DeliveryConfig;
+import io.effectivelyonce.delivery.table.Claim;
+import io.effectivelyonce.delivery.table.ClaimResponse;
+import io.effectivelyonce.delivery.table.Request;
+import io.effectivelyonce.delivery.table.RequestLog;
+import io.effectivelyonce.delivery.table.RequestStatus;
+import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.sink.PartitionAssignment;
+import io.effectivelyonce.sink.PendingRecord;
+import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.limit.InFlightLimit;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends the requests of records. These are the steps for a record, in the order of the methods here:
+ *
+ * <ol>
+ *   <li>It waits in the queue until the previous record with the same key has its outcome.
+ *   <li>The request log records that its request is about to be sent.
+ *   <li>The sender makes an attempt.
+ *   <li>The request log records the result.
+ *   <li>The record has its outcome, or goes back into the queue to be sent again.
+ * </ol>
+ *
+ * <p>If the process dies between two steps, the partition's next task reads the record again. If that happens after the
+ * second step, the log shows that the request may have been sent; after the fourth step, it shows the result. Used only
+ * by the delivery thread.
+ */
+final class Deliveries<R extends Request> {
+    private static final Logger LOG = LoggerFactory.getLogger(Deliveries.class);
+
+    /** The pause before a request that another task has claimed is looked up again. */
+    private static final long CLAIM_RETRY = Duration.ofMillis(500).toNanos();
+
+    /** How long results wait to be written together with the next claims, while the receiver has enough to do. */
+    private static final long RESULT_WAIT = Duration.ofMillis(50).toNanos();
+
+    private static final String REVOKED = "its partition was revoked";
+
+    private final DeliveryQueue<R> queue = new DeliveryQueue<>();
+    private final ReceiverHealth health;
+    private final RequestLimits limits;
+    private final RetryPolicy policy;
+    private final FailingRecords failing;
+    private final UnknownRequests unknownRequests;
+    private final EventClaims claims;
+    private final RequestLog log;
+    private final Sender<R> sender;
+    private final DeliveryResults<R> results;
+    private final LongSupplier nanos;
+
+    /** The records between the second step and the end of the fourth. */
+    private final Map<Delivery<R>, Claim> unsettled = new HashMap<>();
+
+    /** The recorded requests that wait until fewer requests are in flight. */
+    private final Deque<Claimed<R>> claimed = new ArrayDeque<>();
+
+    private long flushDue;
+    private boolean preparing;
+    private boolean stopping;
+
+    private record Claimed<R extends Request>(Delivery<R> delivery, long sendBefore) {}
+
+    /** @param nanos the clock, normally {@link System#nanoTime()} */
+    Deliveries(
+            DeliveryConfig config,
+            RequestLog log,
+            Sender<R> sender,
+            DeliveryResults<R> results,
+            DeliveryMetrics metrics,
+            LongSupplier nanos,
+            RandomGenerator random) {
+        long now = nanos.getAsLong();
+        this.policy = new RetryPolicy(config, sender.statuses(), random);
+        this.health =
+                new ReceiverHealth(policy.newBackoff(), config.longestRequestedPause(), sender.statuses(), random, now);
+        this.limits = new RequestLimits(
+                config, health, new InFlightLimit(config.maxInFlight(), metrics.ofTask(), nanos), now);
+        this.failing = new FailingRecords(config.retry(), health, sender.statuses(), metrics);
+        this.unknownRequests = new UnknownRequests(config.onUnknown(), metrics);
+        this.claims = new EventClaims(config, metrics);
+        this.log = log;
+        this.sender = sender;
+        this.results = results;
+        this.nanos = nanos;
+        this.flushDue = now;
+    }
+
+    void add(List<PendingRecord<R>> records) {
+        records.forEach(record -> queue.add(new Delivery<>(record, policy.newBackoff())));
+    }
+
+    /**
+     * Starts all requests that may be sent now. Returns after how many nanoseconds there is more to do if nothing else
+     * happens.
+     */
+    long proceed() {
+        long now = nanos.getAsLong();
+        sendClaimed();
+        if (limits.needsClaims(claimed.size())) {
+            beginNext(now);
+        }
+        if (claimed.isEmpty() || now - flushDue >= 0) {
+            log.flush();
+            flushDue = now + RESULT_WAIT;
+        }
+        long pause = limits.pauseLeft(now);
+        long next = pause > 0 ? pause : queue.untilDue(now);
+        return claimed.isEmpty() ? next : Math.min(next, flushDue - now);
+    }
+
+    private void beginNext(long now) {
+        while (!isStopped() && !preparing && limits.canClaim(claimed.size(), now)) {
+            Optional<Delivery<R>> next = health.refusesAll() ? queue.newest(now) : queue.next(now);
+            if (next.isEmpty()) {
+                return;
+            }
+            flushDue = now;
+            begin(next.get(), now);
+        }
+    }
+
+    private boolean isStopped() {
+        return stopping || results.stopped();
+    }
+
+    /**
+     * Prepares the sender before the request is recorded. Otherwise its outcome would be unknown if the process died
+     * meanwhile.
+     */
+    private void begin(Delivery<R> delivery, long now) {
+        preparing = true;
+        sender.prepare(
+                delivery,
+                () -> {
+                    preparing = false;
+                    claim(delivery);
+                },
+                failure -> {
+                    preparing = false;
+                    health.failed(delivery, failure, now, nanos.getAsLong());
+                    retry(delivery, afterFailure(delivery, failure, nanos.getAsLong()), failure.message());
+                });
+    }
+
+    private void claim(Delivery<R> delivery) {
+        long now = nanos.getAsLong();
+        if (isStopped() || !delivery.isActive()) {
+            retry(delivery, now, "the task is stopping");
+            return;
+        }
+        Claim claim = claims.of(delivery);
+        limits.claimBegan(claim.request().body().length);
+        unsettled.put(delivery, claim);
+        log.claim(claim, answer -> {
+            limits.claimEnded(claim.request().body().length);
+            onClaimed(delivery, answer, now);
+        });
+    }
+
+    private void onClaimed(Delivery<R> delivery, ClaimResponse answer, long asked) {
+        Optional<RecordException> fault = claims.check(delivery, unsettled.get(delivery), answer);
+        if (fault.isPresent()) {
+            reject(delivery, fault.get());
+        } else if (answer instanceof ClaimResponse.Given given) {
+            delivery.claimed(given, asked, nanos.getAsLong());
+            if (delivery.isActive()) {
+                claimed.add(new Claimed<>(delivery, asked + DeliveryConfig.SEND_WITHIN.toNanos()));
+                sendClaimed();
+            } else {
+                // The claim is released at once, because the partition's new task waits for it.
+                release(delivery, asked, REVOKED);
+            }
+        } else if (answer instanceof ClaimResponse.Sent) {
+            sender.delivered(delivery);
+            finish(delivery, Outcome.DUPLICATE);
+        } else if (answer instanceof ClaimResponse.TooOld) {
+            finish(delivery, Outcome.FILTERED);
+        } else {
+            retry(delivery, nanos.getAsLong() + CLAIM_RETRY, "another attempt holds the claim of its event");
+        }
+    }
+
+    private void sendClaimed() {
+        while (!claimed.isEmpty()) {
+            long now = nanos.getAsLong();
+            if (!maySend(claimed.element(), now)) {
+                release(claimed.remove().delivery(), now, "its claim is too old, or no request may be sent now");
+            } else if (limits.canSend()) {
+                send(claimed.remove().delivery(), now);
+            } else {
+                return;
+            }
+        }
+    }
+
+    private boolean maySend(Claimed<R> request, long now) {
+        return !isStopped()
+                && request.delivery().isActive()
+                && sender.isReady()
+                && health.pauseLeft(now) <= 0
+                && request.sendBefore() - now > 0;
+    }
+
+    private void send(Delivery<R> delivery, long now) {
+        if (policy.isHarmlessToSend(delivery, now)) {
+            sendRequest(delivery, now);
+        } else {
+            decideUnknown(delivery, now);
+        }
+    }
+
+    /**
+     * Decides what to do if an earlier attempt may have been processed, and the receiver wouldn't recognise another
+     * one.
+     */
+    private void decideUnknown(Delivery<R> delivery, long now) {
+        switch (unknownRequests.report(delivery)) {
+            case RESEND -> {
+                delivery.clearDoubt();
+                sendRequest(delivery, now);
+            }
+            case RECONCILE -> sender.reconcile(delivery, beginAttempt(delivery, now));
+            case SKIP -> settleFailure(delivery, RequestStatus.UNKNOWN, () -> finish(delivery, Outcome.FILTERED));
+            case FAIL ->
+                settleFailure(
+                        delivery, RequestStatus.UNKNOWN, () -> reject(delivery, UnknownRequests.failure(delivery)));
+        }
+    }
+
+    /**
+     * Only this counts as an attempt in the delivery table, and a question to the receiver doesn't. Otherwise two
+     * copies of an event would take each other's questions for new requests, and the settling time would never end.
+     */
+    private void sendRequest(Delivery<R> delivery, long now) {
+        delivery.attempted();
+        sender.send(delivery, beginAttempt(delivery, now));
+    }
+
+    /** Counts a request in flight, and returns what handles its result. */
+    private Consumer<AttemptResult> beginAttempt(Delivery<R> delivery, long sent) {
+        InFlightLimit.Work work = limits.requestBegan(sent);
+        return result -> {
+            long now = nanos.getAsLong();
+            limits.requestEnded(work, result, now - sent);
+            if (result.outcome().isSuccess()) {
+                onSuccess(delivery, result, sent, now);
+            } else {
+                onFailure(delivery, result, sent, now);
+            }
+        };
+    }
+
+    private void onSuccess(Delivery<R> delivery, AttemptResult result, long sent, long now) {
+        boolean applied = result.outcome() == AttemptOutcome.DELIVERED;
+        health.succeeded(result.pause(), sent, now);
+        sender.delivered(delivery);
+        settle(
+                delivery,
+                RequestStatus.SENT,
+                applied ? result.excerpt() : Optional.empty(),
+                () -> finish(delivery, applied ? Outcome.APPLIED : Outcome.DUPLICATE));
+    }
+
+    private void onFailure(Delivery<R> delivery, AttemptResult result, long sent, long now) {
+        if (result.mayBeDone()) {
+            delivery.addDoubt(sent, now, result.message());
+        }
+        if (result.atOnce()) {
+            release(delivery, now, result.message());
+            return;
+        }
+        health.failed(delivery, result, sent, now);
+        delivery.failures().add(result, health, sent, now);
+        Optional<RecordException> fault = policy.fault(delivery, result);
+        if (fault.isPresent()) {
+            settleFailure(delivery, RequestStatus.REJECTED, () -> reject(delivery, fault.get()));
+        } else if (!isStopped() && unknownRequests.endsAttempts() && !policy.isHarmlessToSend(delivery, now)) {
+            decideUnknown(delivery, now);
+        } else {
+            release(delivery, afterFailure(delivery, result, now), result.message());
+        }
+    }
+
+    /** Reports a failure, and returns when the next attempt is due. */
+    private long afterFailure(Delivery<R> delivery, AttemptResult result, long now) {
+        try {
+            failing.add(delivery, result, policy.advice(result), now);
+        } catch (ConnectException timeout) {
+            results.fail(timeout); // the thread continues, to record the requests in flight
+        }
+        return now + Math.max(delivery.lengthenPause().toNanos(), policy.requestedPause(result));
+    }
+
+    /** Gives up the claim until the next attempt. */
+    private void release(Delivery<R> delivery, long due, String reason) {
+        settleFailure(delivery, RequestStatus.NOT_DONE, () -> retry(delivery, due, reason));
+    }
+
+    /** What may have been processed is recorded as unknown, whatever else has happened to it. */
+    private void settleFailure(Delivery<R> delivery, RequestStatus status, Runnable then) {
+        if (delivery.takeBackAttempt()) {
+            unsettled.put(delivery, unsettled.get(delivery).unused());
+        }
+        settle(delivery, delivery.doubt().isPresent() ? RequestStatus.UNKNOWN : status, Optional.empty(), then);
+    }
+
+    /**
+     * Records the result and runs {@code then}. If another task has claimed the request in the meantime, it is looked
+     * up again instead.
+     */
+    private void settle(Delivery<R> delivery, RequestStatus status, Optional<String> response, Runnable then) {
+        log.settle(unsettled.get(delivery), status, response, recorded -> {
+            if (recorded) {
+                then.run();
+            } else {
+                retry(delivery, nanos.getAsLong() + CLAIM_RETRY, "another attempt has taken over its claim");
+            }
+        });
+    }
+
+    private void finish(Delivery<R> delivery, Outcome outcome) {
+        results.done(delivery.pending(), outcome);
+        remove(delivery);
+    }
+
+    private void reject(Delivery<R> delivery, RecordException fault) {
+        results.rejected(delivery.pending(), fault);
+        remove(delivery);
+    }
+
+    private void remove(Delivery<R> delivery) {
+        unsettled.remove(delivery);
+        failing.remove(delivery);
+        queue.finished(delivery);
+    }
+
+    private void retry(Delivery<R> delivery, long due, String reason) {
+        if (delivery.isActive()) {
+            unsettled.remove(delivery);
+            if (LOG.isDebugEnabled()) {
+                long millis =
+                        Duration.ofNanos(Math.max(0, due - nanos.getAsLong())).toMillis();
+                LOG.debug("Repeating {} in {} ms: {}", delivery.pending(), millis, reason);
+            }
+            delivery.retryAt(due);
+            queue.again(delivery);
+        } else {
+            remove(delivery);
+        }
+    }
+
+    /** Drops unsent records of revoked partitions. */
+    void dropRevoked() {
+        queue.dropRevoked();
+        failing.dropRevoked();
+        List<Claimed<R>> revoked =
+                claimed.stream().filter(each -> !each.delivery().isActive()).toList();
+        claimed.removeAll(revoked);
+        revoked.forEach(each -> release(each.delivery(), nanos.getAsLong(), REVOKED));
+    }
+
+    /** Stops sending requests. */
+    void stop() {
+        stopping = true;
+    }
+
+    boolean hasUnsettled(Set<PartitionAssignment> assignments) {
+        return unsettled.keySet().stream()
+                .anyMatch(delivery -> assignments.contains(delivery.pending().assignment()));
+    }
+
+    boolean hasUnsettled() {
+        return !unsettled.isEmpty();
+    }
+
+    boolean hasFailing() {
+        return !failing.isEmpty();
+    }
+
+    /** The records that will be sent again, and those that wait for them. */
+    List<PendingRecord<R>> heldUp() {
+        return queue.heldUp();
+    }
+}

@@ -1,0 +1,162 @@
+package io.effectivelyonce.delivery;
+
+import io.effectivelyonce.core.Backoff;
+import io.effectivelyonce.delivery.table.ClaimResponse;
+import io.effectivelyonce.delivery.table.Request;
+import io.effectivelyonce.sink.Coordinates;
+import io.effectivelyonce.sink.PendingRecord;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A record whose request is being sent, with the results of its attempts so far. Used only by the delivery thread; all
+ * times are on the clock of {@link System#nanoTime()}.
+ */
+public final class Delivery<R extends Request> {
+    /** Things that can happen to a record repeatedly, but that the sink counts or reacts to only the first time. */
+    public enum Once {
+        FAILURE,
+        TOO_OLD,
+        /**
+         * The outcome of the request was unknown. This is counted once, although the sink may have to query
+         * {@code reconcile.url} several times.
+         */
+        UNKNOWN,
+        /** If the request also fails with new credentials, expired ones weren't the cause. */
+        NEW_CREDENTIALS,
+        /** If the server had closed an idle connection, the next attempt succeeds. */
+        LOST_CONNECTION
+    }
+
+    /**
+     * Attempts may have been processed.
+     *
+     * @param first when the first of them was sent
+     * @param latest when the last of them ended, or when this task learned of it
+     * @param reason what happened, for messages
+     * @param sentEvent the id of another event, which the receiver has processed
+     */
+    public record Doubt(long first, long latest, String reason, Optional<String> sentEvent) {}
+
+    private final PendingRecord<R> pending;
+    private final Set<Once> happened = EnumSet.noneOf(Once.class);
+    private final Backoff backoff;
+    private final Failures failures = new Failures();
+    private Optional<byte[]> earlierBody = Optional.empty();
+    private int attempt;
+    private boolean attempted;
+    private long due;
+    private Optional<Doubt> doubt = Optional.empty();
+
+    Delivery(PendingRecord<R> pending, Backoff backoff) {
+        this.pending = pending;
+
+        this.backoff = backoff;
+    }
+
+    public PendingRecord<R> pending() {
+        return pending;
+    }
+
+    public R request() {
+        return pending.event();
+    }
+
+    /** While an attempt is in doubt, this is the body that it had, which the next attempt must have too. */
+    public Optional<byte[]> earlierBody() {
+        return earlierBody;
+    }
+
+    public boolean isActive() {
+        return pending.assignment().isActive();
+    }
+
+    /**
+     * Takes over what the table knows. If the attempt's number hasn't risen, there is no table or it has lost commits,
+     * and a doubt stays.
+     */
+    void claimed(ClaimResponse.Given given, long asked, long now) {
+        if (given.doubt().isPresent()) {
+            ClaimResponse.Doubt stored = given.doubt().get();
+            Doubt known = doubt.filter(own -> given.attempt() <= attempt + 1)
+                    .orElse(new Doubt(
+                            asked - stored.age().toNanos(),
+                            now,
+                            "an earlier task sent it and recorded no result",
+                            Optional.empty()));
+            doubt = Optional.of(new Doubt(known.first(), known.latest(), known.reason(), stored.sentEvent()));
+            earlierBody = stored.body().or(() -> earlierBody);
+        } else if (given.attempt() > attempt) {
+            clearDoubt();
+            earlierBody = Optional.empty();
+        }
+        if (given.wasRejected()) {
+            // A replay sends nothing but such records, and their failures would look like an outage.
+            happened.add(Once.FAILURE);
+        }
+        attempt = given.attempt();
+        attempted = false;
+    }
+
+    void attempted() {
+        attempted = true;
+    }
+
+    /**
+     * Takes back the number of a claim that has only found an earlier attempt in doubt. Returns whether the last claim
+     * was such.
+     */
+    boolean takeBackAttempt() {
+        boolean unused = !attempted && doubt.isPresent() && attempt > 1;
+        attempt -= unused ? 1 : 0;
+        return unused;
+    }
+
+    /** When the next attempt is due. */
+    long due() {
+        return due;
+    }
+
+    void retryAt(long nanos) {
+        due = nanos;
+    }
+
+    /** Lengthens the pause between the record's attempts, and returns it. */
+    Duration lengthenPause() {
+        return backoff.next();
+    }
+
+    public Optional<Doubt> doubt() {
+        return doubt;
+    }
+
+    void addDoubt(long sent, long now, String reason) {
+        doubt = Optional.of(new Doubt(doubt.map(Doubt::first).orElse(sent), now, reason, Optional.empty()));
+    }
+
+    /**
+     * Forgets the attempts with an unknown outcome, after the receiver, the operator or the configuration has decided
+     * about them.
+     */
+    public void clearDoubt() {
+        doubt = Optional.empty();
+        happened.remove(Once.UNKNOWN);
+    }
+
+    /** Notes that this has happened to the record. Returns whether it is the first time. */
+    public boolean markHappened(Once event) {
+        return happened.add(event);
+    }
+
+    Failures failures() {
+        return failures;
+    }
+
+    /** The record's coordinates. */
+    @Override
+    public String toString() {
+        return Coordinates.of(pending.record());
+    }
+}

@@ -1,0 +1,113 @@
+package io.effectivelyonce.delivery;
+
+import io.effectivelyonce.core.metrics.Metric;
+import io.effectivelyonce.core.metrics.TaggedCounter;
+import io.effectivelyonce.core.metrics.TaskMetrics;
+import io.effectivelyonce.core.metrics.WaitCause;
+import io.effectivelyonce.core.metrics.WindowedStat;
+import io.effectivelyonce.delivery.config.OnUnknown;
+import io.effectivelyonce.sink.replay.ReusedOffsetDetector;
+import io.effectivelyonce.sink.replay.TooOldBehavior;
+import io.effectivelyonce.sink.replay.TooOldRecordHandler;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.atomic.LongAdder;
+
+/** The metrics of the requests that a task sends. */
+public final class DeliveryMetrics {
+    private static final Metric REQUESTS =
+            Metric.of("requests-total", "Requests sent since the task started, including retries.");
+    private static final Metric REQUEST_MS_AVG = Metric.of(
+            "request-ms-avg",
+            "Average milliseconds from sending a request to the end of"
+                    + " its response, of the last half minute to minute.");
+    private static final Metric REQUEST_MS_MAX = Metric.of(
+            "request-ms-max",
+            "Longest milliseconds from sending a request to the end of"
+                    + " its response, of the last half minute to minute.");
+    private static final Metric IN_FLIGHT =
+            Metric.of("requests-in-flight", "Requests in flight, at most max.in.flight.requests.");
+    private static final Metric BYTES =
+            Metric.of("bytes-total", "Bytes of the bodies of all requests since the task started, including retries.");
+    private static final Metric RETRIES = Metric.by(
+            "cause",
+            "retries-total",
+            "Requests that had to be sent again, by the status of the response. The tag is"
+                    + " none if there was no response, credentials if the sink had no credentials,"
+                    + " and reconcile while the sink asks the receiver for the outcome.");
+    private static final Metric UNKNOWN = Metric.by(
+            "choice",
+            "unknown-total",
+            "Requests with an unknown outcome and without a valid idempotency key, by what behavior.on.unknown did with them:"
+                    + " resend, skip, fail or reconcile.");
+
+    /** The metrics that only the HTTP sink and the SMTP sink have. */
+    static final List<Metric> METRICS =
+            List.of(REQUESTS, REQUEST_MS_AVG, REQUEST_MS_MAX, IN_FLIGHT, BYTES, RETRIES, UNKNOWN);
+
+    private final LongAdder requests = new LongAdder();
+    private final LongAdder bytes = new LongAdder();
+    private final LongAdder inFlight = new LongAdder();
+    private final WindowedStat requestMillis = new WindowedStat();
+    private final TaggedCounter retries;
+    private final TaggedCounter unknown;
+    private final TaskMetrics ofTask;
+    private final TooOldRecordHandler tooOld;
+    private final ReusedOffsetDetector reusedOffsets;
+    private volatile long waitingSince;
+    private volatile WaitCause waitCause = WaitCause.OTHER;
+
+    public DeliveryMetrics(TaskMetrics metrics) {
+        this.ofTask = metrics;
+        this.retries = new TaggedCounter(RETRIES, metrics);
+        this.unknown = new TaggedCounter(UNKNOWN, metrics);
+        metrics.register(REQUESTS, requests::sum);
+        metrics.register(REQUEST_MS_AVG, requestMillis::average);
+        metrics.register(REQUEST_MS_MAX, requestMillis::max);
+        metrics.register(IN_FLIGHT, inFlight::sum);
+        metrics.register(BYTES, bytes::sum);
+        this.tooOld = new TooOldRecordHandler(TooOldBehavior.FAIL, metrics);
+        this.reusedOffsets = new ReusedOffsetDetector(metrics, InstantSource.system());
+        metrics.waiting().add(() -> waitingSince, () -> waitCause);
+    }
+
+    TaskMetrics ofTask() {
+        return ofTask;
+    }
+
+    TooOldRecordHandler tooOld() {
+        return tooOld;
+    }
+
+    ReusedOffsetDetector reusedOffsets() {
+        return reusedOffsets;
+    }
+
+    public void sending(int bodyBytes) {
+        requests.increment();
+        inFlight.increment();
+        bytes.add(bodyBytes);
+    }
+
+    /** A request has ended. */
+    public void ended(Duration took) {
+        inFlight.decrement();
+        requestMillis.add(took.toNanos() / 1e6);
+    }
+
+    void again(String cause, WaitCause why) {
+        retries.add(cause);
+        waitCause = why;
+    }
+
+    void unknown(OnUnknown choice) {
+        unknown.add(choice.name().toLowerCase(Locale.ROOT));
+    }
+
+    /** When the oldest failing request first failed, in milliseconds since 1970; 0 if none is failing. */
+    void waitingSince(long millis) {
+        waitingSince = millis;
+    }
+}

@@ -1,0 +1,118 @@
+package io.effectivelyonce.delivery;
+
+import io.effectivelyonce.delivery.table.Request;
+import io.effectivelyonce.sink.PendingRecord;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.PriorityQueue;
+
+/**
+ * Decides which record is sent next. Records with the same key are sent one after the other, each after the outcome of
+ * the previous one. So a record that has to be sent again holds up only records with the same key. Used only by the
+ * delivery thread.
+ */
+final class DeliveryQueue<R extends Request> {
+    private static final int INITIAL_CAPACITY = 16;
+
+    /** The value for keys without waiting records, which most keys are. */
+    private final Deque<Delivery<R>> none = new ArrayDeque<>(1);
+
+    /** The waiting records by key, for all keys with a record that is being sent. */
+    private final Map<Object, Deque<Delivery<R>>> waitingByKey = new HashMap<>();
+
+    private final Deque<Delivery<R>> ready = new ArrayDeque<>();
+    private final PriorityQueue<Delivery<R>> later =
+            new PriorityQueue<>(INITIAL_CAPACITY, Comparator.comparingLong(Delivery::due));
+
+    private boolean retriedBefore;
+
+    void add(Delivery<R> delivery) {
+        Optional<Object> key = delivery.request().recordKey();
+        if (key.isEmpty()) {
+            ready.add(delivery);
+            return;
+        }
+        Deque<Delivery<R>> waiting = waitingByKey.putIfAbsent(key.get(), none);
+        if (waiting == null) {
+            ready.add(delivery);
+        } else if (waiting == none) {
+            waitingByKey.put(key.get(), new ArrayDeque<>(List.of(delivery)));
+        } else {
+            waiting.add(delivery);
+        }
+    }
+
+    /**
+     * The next record to send. Retries and new records alternate, so that records that always fail can't block all
+     * others.
+     */
+    Optional<Delivery<R>> next(long now) {
+        Delivery<R> again = later.peek();
+        boolean due = again != null && again.due() - now <= 0;
+        retriedBefore = due && (!retriedBefore || ready.isEmpty());
+        return retriedBefore ? Optional.of(later.remove()) : Optional.ofNullable(ready.poll());
+    }
+
+    /**
+     * The next record for a receiver that refuses all: the newest, which is the least likely to share the fault of
+     * those before it.
+     */
+    Optional<Delivery<R>> newest(long now) {
+        return Optional.ofNullable(ready.pollLast()).or(() -> next(now));
+    }
+
+    /**
+     * The nanoseconds until the next retry becomes due. One that is due already waits for a response, which wakes the
+     * thread.
+     */
+    long untilDue(long now) {
+        long left = later.isEmpty() ? 0 : later.element().due() - now;
+        return left > 0 ? left : Long.MAX_VALUE;
+    }
+
+    /** The record is sent again when it is due. */
+    void again(Delivery<R> delivery) {
+        later.add(delivery);
+    }
+
+    /** The record has its outcome, or needs none: the next one with its key may be sent. */
+    void finished(Delivery<R> delivery) {
+        delivery.request().recordKey().ifPresent(this::startNext);
+    }
+
+    private void startNext(Object key) {
+        Delivery<R> next = waitingByKey.get(key).poll();
+        if (next == null) {
+            waitingByKey.remove(key);
+        } else {
+            ready.add(next);
+        }
+    }
+
+    /** Drops records whose partition was revoked. */
+    void dropRevoked() {
+        waitingByKey.values().forEach(waiting -> waiting.removeIf(delivery -> !delivery.isActive()));
+        List<Delivery<R>> revoked = new ArrayList<>();
+        ready.removeIf(delivery -> !delivery.isActive() && revoked.add(delivery));
+        later.removeIf(delivery -> !delivery.isActive() && revoked.add(delivery));
+        revoked.forEach(this::finished);
+    }
+
+    /** The records that will be sent again, and those that wait for them. */
+    List<PendingRecord<R>> heldUp() {
+        List<PendingRecord<R>> held = new ArrayList<>();
+        for (Delivery<R> again : later) {
+            held.add(again.pending());
+            again.request()
+                    .recordKey()
+                    .ifPresent(key -> waitingByKey.get(key).forEach(waiting -> held.add(waiting.pending())));
+        }
+        return held;
+    }
+}

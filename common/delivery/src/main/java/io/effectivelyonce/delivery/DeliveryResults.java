@@ -1,0 +1,69 @@
+package io.effectivelyonce.delivery;
+
+import io.effectivelyonce.delivery.table.Request;
+import io.effectivelyonce.sink.ErrorTolerance;
+import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.sink.PartitionAssignment;
+import io.effectivelyonce.sink.PendingRecord;
+import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.ResultQueue;
+import io.effectivelyonce.sink.WriteResult;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.apache.kafka.connect.errors.ConnectException;
+
+/** Passes outcomes to the task in batches. Used only by the delivery thread. */
+final class DeliveryResults<R extends Request> {
+
+    private final ResultQueue<R> queue;
+    private final ErrorTolerance tolerance;
+    private List<WriteResult<R>> settled = new ArrayList<>();
+    private boolean failed;
+
+    /** Where the task stops at a record. It ignores such a result once the assignment has ended. */
+    private final Set<PartitionAssignment> stopping = new HashSet<>();
+
+    DeliveryResults(ResultQueue<R> queue, ErrorTolerance tolerance) {
+        this.queue = queue;
+        this.tolerance = tolerance;
+    }
+
+    void done(PendingRecord<R> record, Outcome outcome) {
+        settled.add(new WriteResult.Done<>(record, outcome));
+    }
+
+    /** The record is invalid. If the task stops at it, nothing more may be sent. */
+    void rejected(PendingRecord<R> record, RecordException fault) {
+        settled.add(new WriteResult.Rejected<>(record, fault));
+        if (tolerance.stopsAt(fault)) {
+            stopping.add(record.assignment());
+        }
+    }
+
+    /** The task can't continue. */
+    void fail(ConnectException why) {
+        failed = true;
+        flush(); // otherwise the outcomes would be lost with the task
+        queue.fail(why);
+    }
+
+    /** Whether the task stops, so that nothing more may be sent. */
+    boolean stopped() {
+        stopping.removeIf(assignment -> !assignment.isActive());
+        return failed || !stopping.isEmpty();
+    }
+
+    boolean isEmpty() {
+        return settled.isEmpty();
+    }
+
+    /** Passes on all outcomes since the last call. */
+    void flush() {
+        if (!settled.isEmpty()) {
+            queue.put(settled);
+            settled = new ArrayList<>();
+        }
+    }
+}

@@ -1,0 +1,141 @@
+package io.effectivelyonce.delivery;
+
+import io.effectivelyonce.core.Scheduler;
+import io.effectivelyonce.delivery.table.Request;
+import io.effectivelyonce.sink.PartitionAssignment;
+import io.effectivelyonce.sink.PendingRecord;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.BooleanSupplier;
+
+/**
+ * The only thread that uses {@link Deliveries}. Other threads pass new records, responses and database results to it as
+ * tasks, so no locks are needed.
+ */
+final class DeliveryThread<R extends Request> implements Executor {
+
+    /** How long an outcome waits to be passed on with others, because each time wakes the task's thread. */
+    private static final long OUTCOME_WAIT = Duration.ofMillis(2).toNanos();
+
+    /** The longest time between two reports of the records that are held up. */
+    private static final long REPORT_INTERVAL = Duration.ofMillis(100).toNanos();
+
+    /** Keeps the end of a wait from overflowing. */
+    private static final long LONGEST_WAIT = Duration.ofDays(1).toNanos();
+
+    private final Scheduler scheduler;
+    private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
+    private final List<Waiting> waiting = new ArrayList<>();
+    private Deliveries<R> deliveries;
+    private DeliveryResults<R> results;
+    private volatile List<PendingRecord<R>> heldUp = List.of();
+    private long passedOnAt;
+    private long reportedAt;
+    private boolean reportedFailing;
+    private boolean ended;
+
+    /** @param signal gets an element when the condition holds */
+    private record Waiting(BooleanSupplier condition, BlockingQueue<Boolean> signal) {}
+
+    DeliveryThread(Scheduler scheduler) {
+        this.scheduler = scheduler;
+        this.passedOnAt = scheduler.nanoTime();
+        this.reportedAt = passedOnAt;
+    }
+
+    void start(String name, Deliveries<R> ofTask, DeliveryResults<R> toTask) {
+        this.deliveries = ofTask;
+        this.results = toTask;
+        scheduler.start(name, this::run, results::fail);
+    }
+
+    /** Runs this on the thread. */
+    @Override
+    public void execute(Runnable task) {
+        tasks.add(task);
+    }
+
+    private void run() throws InterruptedException {
+        while (!ended) {
+            runOnce();
+        }
+    }
+
+    private void runOnce() throws InterruptedException {
+        long pause = deliveries.proceed();
+        pause = Math.min(pause, passOnOutcomes(scheduler.nanoTime()));
+        reportFailing();
+        waiting.removeIf(each -> {
+            boolean over = each.condition().getAsBoolean();
+            if (over) {
+                each.signal().add(true);
+            }
+            return over;
+        });
+        Runnable task = scheduler
+                .poll(tasks, Duration.ofNanos(Math.min(pause, LONGEST_WAIT)))
+                .orElse(null);
+        while (task != null) {
+            task.run();
+            task = tasks.poll();
+        }
+    }
+
+    /** Returns after how many nanoseconds outcomes have to be passed on. */
+    private long passOnOutcomes(long now) {
+        if (results.isEmpty()) {
+            return Long.MAX_VALUE;
+        }
+        long left = OUTCOME_WAIT - (now - passedOnAt);
+        if (left > 0 && waiting.isEmpty() && deliveries.hasUnsettled()) {
+            return left;
+        }
+        results.flush();
+        passedOnAt = now;
+        return Long.MAX_VALUE;
+    }
+
+    private void reportFailing() {
+        long now = scheduler.nanoTime();
+        boolean failing = deliveries.hasFailing();
+        if (now - reportedAt >= REPORT_INTERVAL
+                || failing != reportedFailing) { // otherwise it might be reported much later
+            reportedAt = now;
+            reportedFailing = failing;
+            heldUp = deliveries.heldUp();
+        }
+    }
+
+    /** The records that were held up at the last report. */
+    List<PendingRecord<R>> heldUp() {
+        return heldUp;
+    }
+
+    /** Drops unsent records of these assignments, and waits until the others are settled. */
+    void revoke(Set<PartitionAssignment> assignments, Duration atMost) throws InterruptedException {
+        await(deliveries::dropRevoked, () -> !deliveries.hasUnsettled(assignments), atMost);
+    }
+
+    /** Stops sending, and waits until all requests that were sent are settled. Returns false if that took too long. */
+    boolean stopSending(Duration atMost) throws InterruptedException {
+        return await(deliveries::stop, () -> !deliveries.hasUnsettled(), atMost);
+    }
+
+    private boolean await(Runnable first, BooleanSupplier condition, Duration atMost) throws InterruptedException {
+        BlockingQueue<Boolean> signal = new LinkedBlockingQueue<>();
+        execute(() -> {
+            first.run();
+            waiting.add(new Waiting(condition, signal));
+        });
+        return scheduler.poll(signal, atMost).isPresent();
+    }
+
+    void end() {
+        execute(() -> ended = true);
+    }
+}

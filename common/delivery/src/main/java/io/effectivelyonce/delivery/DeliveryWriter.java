@@ -1,0 +1,128 @@
+package io.effectivelyonce.delivery;
+
+import io.effectivelyonce.core.Scheduler;
+import io.effectivelyonce.delivery.config.DeliveryConfig;
+import io.effectivelyonce.delivery.table.DeliveryTableThread;
+import io.effectivelyonce.delivery.table.NoRequestLog;
+import io.effectivelyonce.delivery.table.Request;
+import io.effectivelyonce.delivery.table.RequestLog;
+import io.effectivelyonce.delivery.table.TableConnection;
+import io.effectivelyonce.sink.ErrorTolerance;
+import io.effectivelyonce.sink.PartitionAssignment;
+import io.effectivelyonce.sink.PendingRecord;
+import io.effectivelyonce.sink.QueuedSinkWriter;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+
+/**
+ * Sends the records of a task. {@link Deliveries} has the steps for each record. It runs on one thread, while the
+ * sender has many requests in flight.
+ */
+public final class DeliveryWriter<R extends Request> extends QueuedSinkWriter<R> {
+    private final String name;
+    private final Duration requestTimeout;
+
+    /** Whether there is a delivery table. */
+    private final boolean recorded;
+
+    private final DeliveryThread<R> thread;
+    private final Deliveries<R> deliveries;
+    private final RequestLog log;
+    private final Sender<R> sender;
+
+    /**
+     * Starts the threads, without contacting the receiver or the database.
+     *
+     * @param senders creates the sender for the thread on which it must run its callbacks; the sender is closed with
+     *     the writer
+     * @param database the connection to the delivery table, if there is one
+     */
+    public DeliveryWriter(
+            DeliveryConfig config,
+            Function<Executor, Sender<R>> senders,
+            Optional<TableConnection> database,
+            Scheduler scheduler,
+            ErrorTolerance tolerance,
+            DeliveryMetrics metrics) {
+        super(scheduler);
+        this.name = config.name();
+        this.requestTimeout = config.requestTimeout();
+        this.recorded = database.isPresent();
+        this.thread = new DeliveryThread<>(scheduler);
+        this.sender = senders.apply(thread);
+        DeliveryResults<R> outcomes = new DeliveryResults<>(results, tolerance);
+        this.log = recorded
+                ? new DeliveryTableThread(
+                        config, database.get(), scheduler, metrics.ofTask().waiting(), thread, outcomes::fail)
+                : new NoRequestLog(config.ageLimits(), scheduler);
+        this.deliveries =
+                new Deliveries<>(config, log, sender, outcomes, metrics, scheduler::nanoTime, scheduler.random());
+        thread.start(name + "-delivery", deliveries, outcomes);
+    }
+
+    @Override
+    public void write(List<PendingRecord<R>> entries) {
+        thread.execute(() -> deliveries.add(entries));
+    }
+
+    @Override
+    public List<PendingRecord<R>> heldUp() {
+        return thread.heldUp();
+    }
+
+    /**
+     * Requests that are still in flight after {@code atMost} may be processed later. The partition's new task then
+     * sends the same idempotency key, or finds the claim in the delivery table.
+     */
+    @Override
+    public void revoke(Set<PartitionAssignment> ended, Duration atMost) {
+        try {
+            thread.revoke(ended, atMost);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /**
+     * A receiver may take longer to respond than a stop may last. With a delivery table, the results of its requests
+     * are then recorded after the stop, as long as the worker runs. Otherwise each stop would leave some requests
+     * unknown.
+     */
+    @Override
+    public void close(Duration atMost) {
+        boolean settled = stopSending(atMost.multipliedBy(3).dividedBy(4));
+        if (settled || !recorded) {
+            end(atMost.dividedBy(4));
+            return;
+        }
+        scheduler()
+                .start(
+                        name + "-ending",
+                        () -> {
+                            stopSending(requestTimeout);
+                            end(requestTimeout);
+                        },
+                        results::fail);
+    }
+
+    private boolean stopSending(Duration atMost) {
+        try {
+            return thread.stopSending(atMost);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    /** Cancels the requests in flight, and records them as unknown. */
+    private void end(Duration atMost) {
+        sender.close();
+        stopSending(atMost.dividedBy(2));
+        log.close(atMost.dividedBy(2));
+        thread.end();
+    }
+}

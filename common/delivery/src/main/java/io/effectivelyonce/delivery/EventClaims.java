@@ -1,0 +1,116 @@
+package io.effectivelyonce.delivery;
+
+import io.effectivelyonce.delivery.config.DeliveryConfig;
+import io.effectivelyonce.delivery.config.DeliveryOptions;
+import io.effectivelyonce.delivery.config.DeliveryTableConfig;
+import io.effectivelyonce.delivery.table.Claim;
+import io.effectivelyonce.delivery.table.ClaimResponse;
+import io.effectivelyonce.sink.PendingRecord;
+import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.replay.LogVerdict;
+import io.effectivelyonce.sink.replay.OffsetMark;
+import io.effectivelyonce.sink.replay.ReusedOffsetDetector;
+import io.effectivelyonce.sink.replay.TooOldBehavior;
+import io.effectivelyonce.sink.replay.TooOldRecordHandler;
+import java.time.Instant;
+import java.util.EnumMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.connect.header.Header;
+import org.apache.kafka.connect.sink.SinkRecord;
+
+/**
+ * Makes the claims for records, and reports the answers that the operator has to know of. Used only by the delivery
+ * thread.
+ */
+final class EventClaims {
+    private static final String FAILED_CONNECTOR = "__connect.errors.connector.name";
+
+    private final String consumer;
+    private final boolean redrive;
+    private final boolean consumerIsNamed;
+    private final boolean idsAreOffsets;
+    private final Map<TooOldBehavior, TooOldRecordHandler> tooOld = new EnumMap<>(TooOldBehavior.class);
+    private final DeliveryMetrics metrics;
+
+    EventClaims(DeliveryConfig config, DeliveryMetrics metrics) {
+        this.consumer =
+                config.deliveryTable().map(DeliveryTableConfig::consumer).orElse("");
+        this.redrive = config.redrives();
+        this.consumerIsNamed = config.namesConsumer();
+        this.idsAreOffsets = config.eventId().isOfCoordinates();
+        this.metrics = metrics;
+    }
+
+    Claim of(Delivery<?> delivery) {
+        SinkRecord record = delivery.pending().record();
+        return Claim.of(
+                redrive && !consumerIsNamed ? firstConnector(record) : consumer,
+                delivery.pending().event(),
+                record);
+    }
+
+    /**
+     * Returns the name of the connector that first sent the record to the dead letter queue. A re-drive records its
+     * request in the delivery table under that name. Otherwise that connector would find no row for the event during a
+     * replay, and would send the request again.
+     */
+    private String firstConnector(SinkRecord record) {
+        Iterator<Header> names = record.headers().allWithName(FAILED_CONNECTOR);
+        return names.hasNext() ? String.valueOf(names.next().value()) : consumer;
+    }
+
+    /** The error with which the record is rejected or stops the task, if the answer calls for one. */
+    Optional<RecordException> check(Delivery<?> delivery, Claim claim, ClaimResponse answer) {
+        if (answer instanceof ClaimResponse.Given given) {
+            return given.tooOld().flatMap(found -> tooOld(delivery, found));
+        }
+        if (answer instanceof ClaimResponse.TooOld found) {
+            return tooOld(delivery, found);
+        }
+        if (answer instanceof ClaimResponse.Sent sent && idsAreOffsets && !redrive) {
+            return claim.recordTime().flatMap(time -> reusedOffset(delivery.pending(), time, sent));
+        }
+        if (answer instanceof ClaimResponse.Rejected) {
+            return Optional.of(
+                    new RecordException(
+                            "the request was rejected before, and " + DeliveryOptions.RESEND_REJECTED
+                                    + " is false; to send it again, re-drive it or set its status in the delivery table to not_done"));
+        }
+        return answer instanceof ClaimResponse.Unwritable refused
+                ? Optional.of(new RecordException(
+                        "the delivery table can't store its event id or body: " + refused.message()))
+                : Optional.empty();
+    }
+
+    private Optional<RecordException> tooOld(Delivery<?> delivery, ClaimResponse.TooOld found) {
+        TooOldRecordHandler records = tooOld.computeIfAbsent(found.behavior(), metrics.tooOld()::with);
+        if (delivery.markHappened(Delivery.Once.TOO_OLD)) {
+            records.report(delivery.pending().record(), found.finding());
+        }
+        return records.error(found.finding());
+    }
+
+    /**
+     * Only a later timestamp is proof: the stored one may be that of a dead letter, which the broker has stamped anew.
+     */
+    private Optional<RecordException> reusedOffset(PendingRecord<?> record, Instant time, ClaimResponse.Sent sent) {
+        ReusedOffsetDetector offsets = metrics.reusedOffsets();
+        long offset = record.offset();
+        List<OffsetMark> marks = List.of(sent.recordTime()
+                .map(stored -> OffsetMark.ofRecord(offset, stored.toEpochMilli(), 0))
+                .orElseGet(() -> OffsetMark.withoutTimestamps(offset, sent.at().toEpochMilli())));
+        LogVerdict verdict = offsets.judge(record, marks);
+        if (verdict instanceof LogVerdict.AnotherLog another) {
+            if (sent.recordTime().filter(time::isAfter).isPresent()) {
+                return Optional.of(ReusedOffsetDetector.error(another.evidence()));
+            }
+            offsets.warnOfDropped(record.record(), another.evidence());
+        } else if (verdict instanceof LogVerdict.Doubtful doubt) {
+            offsets.warnOfDropped(record.record(), doubt.evidence());
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,98 @@
+package io.effectivelyonce.delivery;
+
+import io.effectivelyonce.core.RepeatedWarning;
+import io.effectivelyonce.core.RetryConfig;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.OptionalLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The records that have failed and have no outcome yet. Names them in the log, and ends an outage that lasts too long.
+ * Used only by the delivery thread.
+ */
+final class FailingRecords {
+    private static final Logger LOG = LoggerFactory.getLogger(FailingRecords.class);
+
+    private final RetryConfig retry;
+    private final ReceiverHealth health;
+    private final Statuses statuses;
+    private final DeliveryMetrics metrics;
+    private final RepeatedWarning warning = new RepeatedWarning(InstantSource.system());
+
+    /** When each record first failed, in milliseconds since 1970; the oldest first. */
+    private final Map<Delivery<?>, Long> since = new LinkedHashMap<>();
+
+    private OptionalLong withoutProgressSince = OptionalLong.empty();
+
+    FailingRecords(RetryConfig retry, ReceiverHealth health, Statuses statuses, DeliveryMetrics metrics) {
+        this.statuses = statuses;
+        this.retry = retry;
+        this.health = health;
+        this.metrics = metrics;
+    }
+
+    /**
+     * A request has to be sent again.
+     *
+     * @throws ConnectException if the time for retries is over
+     */
+    void add(Delivery<?> delivery, AttemptResult result, String advice, long now) {
+        metrics.again(
+                result.cause(),
+                statuses.waitCause(result.cause())); // first, so that no wait is shown without its cause
+        since.putIfAbsent(delivery, System.currentTimeMillis());
+        publishWaitingSince();
+        if (warning.isDue(result.cause())) {
+            LOG.warn(
+                    "A request will be tried again ({}; {} failing in all): {}. {}; the task skips no record{}.",
+                    delivery,
+                    since.size(),
+                    result.message(),
+                    whoWaits(result, now),
+                    advice);
+        }
+        if (result.outcome() != AttemptOutcome.DELAYED) {
+            withoutProgressSince = OptionalLong.of(withoutProgressSince.orElse(now));
+            retry.checkTimeout(
+                    "Sending requests",
+                    Duration.ofNanos(now - withoutProgressSince.getAsLong()),
+                    delivery + ": " + result.message());
+        }
+    }
+
+    private String whoWaits(AttemptResult result, long now) {
+        Duration pause = Duration.ofNanos(health.pauseLeft(now));
+        if (pause.toSeconds() < 1) {
+            return "The records with the same key wait";
+        }
+        return "All records wait " + pause.toSeconds() + " s"
+                + (result.pause().isPresent() ? ", as the receiver requests; restart the task to retry sooner" : "");
+    }
+
+    /** A record has its outcome, or needs none. That is progress, whether it had failed or not. */
+    void remove(Delivery<?> delivery) {
+        withoutProgressSince = OptionalLong.empty();
+        if (since.remove(delivery) != null) {
+            publishWaitingSince();
+        }
+    }
+
+    void dropRevoked() {
+        since.keySet().stream()
+                .filter(delivery -> !delivery.isActive())
+                .toList()
+                .forEach(this::remove);
+    }
+
+    private void publishWaitingSince() {
+        metrics.waitingSince(since.isEmpty() ? 0 : since.values().iterator().next());
+    }
+
+    boolean isEmpty() {
+        return since.isEmpty();
+    }
+}

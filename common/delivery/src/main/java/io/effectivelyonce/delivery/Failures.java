@@ -1,0 +1,71 @@
+package io.effectivelyonce.delivery;
+
+import java.time.Duration;
+import java.util.OptionalLong;
+
+/**
+ * The failed attempts of one record, and which of them count against the record instead of the receiver. Only
+ * {@link #add} changes it. All times are on the clock of {@link System#nanoTime()}.
+ */
+final class Failures {
+    private OptionalLong lastEnded = OptionalLong.empty();
+
+    /** When the first attempt was sent to which the receiver responded with an error. */
+    private OptionalLong firstErrorSent = OptionalLong.empty();
+
+    private boolean lastWasRefusal;
+    private boolean lastWasError;
+    private int refusals;
+    private long errorNanos;
+
+    /** Adds an attempt that was sent at {@code sent} and has failed now. */
+    void add(AttemptResult result, ReceiverHealth health, long sent, long now) {
+        AttemptOutcome outcome = result.outcome();
+        if (outcome.isError() && firstErrorSent.isEmpty()) {
+            firstErrorSent = OptionalLong.of(sent);
+        }
+        // What would be an outage is none while other requests succeed between the attempts of this one.
+        boolean failsAlone = lastEnded.stream().anyMatch(health::succeededAfter);
+        // Whatever fails now, a record that failed while others succeeded is at fault. Waiting would hold the offset
+        // below those others.
+        boolean suspectsRecord = !health.allFail() || firstErrorSent.stream().anyMatch(health::succeededAfter);
+        boolean isRefusal = switch (outcome) {
+            case REFUSED -> true;
+            case MISCONFIGURED, FORBIDDEN -> failsAlone;
+            default -> false;
+        };
+        boolean isError = suspectsRecord
+                && (isRefusal || outcome.isError() || (failsAlone && outcome == AttemptOutcome.UNAVAILABLE))
+                && result.pause().isEmpty();
+
+        if (isError && lastWasError) {
+            errorNanos += now - lastEnded.getAsLong();
+        }
+        lastWasError = isError;
+        lastWasRefusal = suspectsRecord && isRefusal;
+        refusals += lastWasRefusal ? 1 : 0;
+        lastEnded = OptionalLong.of(now);
+    }
+
+    /** Whether the last attempt was a refusal that counts against the record. */
+    boolean lastWasRefusal() {
+        return lastWasRefusal;
+    }
+
+    /** The refusals that count against the record. */
+    int refusals() {
+        return refusals;
+    }
+
+    /** Whether the last attempt was an error that counts against the record. */
+    boolean lastWasError() {
+        return lastWasError;
+    }
+
+    /**
+     * The sum of the times between consecutive errors that count against the record. It stands still during an outage.
+     */
+    Duration errorTime() {
+        return Duration.ofNanos(errorNanos);
+    }
+}

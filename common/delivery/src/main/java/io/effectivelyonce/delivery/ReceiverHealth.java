@@ -1,0 +1,158 @@
+package io.effectivelyonce.delivery;
+
+import io.effectivelyonce.core.Backoff;
+import io.effectivelyonce.core.RepeatedWarning;
+import io.effectivelyonce.delivery.config.DeliveryOptions;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides when all requests wait: if the receiver is too busy or requests a pause, or after several records in a row
+ * have failed. In the last two cases single requests are then sent until one succeeds. Used only by the delivery
+ * thread; all times are on the clock of {@link System#nanoTime()}.
+ */
+final class ReceiverHealth {
+    private static final Logger LOG = LoggerFactory.getLogger(ReceiverHealth.class);
+
+    /** How many different records in a row have to fail before all others wait too, and none is rejected. */
+    private static final int OUTAGE = 5;
+
+    private final Backoff pauses;
+    private final Statuses statuses;
+    private final RandomGenerator random;
+    private final Duration longestRequested;
+    private final RepeatedWarning refusalWarning = new RepeatedWarning(InstantSource.system());
+    private final RepeatedWarning limitWarning = new RepeatedWarning(InstantSource.system());
+    private int failedInRow;
+    private boolean lastWasRefused;
+    private boolean probing;
+    private long pauseBegan;
+    private long pausedUntil;
+
+    /** When the latest successful request was sent. */
+    private long lastSuccess;
+
+    /** @param longestRequested the longest pause that the receiver can request */
+    ReceiverHealth(Backoff pauses, Duration longestRequested, Statuses statuses, RandomGenerator random, long now) {
+        this.statuses = statuses;
+        this.random = random;
+
+        this.pauses = pauses;
+        this.longestRequested = longestRequested;
+        this.pauseBegan = now;
+        this.pausedUntil = now;
+        this.lastSuccess = now;
+    }
+
+    /** Whether only single requests are sent, until one succeeds. */
+    boolean isProbing() {
+        return probing;
+    }
+
+    /** How many nanoseconds are left of a pause; 0 or less if there is none. */
+    long pauseLeft(long now) {
+        return pausedUntil - now;
+    }
+
+    /**
+     * Whether the last different records have all failed, so that the receiver or the configuration is suspected
+     * instead of them.
+     */
+    boolean allFail() {
+        return failedInRow >= OUTAGE;
+    }
+
+    /** Whether a request that was sent after this time has succeeded. */
+    boolean succeededAfter(long time) {
+        return lastSuccess - time > 0;
+    }
+
+    boolean refusesAll() {
+        return allFail() && lastWasRefused;
+    }
+
+    /**
+     * An attempt has succeeded.
+     *
+     * @param requested the time until the receiver's rate limit allows more
+     */
+    void succeeded(Optional<Duration> requested, long sent, long now) {
+        lastSuccess = sent - lastSuccess > 0 ? sent : lastSuccess;
+        failedInRow = 0;
+        pauses.reset();
+        probing = false;
+        if (requested.isPresent()) {
+            pause(requested, sent, now);
+            if (limitWarning.isDue("")) {
+                LOG.info("The receiver's rate limit is used up; all records wait {} ms.", pauseLeft(now) / 1_000_000);
+            }
+        }
+    }
+
+    /**
+     * An attempt has failed.
+     *
+     * @param sent when it was sent
+     */
+    void failed(Delivery<?> delivery, AttemptResult result, long sent, long now) {
+        AttemptOutcome outcome = result.outcome();
+        if (outcome == AttemptOutcome.INVALID
+                || outcome == AttemptOutcome.UNRESOLVED
+                || outcome == AttemptOutcome.DELAYED) {
+            return; // they concern only one record
+        }
+        // Retries don't count, or a few invalid records that are left on a quiet topic would look like an outage.
+        if (delivery.markHappened(Delivery.Once.FAILURE) && sent - lastSuccess >= 0) {
+            failedInRow++;
+        }
+        lastWasRefused = outcome == AttemptOutcome.REFUSED;
+        if (outcome == AttemptOutcome.PAUSED || result.pause().isPresent() || allFail()) {
+            pause(result.pause(), sent, now);
+        }
+        if (refusesAll() && refusalWarning.isDue("")) {
+            LOG.warn(
+                    "The last {} different records have all failed ({}: {}), so the configuration"
+                            + " may be wrong. None of these records is rejected until a request succeeds."
+                            + " Check {}; if the records are really invalid, add reject:{} to {}.",
+                    failedInRow,
+                    delivery,
+                    result.message(),
+                    statuses.contentOption(),
+                    result.cause(),
+                    DeliveryOptions.RULES);
+        }
+    }
+
+    /**
+     * Makes all requests wait.
+     *
+     * @param requested the pause that the receiver has requested, if any
+     * @param sent when the request that caused this was sent. If that was before the last pause, the request says
+     *     nothing new
+     */
+    void pause(Optional<Duration> requested, long sent, long now) {
+        if (requested.isPresent()) {
+            Duration kept = requested.get().compareTo(longestRequested) < 0 ? requested.get() : longestRequested;
+            probing = true;
+            begin(kept.toNanos() + random.nextLong(kept.toNanos() / 10 + 1), now, "the receiver has asked for a pause");
+        } else if (sent - pauseBegan >= 0) {
+            probing |= allFail(); // a refusal among successes is no reason to send only single requests
+            begin(
+                    pauses.next().toNanos(),
+                    now,
+                    allFail() ? "several records in a row have failed" : "the receiver is busy or unavailable");
+        }
+    }
+
+    private void begin(long nanos, long now, String reason) {
+        pauseBegan = now;
+        pausedUntil = Math.max(pausedUntil - now, nanos) + now;
+        if (LOG.isDebugEnabled()) {
+            LOG.debug("Pausing all requests for {} ms: {}", pauseLeft(now) / 1_000_000, reason);
+        }
+    }
+}

@@ -1,0 +1,128 @@
+package io.effectivelyonce.delivery;
+
+import io.effectivelyonce.core.Backoff;
+import io.effectivelyonce.core.RetryConfig;
+import io.effectivelyonce.delivery.config.DeliveryConfig;
+import io.effectivelyonce.delivery.config.DeliveryOptions;
+import io.effectivelyonce.sink.RecordException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+
+/**
+ * Decides whether and when a record is sent again. None of its methods changes anything. All times are on the clock of
+ * {@link System#nanoTime()}.
+ */
+final class RetryPolicy {
+    private static final int REFUSALS = 3;
+
+    /** A server may not know an address or a credential yet while a new version is being rolled out. */
+    private static final int REFUSALS_OF_ADDRESS = 8;
+
+    private final RetryConfig retry;
+    private final Statuses statuses;
+    private final RandomGenerator random;
+    private final Optional<Duration> recordTimeout;
+    private final Duration longestRequested;
+    private final Duration keyWindow;
+    private final boolean keyed;
+
+    /**
+     * Whether there is a delivery table, which is also for receivers where even a second PUT or DELETE has a second
+     * effect.
+     */
+    private final boolean recorded;
+
+    RetryPolicy(DeliveryConfig config, Statuses statuses, RandomGenerator random) {
+        this.statuses = statuses;
+        this.random = random;
+        this.retry = config.retry();
+        this.recordTimeout = config.recordTimeout();
+        this.longestRequested = config.longestRequestedPause();
+        this.keyWindow = config.keyWindow();
+        this.keyed = config.reliesOnKeys();
+        this.recorded = config.deliveryTable().isPresent();
+    }
+
+    Backoff newBackoff() {
+        return new Backoff(retry.first(), retry.longest(), random);
+    }
+
+    /** The nanoseconds for which the receiver asks the record to wait, as far as the options allow. */
+    long requestedPause(AttemptResult result) {
+        return Math.min(result.pause().orElse(Duration.ZERO).toNanos(), longestRequested.toNanos());
+    }
+
+    /**
+     * Whether another attempt has no second effect: none is in doubt, the method is idempotent (RFC 9110, 9.2.2), or
+     * the receiver still remembers the key. The last hundredth of the window is left for the request to arrive.
+     */
+    boolean isHarmlessToSend(Delivery<?> delivery, long now) {
+        return delivery.doubt().isEmpty()
+                || (!recorded && delivery.request().isIdempotent())
+                || (keyed && now - delivery.doubt().get().first() < keyWindow.toNanos() / 100 * 99);
+    }
+
+    /** Advice for the log about a record that waits: the committed offset can't pass it. */
+    String advice(AttemptResult result) {
+        return !recorded
+                        && recordTimeout.isEmpty()
+                        && (result.outcome() == AttemptOutcome.FAILED
+                                || result.outcome() == AttemptOutcome.MISCONFIGURED)
+                ? ". If this lasts, set " + DeliveryOptions.RECORD_TIMEOUT
+                        + ", because a restart sends the records after this one again"
+                : "";
+    }
+
+    /**
+     * The error with which the record is rejected after this result, which its {@link Failures} include already; empty
+     * if it is sent again.
+     */
+    Optional<RecordException> fault(Delivery<?> delivery, AttemptResult result) {
+        return whyInvalid(delivery.failures(), result)
+                .map(why -> withDoubt(why, delivery, result))
+                .map(why -> new RecordException(why)
+                        .withReason(result.cause())
+                        .withDetail(result.excerpt()
+                                .map(text -> RecordException.BEFORE_DETAIL + text)
+                                .orElse("")));
+    }
+
+    private String withDoubt(String why, Delivery<?> delivery, AttemptResult result) {
+        if (keyed && result.keyConflict()) {
+            return RecordException.PROBABLY_DELIVERED
+                    + "the receiver seems to know the idempotency key from a request with"
+                    + " another body, as after a lost response and a change of the template;"
+                    + " check with the receiver before you send this record again. Otherwise " + why;
+        }
+        return delivery.doubt().isPresent() ? why + "; " + RecordException.MAY_BE_PROCESSED : why;
+    }
+
+    private Optional<String> whyInvalid(Failures failures, AttemptResult result) {
+        if (result.outcome() == AttemptOutcome.INVALID) {
+            return Optional.of(result.message());
+        }
+        if (failures.lastWasRefusal() && failures.refusals() >= maxRefusals(result)) {
+            return Optional.of(statuses.repeatedRefusal(result.message()));
+        }
+        if (!failures.lastWasError()) {
+            return Optional.empty();
+        }
+        Duration failing = failures.errorTime();
+        if (recordTimeout.isPresent() && failing.compareTo(recordTimeout.get()) > 0) {
+            return Optional.of("the request has failed for " + failing.toMillis() + " ms, which is more than "
+                    + DeliveryOptions.RECORD_TIMEOUT + " (" + result.message() + ")");
+        }
+        if (statuses.isConflict(result.cause()) && failing.compareTo(keyWindow) > 0) {
+            return Optional.of("the request conflicts with existing data of the receiver (" + result.message()
+                    + "), and no earlier attempt can still be in progress; compare the record with that data");
+        }
+        return Optional.empty();
+    }
+
+    private int maxRefusals(AttemptResult refusal) {
+        return refusal.outcome() != AttemptOutcome.REFUSED || statuses.mayBeNewAddress(refusal.cause())
+                ? REFUSALS_OF_ADDRESS
+                : REFUSALS;
+    }
+}

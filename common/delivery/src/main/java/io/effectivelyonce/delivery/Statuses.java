@@ -1,0 +1,21 @@
+package io.effectivelyonce.delivery;
+
+import io.effectivelyonce.core.metrics.WaitCause;
+
+/** Says what the {@linkplain AttemptResult#cause() cause} of a failed attempt means in the receiver's protocol. */
+public interface Statuses {
+    /** Returns why records wait after a failure with this cause. */
+    WaitCause waitCause(String cause);
+
+    /** Returns whether a refusal may only mean that the receiver doesn't know the request's address yet. */
+    boolean mayBeNewAddress(String cause);
+
+    /** Returns whether the request conflicts with an earlier attempt, or with data that the receiver has. */
+    boolean isConflict(String cause);
+
+    /** Returns the option to check if the receiver refuses every record. */
+    String contentOption();
+
+    /** Returns the reason in the dead letter of a record that the receiver keeps refusing, with the remedy. */
+    String repeatedRefusal(String lastMessage);
+}

@@ -1,0 +1,60 @@
+package io.effectivelyonce.delivery;
+
+import io.effectivelyonce.core.MessageParts;
+import io.effectivelyonce.core.RepeatedWarning;
+import io.effectivelyonce.delivery.config.DeliveryOptions;
+import io.effectivelyonce.delivery.config.OnUnknown;
+import io.effectivelyonce.sink.RecordException;
+import java.time.InstantSource;
+import java.util.Locale;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Counts and logs requests with an unknown outcome and without a valid idempotency key. The configuration decides what
+ * to do with them.
+ */
+final class UnknownRequests {
+    private static final Logger LOG = LoggerFactory.getLogger(UnknownRequests.class);
+
+    private final OnUnknown choice;
+    private final DeliveryMetrics metrics;
+    private final RepeatedWarning warning = new RepeatedWarning(InstantSource.system());
+
+    UnknownRequests(OnUnknown choice, DeliveryMetrics metrics) {
+        this.choice = choice;
+        this.metrics = metrics;
+    }
+
+    /** Whether nothing more is sent or asked for such a request. */
+    boolean endsAttempts() {
+        return choice == OnUnknown.SKIP || choice == OnUnknown.FAIL;
+    }
+
+    /** Counts and logs the request, once for each doubt, and returns what to do with it. */
+    OnUnknown report(Delivery<?> delivery) {
+        if (!delivery.markHappened(Delivery.Once.UNKNOWN)) {
+            return choice;
+        }
+        metrics.unknown(choice);
+        if (warning.isDue("")) {
+            LOG.warn(
+                    "{}: it is unknown whether the request was processed ({}), and {} is {}. The metric unknown-total counts all such requests.",
+                    delivery,
+                    delivery.doubt().orElseThrow().reason(),
+                    DeliveryOptions.ON_UNKNOWN,
+                    choice.name().toLowerCase(Locale.ROOT));
+        }
+        return choice;
+    }
+
+    /** The failure with which the task stops at such a request. */
+    static RecordException failure(Delivery<?> delivery) {
+        return new RecordException(
+                RecordException.Reaction.FAIL,
+                "it is unknown whether the request was processed ("
+                        + delivery.doubt().orElseThrow().reason() + "), and " + MessageParts.UNKNOWN_RESULT
+                        + " is fail. Ask the receiver; then set the status of the event in the delivery table to sent or to"
+                        + " not_done, and restart the task");
+    }
+}

@@ -1,0 +1,21 @@
+package io.effectivelyonce.delivery.config;
+
+import io.effectivelyonce.sink.replay.TooOldBehavior;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The options that make a record too old.
+ *
+ * @param keyWindow how long the receiver remembers a key; empty if any request may be repeated at any time
+ * @param keyWindowName the words for that time in messages
+ * @param maxAge the user's own limit
+ * @param retention how long the delivery table keeps results; empty if it keeps them forever
+ * @param behavior empty if the user hasn't chosen one
+ */
+public record AgeLimits(
+        Optional<Duration> keyWindow,
+        String keyWindowName,
+        Optional<Duration> maxAge,
+        Optional<Duration> retention,
+        Optional<TooOldBehavior> behavior) {}

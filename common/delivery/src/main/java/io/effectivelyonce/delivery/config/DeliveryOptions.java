@@ -1,0 +1,97 @@
+package io.effectivelyonce.delivery.config;
+
+import io.effectivelyonce.core.config.OptionGroup;
+import io.effectivelyonce.core.config.OptionRules;
+import io.effectivelyonce.core.config.OptionValues;
+import io.effectivelyonce.database.ConnectionOptionNames;
+import io.effectivelyonce.database.DriverSettingsValidator;
+import io.effectivelyonce.database.TableName;
+import java.net.URL;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigDef.Importance;
+import org.apache.kafka.common.config.ConfigException;
+
+/**
+ * The names of the options that both sinks have. Each sink describes them in its own words, except those for the
+ * database of the delivery table.
+ */
+public final class DeliveryOptions {
+    public static final String TABLE = "delivery.table";
+    public static final String CREATE = "delivery.table.create";
+    public static final String CONSUMER = "delivery.consumer";
+    public static final String URL = "delivery.connection.url";
+    public static final String USER = "delivery.connection.user";
+    public static final String PASSWORD = "delivery.connection.password";
+    public static final String RETENTION = "delivery.retention.ms";
+    public static final String ON_UNKNOWN = "behavior.on.unknown";
+
+    public static final String RESPONSE_FIELDS = "delivery.response.fields";
+    public static final String RESEND_REJECTED = "delivery.resend.rejected";
+    public static final String KEY_WINDOW = "key.window.ms";
+    public static final String MAX_AGE = "max.record.age.ms";
+    public static final String RULES = "response.rules";
+    public static final String RECORD_TIMEOUT = "record.retry.timeout.ms";
+    public static final String ERROR_LENGTH = "response.error.max.length";
+    public static final String IN_FLIGHT = "max.in.flight.requests";
+    public static final String RATE = "max.requests.per.second";
+    public static final String BUFFERED = "max.buffered.records";
+
+    /** The names of the connection options in messages. */
+    public static final ConnectionOptionNames NAMES = new ConnectionOptionNames(URL, USER, PASSWORD, URL + " with ?");
+
+    private static final long DAY = 86_400_000;
+
+    private DeliveryOptions() {}
+
+    private static void requireDay(String key, Object value) {
+        if (value instanceof Long millis && millis != -1 && millis < DAY) {
+            throw new ConfigException(key, value, "must be -1, or at least " + DAY + " (a day)");
+        }
+    }
+
+    /** Adds the options that follow {@link #TABLE}. */
+    public static void defineDatabase(OptionGroup group) {
+        group.enabledFlag(
+                        CREATE,
+                        Importance.LOW,
+                        "Whether to create the delivery table if it is missing, and to add its column response if that is needed.")
+                .text(
+                        CONSUMER,
+                        Importance.MEDIUM,
+                        "The consumer name, under which events are recorded in the delivery table. The default"
+                                + " is the connector's name or, with redrive.dead.letters, the name of the connector"
+                                + " that first rejected the record. Set this option if the connector may be renamed:"
+                                + " under another consumer name, records that are read again are sent again.")
+                .add(
+                        URL,
+                        ConfigDef.Type.STRING,
+                        "",
+                        DriverSettingsValidator.URL_SPELLINGS,
+                        Importance.HIGH,
+                        "The JDBC URL of the delivery table's database, as in jdbc:postgresql://host:5432/database or"
+                                + " jdbc:mysql://host:3306/database. Credentials in it are refused, because the REST API shows it.")
+                .text(USER, Importance.HIGH, "The role for the connection to the delivery table's database.")
+                .password(PASSWORD, Importance.HIGH, "The password of the role. Use a config provider for it.")
+                .add(
+                        RETENTION,
+                        ConfigDef.Type.LONG,
+                        -1L,
+                        (ConfigDef.Validator) DeliveryOptions::requireDay,
+                        Importance.MEDIUM,
+                        "How long the results of requests are kept in the delivery table, in milliseconds: at least a"
+                                + " day (86400000), or -1 to keep them forever. It should be longer than the topics keep their"
+                                + " records, because behavior.on.too.old applies to records that are older than this.");
+    }
+
+    /** Checks the name of the delivery table and the address of its database. */
+    public static void check(OptionValues values, OptionRules rules) {
+        rules.ifSet(TABLE).requires(URL);
+        rules.ifSet(URL).requires(TABLE, "name a table, such as deliveries");
+        values.optional(URL)
+                .flatMap(new DriverSettingsValidator(NAMES)::urlProblem)
+                .ifPresent(problem -> rules.report(URL, problem));
+        if (values.isSet(TABLE)) {
+            rules.parse(TABLE, TableName::parse);
+        }
+    }
+}

@@ -1,0 +1,25 @@
+package io.effectivelyonce.delivery.oauth;
+
+import io.effectivelyonce.httpcommon.TextFile;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Properties;
+
+/** The file whose entries override the options with credentials. */
+public final class CredentialsFile {
+    private CredentialsFile() {}
+
+    /**
+     * Reads the entries.
+     *
+     * @throws IOException if it can't be read
+     * @throws IllegalArgumentException if it isn't a properties file
+     */
+    public static Properties read(Path file) throws IOException {
+        Properties entries = new Properties();
+        entries.load(new StringReader(TextFile.read(Files.readAllBytes(file))));
+        return entries;
+    }
+}

@@ -1,0 +1,123 @@
+package io.effectivelyonce.delivery.oauth;
+
+import io.effectivelyonce.delivery.oauth.OAuthTokens.Token;
+import io.effectivelyonce.httpcommon.AsyncSender;
+import io.effectivelyonce.httpcommon.HttpResult;
+import io.effectivelyonce.sink.json.JsonObjects;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.net.URLEncoder;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Fetches a token with client credentials (RFC 6749, section 4.4). Messages contain only the status of the token
+ * server's response, never its body.
+ */
+final class TokenRequest implements OAuthTokens.Server {
+    /** Much larger than any response with a token. */
+    private static final long MAX_RESPONSE_BYTES = 256L * 1024;
+
+    private static final int OK = 200;
+
+    /** A month, in seconds. A token that is valid for longer is replaced anyway. */
+    private static final BigDecimal LONGEST_LIFE = BigDecimal.valueOf(30L * 86_400);
+
+    private final OAuthConfig config;
+    private final Secrets secrets;
+    private final AsyncSender sender;
+
+    TokenRequest(OAuthConfig config, Secrets secrets, AsyncSender sender) {
+        this.config = config;
+        this.secrets = secrets;
+        this.sender = sender;
+    }
+
+    @Override
+    public CompletableFuture<HttpResult> request() {
+        return sender.sendAsync(newRequest(), MAX_RESPONSE_BYTES);
+    }
+
+    @Override
+    public Token read(HttpResult result) throws NoCredentialsException {
+        if (result instanceof HttpResult.NoResponse none) {
+            throw new NoCredentialsException(
+                    "the token server (" + OAuthOptions.TOKEN_URL + ") doesn't respond: " + none.message());
+        }
+        HttpResult.Response response = (HttpResult.Response) result;
+        if (response.status() != OK) {
+            secrets.refuse();
+            throw new NoCredentialsException("the token server (" + OAuthOptions.TOKEN_URL + ") responds with status "
+                    + response.status() + "; check " + OAuthOptions.CLIENT_ID + ", "
+                    + OAuthOptions.CLIENT_SECRET + " and the other fields that it requires");
+        }
+        return token(response.body());
+    }
+
+    private HttpRequest newRequest() {
+        String id = secrets.get(OAuthOptions.CLIENT_ID);
+        String secret = secrets.get(OAuthOptions.CLIENT_SECRET);
+        StringBuilder form = new StringBuilder("grant_type=client_credentials");
+        if (!config.scope().isEmpty()) {
+            form.append("&scope=").append(encode(config.scope()));
+        }
+        if (config.inBody()) {
+            form.append("&client_id=")
+                    .append(encode(id))
+                    .append("&client_secret=")
+                    .append(encode(secret));
+        }
+        if (!config.fields().isEmpty()) {
+            form.append('&').append(config.fields());
+        }
+        HttpRequest.Builder request = sender.newRequest(config.url())
+                .setHeader("Accept", "application/json")
+                .POST(BodyPublishers.ofString(form.toString()));
+        config.headers().forEach(header -> request.setHeader(header.getKey(), header.getValue()));
+        request.setHeader("Content-Type", "application/x-www-form-urlencoded");
+        if (!config.inBody()) {
+            String pair = config.raw() ? id + ":" + secret : encode(id) + ":" + encode(secret);
+            request.setHeader(
+                    "Authorization",
+                    "Basic " + Base64.getEncoder().encodeToString(pair.getBytes(StandardCharsets.UTF_8)));
+        }
+        return request.build();
+    }
+
+    private static String encode(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8);
+    }
+
+    private Token token(byte[] body) throws NoCredentialsException {
+        Map<String, Object> response;
+        try {
+            response = JsonObjects.object(body);
+        } catch (IOException e) {
+            throw new NoCredentialsException("the token server (" + OAuthOptions.TOKEN_URL
+                    + ") doesn't respond with a JSON object; check the address");
+        }
+        if (!(response.get(config.property()) instanceof String token) || !token.matches("[!-~]+")) {
+            throw new NoCredentialsException("the token server's response has no token in '" + config.property()
+                    + "'; set oauth2.token.property to the field with the token");
+        }
+        return new Token(token, life(response.get("expires_in")));
+    }
+
+    /** Some servers leave it out, some send a string, and some send a number that isn't positive. */
+    private static Optional<Duration> life(Object seconds) {
+        try {
+            BigDecimal life = new BigDecimal(String.valueOf(seconds));
+            return life.signum() > 0
+                    ? Optional.of(Duration.ofSeconds(life.min(LONGEST_LIFE).longValue()))
+                    : Optional.empty();
+        } catch (NumberFormatException e) {
+            return Optional.empty();
+        }
+    }
+}

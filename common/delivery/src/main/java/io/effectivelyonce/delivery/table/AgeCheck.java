@@ -1,0 +1,66 @@
+package io.effectivelyonce.delivery.table;
+
+import io.effectivelyonce.delivery.config.AgeLimits;
+import io.effectivelyonce.delivery.config.DeliveryOptions;
+import io.effectivelyonce.sink.replay.TooOldBehavior;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Decides by its timestamp whether a record without a row in the delivery table is too old.
+ *
+ * @param began since when the table records the requests of this consumer
+ * @param cutoff the time before which results were deleted
+ */
+record AgeCheck(AgeLimits limits, Instant began, Instant cutoff, InstantSource clock) {
+    AgeCheck(AgeLimits limits, Instant began, Instant cutoff) {
+        this(limits, began, cutoff, InstantSource.system());
+    }
+
+    /** The events of these claims that are too old unless they have a row. */
+    Map<String, ClaimResponse.TooOld> tooOld(TableWork work) {
+        Map<String, ClaimResponse.TooOld> tooOld = new HashMap<>();
+        for (TableWork.Request request : work.requests()) {
+            check(request.claim()).ifPresent(found -> tooOld.put(request.claim().eventId(), found));
+        }
+        return tooOld;
+    }
+
+    Optional<ClaimResponse.TooOld> check(Claim claim) {
+        return claim.recordTime().flatMap(this::check);
+    }
+
+    private Optional<ClaimResponse.TooOld> check(Instant time) {
+        if (time.isBefore(cutoff) || isOlder(time, limits.retention())) {
+            return tooOld(
+                    time,
+                    TooOldBehavior.FAIL,
+                    "and results from that time are no longer kept (" + DeliveryOptions.RETENTION + ")");
+        }
+        if (isOlder(time, limits.maxAge())) {
+            return tooOld(time, TooOldBehavior.FAIL, "which is longer ago than " + DeliveryOptions.MAX_AGE);
+        }
+        if (time.isBefore(began) && isOlder(time, limits.keyWindow())) {
+            // Age alone proves nothing: the record may never have been sent.
+            return tooOld(
+                    time,
+                    TooOldBehavior.APPLY,
+                    "which is longer ago than " + limits.keyWindowName() + ", and no " + DeliveryOptions.TABLE
+                            + " reaches back that far");
+        }
+        return Optional.empty();
+    }
+
+    private boolean isOlder(Instant time, Optional<Duration> limit) {
+        return limit.isPresent() && time.plus(limit.get()).isBefore(clock.instant());
+    }
+
+    private Optional<ClaimResponse.TooOld> tooOld(Instant time, TooOldBehavior byDefault, String why) {
+        return Optional.of(new ClaimResponse.TooOld(
+                limits.behavior().orElse(byDefault), "the record has the timestamp " + time + ", " + why));
+    }
+}

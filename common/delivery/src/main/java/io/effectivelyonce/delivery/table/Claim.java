@@ -1,0 +1,45 @@
+package io.effectivelyonce.delivery.table;
+
+import java.time.Instant;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+import org.apache.kafka.connect.sink.SinkRecord;
+
+/**
+ * The right to send a request once.
+ *
+ * @param id a new one for each attempt. It is a UUID of version 7 with the record's timestamp, so that any delivery
+ *     table can store that
+ * @param counts false if its request was not sent and stays in doubt, so that its result takes the attempt back
+ */
+public record Claim(String consumer, Request request, UUID id, boolean counts) {
+    private static final int TIME_SHIFT = 16;
+    private static final long VERSION_7 = 0x7000;
+
+    public static Claim of(String consumer, Request request, SinkRecord record) {
+        long millis = record.timestamp() == null ? 0 : record.timestamp();
+        long time = Long.numberOfLeadingZeros(millis) < TIME_SHIFT ? 0 : millis << TIME_SHIFT;
+        long variantAndRandom = Long.MIN_VALUE | (ThreadLocalRandom.current().nextLong() >>> 2);
+        return new Claim(consumer, request, new UUID(time | VERSION_7, variantAndRandom), true);
+    }
+
+    public Claim unused() {
+        return new Claim(consumer, request, id, false);
+    }
+
+    String eventId() {
+        return request.eventId();
+    }
+
+    /** The record's timestamp; empty if it has none. */
+    public Optional<Instant> recordTime() {
+        return recordTime(id);
+    }
+
+    /** The same for a stored id. Ids of the table's first format contain none. */
+    static Optional<Instant> recordTime(UUID id) {
+        long millis = id.getMostSignificantBits() >>> TIME_SHIFT;
+        return id.version() == 7 && millis > 0 ? Optional.of(Instant.ofEpochMilli(millis)) : Optional.empty();
+    }
+}

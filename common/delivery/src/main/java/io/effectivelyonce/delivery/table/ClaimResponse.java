@@ -1,0 +1,51 @@
+package io.effectivelyonce.delivery.table;
+
+import io.effectivelyonce.sink.replay.TooOldBehavior;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/** Whether a request may be sent. */
+public sealed interface ClaimResponse {
+
+    /**
+     * The claim is granted.
+     *
+     * @param attempt its number in the table; 0 without a table
+     * @param tooOld present if the record is sent although it is too old
+     */
+    record Given(int attempt, Optional<Doubt> doubt, Optional<TooOld> tooOld, boolean wasRejected)
+            implements ClaimResponse {}
+
+    /**
+     * An earlier attempt may have been processed.
+     *
+     * @param age the time since the first such attempt
+     * @param body the body that it had
+     * @param sentEvent the id of another event, which the receiver has processed
+     */
+    record Doubt(Duration age, Optional<byte[]> body, Optional<String> sentEvent) {}
+
+    /**
+     * A request with this event id has already been processed.
+     *
+     * @param recordTime the timestamp of the record for which it was sent, if that is stored
+     */
+    record Sent(Instant at, Optional<Instant> recordTime) implements ClaimResponse {}
+
+    /** The request was rejected, and only a re-drive may send it again. */
+    record Rejected() implements ClaimResponse {}
+
+    /** Another task has claimed the request. */
+    record Taken() implements ClaimResponse {}
+
+    /** Nothing is known about the request, and it may have been forgotten. */
+    record TooOld(TooOldBehavior behavior, String finding) implements ClaimResponse {
+        boolean preventsSending() {
+            return behavior != TooOldBehavior.APPLY;
+        }
+    }
+
+    /** The database can't store the event id or the body. The message contains no value. */
+    record Unwritable(String message) implements ClaimResponse {}
+}

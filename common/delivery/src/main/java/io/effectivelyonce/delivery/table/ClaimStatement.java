@@ -1,0 +1,152 @@
+package io.effectivelyonce.delivery.table;
+
+import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.database.TableName;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/** Claims requests in PostgreSQL, and finds out why a claim wasn't granted. */
+final class ClaimStatement {
+    /** Since when an earlier attempt may have been processed; null if none was. */
+    private static final String IN_DOUBT = """
+            CASE WHEN known.claim = excluded.claim THEN known.in_doubt_since
+              WHEN known.status IN ('sending', 'unknown') THEN coalesce(known.in_doubt_since, known.updated_at) END""";
+
+    /**
+     * Sorted, so that tasks that claim the same events can't cause a deadlock. A record that is too old gets no new
+     * row, by which it would pass as known the next time. The stored body stays only while an attempt is in doubt, so
+     * that a corrected template takes effect. Subqueries see the rows as they were before the statement.
+     */
+    private static final String CLAIM = """
+            INSERT INTO %1$s AS known (consumer, event_id, status, attempt, claim, lease_until, request)
+            SELECT name, id, 'sending', 1, claim::uuid, now() + ?::bigint * interval '1 millisecond', request
+            FROM (SELECT ?::text) AS consumers (name),
+              unnest(?::text[], ?::text[], ?::bytea[], ?::boolean[]) AS claims (id, claim, request, too_old)
+            WHERE NOT too_old OR (SELECT status <> 'sent' FROM %1$s WHERE consumer = name AND event_id = claims.id)
+            ORDER BY id
+            ON CONFLICT (consumer, event_id) DO UPDATE SET
+              status = 'sending', claim = excluded.claim, lease_until = excluded.lease_until, updated_at = now(),
+              attempt = known.attempt + CASE WHEN known.claim = excluded.claim THEN 0 ELSE 1 END,
+              request = coalesce(CASE WHEN %2$s IS NOT NULL THEN known.request END, excluded.request),
+              in_doubt_since = %2$s
+            WHERE known.status <> 'sent' AND (known.status <> 'rejected' OR %3$s)
+              AND (known.status <> 'sending' OR known.lease_until < now() OR known.claim = excluded.claim)
+            RETURNING event_id, attempt, (extract(epoch FROM now() - in_doubt_since) * 1000)::bigint,
+              CASE WHEN in_doubt_since IS NOT NULL THEN request END,
+              CASE WHEN in_doubt_since IS NOT NULL THEN (SELECT event_id FROM %1$s
+                WHERE consumer = known.consumer AND status = 'sent' ORDER BY event_id DESC LIMIT 1) END,
+                CASE WHEN attempt > 1 THEN (SELECT status = 'rejected' FROM %1$s
+                    WHERE consumer = known.consumer AND event_id = known.event_id) END""";
+
+    private static final String FIND =
+            "SELECT event_id, status, updated_at, claim FROM %s WHERE consumer = ? AND event_id = ANY (?::text[]); COMMIT";
+
+    private final String sql;
+    private final String find;
+    private final boolean resendsRejected;
+
+    ClaimStatement(TableName table, boolean resendsRejected) {
+        this.sql = CLAIM.formatted(table.sql(), IN_DOUBT, resendsRejected);
+        this.find = FIND.formatted(table.sql());
+        this.resendsRejected = resendsRejected;
+    }
+
+    String sql() {
+        return sql;
+    }
+
+    /** @param tooOld the events that are too old unless they have a row */
+    void bind(
+            PreparedStatement statement,
+            int before,
+            TableWork work,
+            Duration lease,
+            Map<String, ClaimResponse.TooOld> tooOld)
+            throws SQLException {
+        statement.setLong(before + 1, lease.toMillis());
+        statement.setString(before + 2, work.consumer());
+        statement.setObject(before + 3, claims(work).map(Claim::eventId).toArray(String[]::new));
+        statement.setObject(
+                before + 4, claims(work).map(claim -> claim.id().toString()).toArray(String[]::new));
+        statement.setObject(
+                before + 5, claims(work).map(claim -> claim.request().body()).toArray(byte[][]::new));
+        statement.setObject(
+                before + 6,
+                claims(work)
+                        .map(claim -> tooOld.get(claim.eventId()))
+                        .map(found -> found != null && found.preventsSending())
+                        .toArray(Boolean[]::new));
+    }
+
+    private static Stream<Claim> claims(TableWork work) {
+        return work.requests().stream().map(TableWork.Request::claim);
+    }
+
+    /** The answers by event id. */
+    Map<String, ClaimResponse> read(
+            PreparedStatement statement, TableWork work, Map<String, ClaimResponse.TooOld> tooOld) throws SQLException {
+        Map<String, ClaimResponse> answers = new HashMap<>();
+        ResultSet rows = statement.getResultSet();
+        while (rows.next()) {
+            String event = rows.getString(1);
+            int attempt = rows.getInt(2);
+            boolean hadNoRow = attempt == 1;
+            answers.put(
+                    event,
+                    new ClaimResponse.Given(
+                            attempt,
+                            doubt(rows),
+                            Optional.ofNullable(tooOld.get(event))
+                                    .filter(found -> hadNoRow && !found.preventsSending()),
+                            rows.getBoolean(6)));
+        }
+        if (answers.size() < work.requests().size()) {
+            find(statement.getConnection(), work).forEach(answers::putIfAbsent);
+            tooOld.forEach((event, found) ->
+                    answers.putIfAbsent(event, found.preventsSending() ? found : new ClaimResponse.Taken()));
+        }
+        return answers;
+    }
+
+    private static Optional<ClaimResponse.Doubt> doubt(ResultSet row) throws SQLException {
+        Long millis = row.getObject(3, Long.class);
+        return millis == null
+                ? Optional.empty()
+                : Optional.of(new ClaimResponse.Doubt(
+                        Duration.ofMillis(millis),
+                        Optional.ofNullable(row.getBytes(4)),
+                        Optional.ofNullable(row.getString(5))));
+    }
+
+    private Map<String, ClaimResponse> find(Connection connection, TableWork work) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(find)) {
+            statement.setFetchSize(ConnectionFactory.ALL_ROWS);
+            statement.setString(1, work.consumer());
+            statement.setObject(2, claims(work).map(Claim::eventId).toArray(String[]::new));
+            statement.execute();
+            Map<String, ClaimResponse> answers = new HashMap<>();
+            ResultSet rows = statement.getResultSet();
+            while (rows.next()) {
+                answers.put(rows.getString(1), whyNotGiven(rows));
+            }
+            return answers;
+        }
+    }
+
+    private ClaimResponse whyNotGiven(ResultSet row) throws SQLException {
+        return switch (row.getString(2)) {
+            case "sent" ->
+                new ClaimResponse.Sent(row.getTimestamp(3).toInstant(), Claim.recordTime(row.getObject(4, UUID.class)));
+            case "rejected" -> resendsRejected ? new ClaimResponse.Taken() : new ClaimResponse.Rejected();
+            default -> new ClaimResponse.Taken();
+        };
+    }
+}

@@ -1,0 +1,171 @@
+package io.effectivelyonce.delivery.table;
+
+import io.effectivelyonce.database.OnDemandConnection;
+import io.effectivelyonce.database.OwnTable;
+import io.effectivelyonce.database.Sql;
+import io.effectivelyonce.delivery.config.AgeLimits;
+import io.effectivelyonce.delivery.config.DeliveryTableConfig;
+import io.effectivelyonce.sink.inspect.DedupeTable;
+import io.effectivelyonce.sink.inspect.Evidence;
+import io.effectivelyonce.sink.inspect.Finding;
+import io.effectivelyonce.sink.inspect.RequestsInDoubt;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.sink.SinkRecord;
+
+/** Reads and changes the rows of one consumer in the delivery table on behalf of the CLI. */
+public final class DeliveryTableInspector implements DedupeTable, RequestsInDoubt, AutoCloseable {
+    private static final String IN_DOUBT =
+            "(status = 'unknown' OR (status = 'sending' AND lease_until < current_timestamp(6)))";
+    private static final String FIND = "SELECT event_id, status, updated_at FROM %s WHERE ";
+    private static final String ANY = "SELECT 1 FROM %s WHERE consumer = ? LIMIT 1";
+    private static final String LIST =
+            "SELECT event_id, attempt, coalesce(in_doubt_since, updated_at), coalesce(request, '') FROM %s WHERE consumer = ? AND "
+                    + IN_DOUBT + " ORDER BY 3, 1";
+    private static final String OF_ATTEMPT =
+            ", updated_at = current_timestamp(6) WHERE consumer = ? AND event_id = ? AND attempt = ? AND " + IN_DOUBT;
+    private static final String SENT = "UPDATE %s SET status = 'sent', request = NULL" + OF_ATTEMPT;
+    private static final String NOT_DONE = "UPDATE %s SET status = 'not_done', in_doubt_since = NULL" + OF_ATTEMPT;
+
+    private final DeliveryTableConfig config;
+    private final OnDemandConnection database;
+    private final TableRetention retention;
+    private final AgeLimits limits;
+    private boolean exists;
+
+    public DeliveryTableInspector(DeliveryTableConfig config, AgeLimits limits, String application) {
+        this.config = config;
+        this.database = new OnDemandConnection(config.connection(application));
+        this.retention = new TableRetention(config, limits);
+        this.limits = limits;
+    }
+
+    /** How far back the table reaches. */
+    public static final class Coverage {
+        private final AgeCheck ages;
+        private final boolean hasRows;
+
+        private Coverage(AgeCheck ages, boolean hasRows) {
+            this.ages = ages;
+            this.hasRows = hasRows;
+        }
+
+        /** Whether the record of a claim without a row is too old. */
+        public Optional<ClaimResponse.TooOld> tooOld(Claim claim) {
+            return ages.check(claim);
+        }
+
+        /** Whether the table was in use when the claim's record was made. */
+        public boolean covers(Claim claim) {
+            return hasRows && claim.recordTime().filter(ages.began()::isBefore).isPresent();
+        }
+
+        public Optional<Instant> began() {
+            return hasRows ? Optional.of(ages.began()) : Optional.empty();
+        }
+    }
+
+    @Override
+    public String consumer() {
+        return config.consumer();
+    }
+
+    @Override
+    public Map<String, Evidence> find(Collection<String> ids) {
+        Map<String, Evidence> found = new HashMap<>();
+        for (DeliveryTableSql.Keys keys : DeliveryTableSql.keys(config.consumer(), ids.stream())) {
+            query(
+                            FIND + keys.condition(),
+                            keys.arguments(),
+                            row -> Map.entry(DeliveryTableSql.text(row, 1), evidence(row)))
+                    .forEach(each -> found.put(each.getKey(), each.getValue()));
+        }
+        return found;
+    }
+
+    private Evidence evidence(ResultSet row) throws SQLException {
+        String status = row.getString(2);
+        return new Evidence(finding(status), status + " in " + config.name(), DeliveryTableSql.time(row, 3));
+    }
+
+    private static Finding finding(String status) {
+        return switch (RequestStatus.of(status)) {
+            case SENT -> Finding.APPLIED;
+            case SENDING, UNKNOWN -> Finding.IN_DOUBT;
+            case NOT_DONE, REJECTED -> Finding.ABSENT;
+        };
+    }
+
+    public Coverage coverage() {
+        if (!exists()) {
+            return new Coverage(new AgeCheck(limits, Instant.now(), Instant.MIN), false);
+        }
+        return new Coverage(
+                database.run("reading " + config, connection -> retention.ageCheck(connection, config.consumer())),
+                !query(ANY, List.of(config.consumer()), row -> true).isEmpty());
+    }
+
+    private boolean exists() {
+        exists = exists
+                || database.run(
+                        "reading " + config, connection -> config.database().exists(connection, config.tableName()));
+        return exists;
+    }
+
+    @Override
+    public void dismiss(String id, SinkRecord record) {
+        boolean prepared = exists();
+        if (!database.run("using " + config, connection -> {
+            if (!prepared) {
+                DeliveryTable.of(config).prepare(connection, false, OwnTable.Traces.NONE);
+            }
+            return DeliveryTable.of(config).dismiss(connection, id);
+        })) {
+            throw new ConnectException(
+                    "a task is sending event " + id + " at this moment; try again when it has an outcome");
+        }
+    }
+
+    @Override
+    public List<Request> list() {
+        return query(
+                LIST,
+                List.of(config.consumer()),
+                row -> new Request(
+                        DeliveryTableSql.text(row, 1),
+                        row.getInt(2),
+                        DeliveryTableSql.time(row, 3).orElseThrow(),
+                        DeliveryTableSql.text(row, 4)));
+    }
+
+    @Override
+    public boolean decide(Request request, boolean done) {
+        String sql = withTable(done ? SENT : NOT_DONE);
+        List<Object> key = List.of(config.consumer(), request.eventId(), request.attempt());
+        return database.run("using " + config, connection -> Sql.execute(connection, sql, key.toArray())) > 0;
+    }
+
+    private <T> List<T> query(String sql, List<String> arguments, Sql.RowReader<T> reader) {
+        if (!exists()) {
+            return List.of();
+        }
+        return database.run(
+                "using " + config, connection -> Sql.query(connection, withTable(sql), reader, arguments.toArray()));
+    }
+
+    private String withTable(String sql) {
+        return sql.formatted(config.tableName().sql());
+    }
+
+    @Override
+    public void close() {
+        database.close();
+    }
+}

@@ -1,0 +1,146 @@
+package io.effectivelyonce.delivery.table;
+
+import io.effectivelyonce.core.Outage;
+import io.effectivelyonce.core.Scheduler;
+import io.effectivelyonce.core.metrics.WaitCause;
+import io.effectivelyonce.core.metrics.WaitingMetrics;
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.DatabaseException.Kind;
+import io.effectivelyonce.database.SqlStateHints;
+import io.effectivelyonce.delivery.config.DeliveryConfig;
+import io.effectivelyonce.delivery.config.DeliveryOptions;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes the delivery table. Claims and results that arrive during a transaction go into the next one together. While
+ * the database is unavailable, no claim is granted, so no request is sent without being recorded.
+ */
+public final class DeliveryTableThread implements RequestLog {
+    private static final Logger LOG = LoggerFactory.getLogger(DeliveryTableThread.class);
+
+    private final TableConnection connection;
+    private final TableTransaction transaction;
+    private final Outage outage;
+    private volatile WaitCause waitCause = WaitCause.OTHER;
+    private final SqlStateHints hints = new SqlStateHints(DeliveryOptions.NAMES, Map.of());
+    private final Executor caller;
+    private final TableQueue queue;
+    private final Scheduler.Started thread;
+    private boolean worked;
+
+    /**
+     * Starts the thread; it connects when there is something to write.
+     *
+     * @param caller runs the callbacks
+     * @param onFailure is called if nothing more will be written
+     */
+    public DeliveryTableThread(
+            DeliveryConfig config,
+            TableConnection connection,
+            Scheduler scheduler,
+            WaitingMetrics waiting,
+            Executor caller,
+            Consumer<ConnectException> onFailure) {
+        this.connection = connection;
+        this.transaction = new TableTransaction(config, connection);
+        this.queue = new TableQueue(scheduler);
+        this.outage = new Outage("Writing to the delivery table", config.retry(), scheduler);
+        this.caller = caller;
+        waiting.add(outage::since, () -> waitCause);
+        this.thread = scheduler.start(
+                config.name() + "-delivery-table",
+                this::run,
+                failure -> caller.execute(() -> onFailure.accept(failure)));
+    }
+
+    @Override
+    public void claim(Claim claim, Consumer<ClaimResponse> then) {
+        queue.add(new TableWork.Request(claim, then));
+    }
+
+    @Override
+    public void settle(Claim claim, RequestStatus status, Optional<String> response, Consumer<Boolean> then) {
+        queue.add(new TableWork.Result(claim, status, response, then));
+    }
+
+    @Override
+    public void flush() {
+        queue.flush();
+    }
+
+    private void run() throws InterruptedException {
+        try {
+            while (!queue.isOver()) {
+                TableWork work = queue.take(connection.untilCleanup());
+                if (work.size() > 0) {
+                    writeUntilDone(work);
+                }
+                connection.forgetIfDue();
+            }
+        } finally {
+            connection.close();
+        }
+    }
+
+    private void writeUntilDone(TableWork work) throws InterruptedException {
+        Deque<TableWork> parts = new ArrayDeque<>(List.of(work));
+        while (!parts.isEmpty()) {
+            TableWork part = parts.element();
+            BooleanSupplier staleCredentials = connection.staleCredentialsCheck();
+            try {
+                long start = System.nanoTime();
+                Runnable callbacks = transaction.write(part);
+                if (LOG.isDebugEnabled()) {
+                    LOG.debug(
+                            "Transaction with {} committed in {} ms",
+                            part,
+                            Duration.ofNanos(System.nanoTime() - start).toMillis());
+                }
+                caller.execute(callbacks);
+                parts.remove();
+                worked = true;
+                outage.end();
+            } catch (DatabaseException e) {
+                if (e.kind() == Kind.RECORD && part.canBeReduced()) {
+                    LOG.debug("Splitting {}: {}", part, e.getMessage());
+                    parts.addAll(parts.remove().oneByOne());
+                } else if (e.kind() == Kind.RECORD && part.results().isEmpty()) {
+                    TableWork.Request request = parts.remove().requests().get(0);
+                    caller.execute(() -> request.then().accept(new ClaimResponse.Unwritable(e.getMessage())));
+                } else if (e.kind() != Kind.CONFLICT) {
+                    waitOut(e, worked || staleCredentials.getAsBoolean());
+                } else {
+                    LOG.debug("Repeating {}: {}", part, e.getMessage());
+                }
+            }
+        }
+    }
+
+    private void waitOut(DatabaseException failure, boolean mayBeTemporary) throws InterruptedException {
+        String reason = failure.getMessage() + ". What to do: " + hints.of(failure);
+        if ((failure.kind() == Kind.CONFIGURATION && !mayBeTemporary) || queue.isClosed()) {
+            throw new ConnectException(reason);
+        }
+        waitCause = failure.waitCause();
+        queue.pause(outage.failed(failure.sqlState(), reason));
+    }
+
+    @Override
+    public void close(Duration atMost) {
+        queue.close();
+        if (!thread.join(atMost)) {
+            connection.cut();
+        }
+    }
+}

@@ -1,0 +1,116 @@
+package io.effectivelyonce.delivery.table;
+
+import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.database.Sql;
+import io.effectivelyonce.delivery.config.DeliveryOptions;
+import io.effectivelyonce.delivery.config.DeliveryTableConfig;
+import io.effectivelyonce.postgres.Catalog;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+/** The delivery table in PostgreSQL. */
+final class PostgresTable extends DeliveryTable {
+    private static final String DEFINITION = """
+            CREATE TABLE IF NOT EXISTS %s (
+              consumer text NOT NULL, event_id text NOT NULL,
+              status text NOT NULL CHECK (status IN ('sending', 'sent', 'not_done', 'unknown', 'rejected')),
+              attempt int NOT NULL, claim uuid NOT NULL, lease_until timestamptz NOT NULL,
+              in_doubt_since timestamptz, request bytea, updated_at timestamptz NOT NULL DEFAULT now(), response jsonb,
+              PRIMARY KEY (consumer, event_id)) WITH (fillfactor = 70)""";
+
+    private static final String FORGET = """
+            WITH cutoff (at) AS (SELECT now() - ?::bigint * interval '1 millisecond'),
+            deleted AS (DELETE FROM %1$s WHERE ctid = ANY (ARRAY(SELECT ctid FROM %1$s
+              WHERE consumer = ? AND status IN ('sent', 'rejected') AND updated_at < (SELECT at FROM cutoff) - interval '1 hour'
+              LIMIT 10000)) RETURNING 1)
+            INSERT INTO %1$s AS known (consumer, event_id, status, attempt, claim, lease_until, updated_at)
+            SELECT ?, '', 'sent', 0, gen_random_uuid(), at, at FROM cutoff WHERE EXISTS (SELECT FROM deleted)
+            ON CONFLICT (consumer, event_id) DO UPDATE SET updated_at = greatest(known.updated_at, excluded.updated_at)""";
+
+    private static final String DISMISS = """
+            INSERT INTO %s AS known (consumer, event_id, status, attempt, claim, lease_until)
+            VALUES (?, ?, 'sent', 0, gen_random_uuid(), now())
+            ON CONFLICT (consumer, event_id) DO UPDATE SET status = 'sent', request = NULL, updated_at = now()
+            WHERE known.status <> 'sending' OR known.lease_until < now()""";
+
+    /**
+     * Otherwise a crash of the server could lose a claim whose request was sent, and the request would be sent again
+     * without notice.
+     */
+    private static final String DURABLE = "SELECT set_config('synchronous_commit', 'on', true)"
+            + " WHERE current_setting('synchronous_commit') = 'off'";
+
+    private final ResultStatement results;
+    private final ClaimStatement claims;
+    private final String transaction;
+
+    PostgresTable(DeliveryTableConfig config) {
+        super(config);
+        this.results = new ResultStatement(name, !config.responseFields().isEmpty());
+        this.claims = new ClaimStatement(name, config.resendsRejected());
+        // the results first, because a claim may depend on one of them
+        this.transaction = String.join("; ", DURABLE, results.sql(), claims.sql(), "COMMIT");
+    }
+
+    @Override
+    protected List<String> definitions() {
+        return List.of(DEFINITION.formatted(name.sql()));
+    }
+
+    @Override
+    protected void complete(Connection connection) throws SQLException {
+        if (lacksResponse(connection)) {
+            database.create(connection, name, addResponse());
+        }
+    }
+
+    /** Tables of the first format lack the column, which only one option needs. */
+    private boolean lacksResponse(Connection connection) throws SQLException {
+        return !config.responseFields().isEmpty()
+                && !database.columns(connection, name).containsKey("response");
+    }
+
+    @Override
+    protected Optional<String> defect(Connection connection) throws SQLException {
+        return lacksResponse(connection) && !(config.create() && Catalog.owns(connection, name))
+                ? Optional.of("delivery table " + name + " has no column for " + DeliveryOptions.RESPONSE_FIELDS
+                        + "; add it with: " + addResponse())
+                : Optional.empty();
+    }
+
+    private String addResponse() {
+        return "ALTER TABLE " + name.sql() + " ADD COLUMN IF NOT EXISTS response jsonb";
+    }
+
+    /** One round trip, including the commit, because on a busy machine a round trip takes longer than the work. */
+    @Override
+    Written write(Connection connection, TableWork work, Duration lease, Map<String, ClaimResponse.TooOld> tooOld)
+            throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(transaction)) {
+            statement.setFetchSize(ConnectionFactory.ALL_ROWS);
+            claims.bind(statement, results.bind(statement, work), work, lease, tooOld);
+            statement.execute();
+            statement.getMoreResults();
+            Map<String, Optional<UUID>> settled = results.read(statement.getResultSet());
+            statement.getMoreResults();
+            return new Written(settled, claims.read(statement, work, tooOld));
+        }
+    }
+
+    @Override
+    boolean forget(Connection connection, Duration retention, String cutoffConsumer) throws SQLException {
+        String sql = FORGET.formatted(name.sql());
+        return Sql.execute(connection, sql, retention.toMillis(), config.consumer(), cutoffConsumer) > 0;
+    }
+
+    @Override
+    boolean dismiss(Connection connection, String eventId) throws SQLException {
+        return Sql.execute(connection, DISMISS.formatted(name.sql()), config.consumer(), eventId) > 0;
+    }
+}

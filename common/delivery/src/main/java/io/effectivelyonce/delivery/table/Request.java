@@ -1,0 +1,28 @@
+package io.effectivelyonce.delivery.table;
+
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import org.apache.kafka.connect.sink.SinkRecord;
+
+/** What the queue and the delivery table need to know of the request or mail for a record. */
+public interface Request {
+    /** Returns the id under which the delivery table records the request; empty if the sink needs no ids. */
+    String eventId();
+
+    /** Returns the bytes that the delivery table keeps while the request has no result. They are not a copy. */
+    byte[] body();
+
+    /** Returns the record's key, or empty if it has none. Requests with the same key are sent one after the other. */
+    Optional<Object> recordKey();
+
+    /** Returns whether the protocol says that a second such request has no second effect. */
+    boolean isIdempotent();
+
+    /**
+     * Returns a record's key in a form that can be compared. A byte array is wrapped, because arrays with the same
+     * content aren't equal.
+     */
+    static Optional<Object> keyOf(SinkRecord record) {
+        return Optional.ofNullable(record.key() instanceof byte[] bytes ? ByteBuffer.wrap(bytes) : record.key());
+    }
+}

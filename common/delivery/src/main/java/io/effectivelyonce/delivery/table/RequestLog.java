@@ -1,0 +1,26 @@
+package io.effectivelyonce.delivery.table;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Records requests before they are sent, and their results afterwards. All callbacks run on the caller's thread. */
+public interface RequestLog {
+
+    /** Records that a request is about to be sent. */
+    void claim(Claim claim, Consumer<ClaimResponse> then);
+
+    /**
+     * Records the result.
+     *
+     * @param response the fields of the response that are kept, as JSON
+     * @param then gets false if the result doesn't count, because another task has claimed the request in the meantime
+     */
+    void settle(Claim claim, RequestStatus status, Optional<String> response, Consumer<Boolean> then);
+
+    /** Writes all claims and results since the last call together. */
+    default void flush() {}
+
+    /** Closes the log within {@code atMost}, and writes the remaining results if possible. */
+    default void close(Duration atMost) {}
+}

@@ -1,0 +1,74 @@
+package io.effectivelyonce.delivery.table;
+
+import io.effectivelyonce.database.TableName;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+
+/**
+ * Records the results of requests in PostgreSQL. What was or may have been processed is recorded even if its claim is
+ * no longer in the table.
+ */
+final class ResultStatement {
+    /** Only a row that had to be inserted, because the database had lost its claim, has attempt 0. */
+    private static final String SQL = """
+            INSERT INTO %s AS known (consumer, event_id, status, attempt, claim, lease_until, in_doubt_since%s)
+            SELECT ?::text, id, status, 0, claim::uuid, now(), CASE WHEN status = 'unknown' THEN now() END%s
+            FROM unnest(?::text[], ?::text[], ?::text[], ?::text[]) AS results (id, claim, status, response) ORDER BY id
+            ON CONFLICT (consumer, event_id) DO UPDATE SET status = excluded.status, updated_at = now(),
+              attempt = known.attempt - (known.status = 'sending' AND known.attempt > 1 AND known.claim = ANY (?::text[]::uuid[]))::int,
+              in_doubt_since = CASE WHEN excluded.status = 'unknown' THEN coalesce(known.in_doubt_since, known.updated_at) END,
+              request = CASE WHEN excluded.status NOT IN ('sent', 'rejected') THEN known.request END%s
+            WHERE known.claim = excluded.claim AND known.status IN ('sending', excluded.status)
+              OR excluded.status = 'sent' AND known.status <> 'sent'
+              OR excluded.status = 'unknown' AND known.status IN ('not_done', 'rejected')
+            RETURNING event_id, CASE WHEN attempt > 0 THEN claim END""";
+
+    private final String sql;
+
+    /** @param withResponse whether to write the column response, which tables of the first format lack */
+    ResultStatement(TableName table, boolean withResponse) {
+        this.sql = withResponse
+                ? SQL.formatted(table.sql(), ", response", ", response::jsonb", ", response = excluded.response")
+                : SQL.formatted(table.sql(), "", "", "");
+    }
+
+    String sql() {
+        return sql;
+    }
+
+    /** Returns how many parameters are bound. */
+    int bind(PreparedStatement statement, TableWork work) throws SQLException {
+        statement.setString(1, work.consumer());
+        statement.setObject(2, texts(work, result -> result.claim().eventId()));
+        statement.setObject(3, texts(work, result -> result.claim().id().toString()));
+        statement.setObject(4, texts(work, result -> result.status().word()));
+        statement.setObject(5, texts(work, result -> result.response().orElse(null)));
+        statement.setObject(
+                6,
+                work.results().stream()
+                        .map(TableWork.Result::claim)
+                        .filter(claim -> !claim.counts())
+                        .map(claim -> claim.id().toString())
+                        .toArray(String[]::new));
+        return 6;
+    }
+
+    private static String[] texts(TableWork work, Function<TableWork.Result, String> column) {
+        return work.results().stream().map(column).toArray(String[]::new);
+    }
+
+    /** Returns the events whose results were recorded, with the claims of their rows. */
+    Map<String, Optional<UUID>> read(ResultSet rows) throws SQLException {
+        Map<String, Optional<UUID>> claims = new HashMap<>();
+        while (rows.next()) {
+            claims.put(rows.getString(1), Optional.ofNullable(rows.getObject(2, UUID.class)));
+        }
+        return claims;
+    }
+}

@@ -1,0 +1,86 @@
+package io.effectivelyonce.delivery.table;
+
+import io.effectivelyonce.core.Scheduler;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/** Collects claims and results for the next transaction. Thread-safe. */
+final class TableQueue {
+    private final Scheduler scheduler;
+    private final TableWork collected = TableWork.nothing();
+    private boolean flushed;
+    private boolean closed;
+
+    TableQueue(Scheduler scheduler) {
+        this.scheduler = scheduler;
+    }
+
+    synchronized void add(TableWork.Request request) {
+        collected.requests().add(request);
+    }
+
+    synchronized void add(TableWork.Result result) {
+        collected.results().add(result);
+    }
+
+    /**
+     * Completes the content of one transaction. Otherwise a result could be written alone, and the claim that follows
+     * it would have to wait for another transaction.
+     */
+    synchronized void flush() {
+        if (collected.size() > 0) {
+            flushed = true;
+            notifyAll();
+        }
+    }
+
+    /** Waits for claims and results, and takes all that fit into one transaction; none if there are none in time. */
+    TableWork take(Duration atMost) throws InterruptedException {
+        scheduler.await(this, () -> flushed || closed, atMost);
+        return takeCollected();
+    }
+
+    private synchronized TableWork takeCollected() {
+        if (collected.size() == 0) {
+            return TableWork.nothing();
+        }
+        String consumer = collected.consumer();
+        TableWork taken = new TableWork(
+                take(collected.results(), TableWork.Result::claim, consumer),
+                take(collected.requests(), TableWork.Request::claim, consumer));
+        flushed = collected.size() > 0;
+        return taken;
+    }
+
+    private static <T> List<T> take(List<T> waiting, Function<T, Claim> claimOf, String consumer) {
+        Map<String, T> byEvent = new LinkedHashMap<>();
+        waiting.removeIf(each -> {
+            Claim claim = claimOf.apply(each);
+            return claim.consumer().equals(consumer) && byEvent.putIfAbsent(claim.eventId(), each) == null;
+        });
+        return List.copyOf(byEvent.values());
+    }
+
+    /** Whether the queue is closed and empty. */
+    synchronized boolean isOver() {
+        return closed && collected.size() == 0;
+    }
+
+    synchronized boolean isClosed() {
+        return closed;
+    }
+
+    /** Waits, unless the queue is closed. */
+    void pause(Duration pause) throws InterruptedException {
+        scheduler.await(this, () -> closed, pause);
+    }
+
+    /** Closes the queue. Its remaining content is still written. */
+    synchronized void close() {
+        closed = true;
+        notifyAll();
+    }
+}

@@ -1,0 +1,154 @@
+package io.effectivelyonce.delivery.table;
+
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.OwnTable;
+import io.effectivelyonce.database.RefreshableConnectionConfig;
+import io.effectivelyonce.database.Sql;
+import io.effectivelyonce.database.SqlStateClassifier;
+import io.effectivelyonce.delivery.config.DeliveryConfig;
+import io.effectivelyonce.delivery.config.DeliveryTableConfig;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The connection to the delivery table, opened when it is needed and again after it was lost. */
+final class TableSession extends TableConnection {
+    private static final Logger LOG = LoggerFactory.getLogger(TableSession.class);
+
+    private static final Duration BETWEEN_CLEANUPS = Duration.ofHours(1);
+    private static final Duration CHECK_AFTER = Duration.ofSeconds(1);
+
+    private static final int CHECK_SECONDS = 10;
+
+    private final DeliveryTable table;
+    private final RefreshableConnectionConfig config;
+    private final TableRetention retention;
+    private volatile Connection connection;
+    private volatile Optional<Thread> writer = Optional.empty();
+
+    /** Whether this task has used the table before. */
+    private boolean prepared;
+
+    private long usedAt = System.nanoTime();
+    private long nextCleanup = System.nanoTime();
+
+    TableSession(DeliveryConfig sink, RefreshableConnectionConfig config) {
+        DeliveryTableConfig options = sink.deliveryTable().orElseThrow();
+        this.table = DeliveryTable.of(options);
+        this.config = config;
+        this.retention = new TableRetention(options, sink.ageLimits());
+    }
+
+    @Override
+    DeliveryTable.Written write(TableWork work, Duration lease) throws DatabaseException {
+        Connection open = open();
+        try {
+            return table.write(
+                    open, work, lease, retention.ageCheck(open, work.consumer()).tooOld(work));
+        } catch (SQLException e) {
+            DatabaseException failure =
+                    SqlStateClassifier.ofStatement(config.current().kind(), "writing " + table, e);
+            rollBack(open, failure);
+            throw failure;
+        } catch (DatabaseException e) {
+            rollBack(open, e);
+            throw e;
+        }
+    }
+
+    @Override
+    BooleanSupplier staleCredentialsCheck() {
+        return config.staleCredentialsCheck();
+    }
+
+    private Connection open() throws DatabaseException {
+        if (connection != null && isStillOpen()) {
+            return connection;
+        }
+        close();
+        writer = Optional.of(Thread.currentThread());
+        try {
+            connection = config.open();
+            table.prepare(connection, prepared, OwnTable.Traces.NONE);
+            prepared = true;
+            connection.setAutoCommit(false);
+            return connection;
+        } catch (SQLException e) {
+            close();
+            throw SqlStateClassifier.beforeAnyRecord(config.current().kind(), "connecting to the delivery table", e);
+        } catch (DatabaseException e) {
+            close();
+            throw e;
+        }
+    }
+
+    /** Servers close connections that are idle, which is no outage. */
+    private boolean isStillOpen() {
+        long idleNanos = System.nanoTime() - usedAt;
+        usedAt += idleNanos;
+        try {
+            return idleNanos < CHECK_AFTER.toNanos() || connection.isValid(CHECK_SECONDS);
+        } catch (SQLException e) {
+            return false;
+        }
+    }
+
+    private void rollBack(Connection used, DatabaseException failure) {
+        try {
+            if (failure.sparesConnection()) {
+                used.rollback();
+                return;
+            }
+        } catch (SQLException e) {
+            // it is closed below, which rolls back too
+        }
+        close();
+    }
+
+    @Override
+    Duration untilCleanup() {
+        long left = nextCleanup - System.nanoTime();
+        return retention.keepsAll() || connection == null ? BETWEEN_CLEANUPS : Duration.ofNanos(Math.max(0, left));
+    }
+
+    @Override
+    void forgetIfDue() {
+        if (retention.keepsAll() || connection == null || System.nanoTime() - nextCleanup < 0) {
+            return;
+        }
+        try {
+            boolean more = retention.forget(open());
+            connection.commit();
+            nextCleanup = System.nanoTime() + (more ? 0 : BETWEEN_CLEANUPS.toNanos());
+        } catch (SQLException e) {
+            DatabaseException failure =
+                    SqlStateClassifier.ofStatement(config.current().kind(), "deleting old results", e);
+            postponeCleanup(failure);
+            rollBack(connection, failure);
+        } catch (DatabaseException e) {
+            postponeCleanup(e);
+        }
+    }
+
+    private void postponeCleanup(DatabaseException failure) {
+        LOG.warn("Old results can't be deleted from {}: {}", table, failure.getMessage());
+        nextCleanup = System.nanoTime() + BETWEEN_CLEANUPS.toNanos();
+    }
+
+    @Override
+    void close() {
+        Connection open = connection;
+        connection = null;
+        Sql.closeQuietly(open);
+    }
+
+    @Override
+    void cut() {
+        writer.ifPresent(Thread::interrupt); // it may be waiting for a connection
+        Sql.abortQuietly(connection);
+    }
+}

@@ -1,0 +1,51 @@
+package io.effectivelyonce.delivery.table;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The content of one transaction: results and claims of one consumer, at most one of each for an event. */
+record TableWork(List<Result> results, List<Request> requests) {
+
+    record Result(Claim claim, RequestStatus status, Optional<String> response, Consumer<Boolean> then) {}
+
+    record Request(Claim claim, Consumer<ClaimResponse> then) {}
+
+    static TableWork nothing() {
+        return new TableWork(new ArrayList<>(), new ArrayList<>());
+    }
+
+    int size() {
+        return results.size() + requests.size();
+    }
+
+    /** Returns only the numbers, because claims and results contain bodies. */
+    @Override
+    public String toString() {
+        return requests.size() + " claims and " + results.size() + " results";
+    }
+
+    String consumer() {
+        return (results.isEmpty() ? requests.get(0).claim() : results.get(0).claim()).consumer();
+    }
+
+    /**
+     * The same content, with a separate transaction for each claim and result. It leaves out responses, which the
+     * database may refuse.
+     */
+    List<TableWork> oneByOne() {
+        List<TableWork> parts = new ArrayList<>();
+        for (Result result : results) {
+            parts.add(new TableWork(
+                    List.of(new Result(result.claim(), result.status(), Optional.empty(), result.then())), List.of()));
+        }
+        requests.forEach(request -> parts.add(new TableWork(List.of(), List.of(request))));
+        return parts;
+    }
+
+    boolean canBeReduced() {
+        return size() > 1
+                || results.stream().anyMatch(result -> result.response().isPresent());
+    }
+}

@@ -1,0 +1,77 @@
+package io.effectivelyonce.delivery.template;
+
+import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.selector.Placeholder;
+import io.effectivelyonce.sink.selector.SelectedValue;
+import io.effectivelyonce.sink.selector.Selector;
+import io.effectivelyonce.sink.selector.UnionStructs;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.sink.SinkRecord;
+
+/**
+ * The value of a Mustache tag, which is also the context of the tags in its section.
+ *
+ * @param item the object of the innermost section that has one; missing outside of such sections
+ */
+record MustacheValue(SinkRecord record, ValueWriter values, Placeholder tag, SelectedValue found, SelectedValue item) {
+    private static final Placeholder WHOLE_VALUE = Placeholder.parse("value");
+
+    static MustacheValue of(SinkRecord record, ValueWriter values) {
+        return new MustacheValue(record, values, WHOLE_VALUE, WHOLE_VALUE.select(record), SelectedValue.missing());
+    }
+
+    /** The value of a tag within this one. */
+    MustacheValue select(Placeholder inner, Selector inItem) {
+        SelectedValue selected = inner.orDefault(find(inner, inItem));
+        if (!selected.present() && inner.isRequired()) {
+            inItem.nearMiss(record, item)
+                    .or(() -> inner.selector().nearMiss(record, item))
+                    .ifPresent(hint -> {
+                        throw new RecordException("{{" + inner.name() + "}} is missing; " + hint);
+                    });
+            throw new RecordException("{{" + inner.name() + "}} is missing; let the producer write the field, or add a"
+                    + " question mark to its name if it may be missing"
+                    + (item.present() && inner.isShort()
+                            ? ". For a field outside of this section write " + inner.selector()
+                            : ""));
+        }
+        boolean isObject = selected.value() instanceof Map || selected.value() instanceof Struct;
+        return new MustacheValue(record, values, inner, selected, isObject ? selected : item);
+    }
+
+    /**
+     * Mustache would take a field that an item lacks from the enclosing object, and so print an order's price on its
+     * line.
+     */
+    private SelectedValue find(Placeholder inner, Selector inItem) {
+        SelectedValue ofItem = inItem.select(record, item);
+        boolean meansItem = item.present() && inner.isShort() && !inner.name().equals(ValueWriter.EVENT_ID);
+        return ofItem.present() || meansItem ? ofItem : values.findTag(inner, record);
+    }
+
+    /**
+     * What a section repeats for: the elements of a list, and nothing for null, false and empty text. Empty for other
+     * values.
+     */
+    Optional<List<MustacheValue>> elements() {
+        boolean isOneOf = found.schema() != null && UnionStructs.isOneOf(found.schema());
+        SelectedValue section = isOneOf ? UnionStructs.unwrap(found) : found;
+        Object value = section.value();
+        if (value instanceof List<?> list) {
+            Schema schema = section.schema() == null ? null : section.schema().valueSchema();
+            return Optional.of(list.stream()
+                    .map(element -> SelectedValue.of(schema, element))
+                    .map(element -> new MustacheValue(record, values, tag, element, element))
+                    .toList());
+        }
+        return value == null || value.equals(false) || value.equals("") ? Optional.of(List.of()) : Optional.empty();
+    }
+
+    String text() {
+        return tag.isOptional() && !found.hasValue() ? "" : values.text(() -> "{{" + tag.name() + "}}", found);
+    }
+}

@@ -1,0 +1,190 @@
+package io.effectivelyonce.delivery.template;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.json.ConnectJsonWriter;
+import io.effectivelyonce.sink.json.ValueFormat;
+import io.effectivelyonce.sink.selector.Placeholder;
+import io.effectivelyonce.sink.selector.RecordTemplate;
+import io.effectivelyonce.sink.selector.SelectedValue;
+import io.effectivelyonce.sink.selector.SelectorRoot;
+import io.effectivelyonce.sink.selector.ShadowedFieldWarning;
+import io.effectivelyonce.sink.selector.UnionStructs;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.sink.SinkRecord;
+
+/** Finds the values of placeholders, and writes them as JSON or text. */
+public final class ValueWriter {
+    static final String EVENT_ID = "event.id";
+
+    private static final JsonFactory JSON = new JsonFactory();
+
+    /** Writes JSON with a generator. */
+    public interface Content {
+        void write(JsonGenerator json) throws IOException;
+    }
+
+    private final ValueFormat format;
+    private final Map<String, MustacheTemplate> templates;
+    private final Function<SinkRecord, String> eventIds;
+    private final ShadowedFieldWarning shadowed;
+    private final ShadowedFieldWarning shadowedInMustache;
+
+    /**
+     * @param templates by the names of their placeholders
+     * @param configured the text of all options that have placeholders
+     */
+    public ValueWriter(
+            ValueFormat format,
+            Map<String, MustacheTemplate> templates,
+            Function<SinkRecord, String> eventIds,
+            String configured) {
+        this.format = format;
+        this.templates = Map.copyOf(templates);
+        this.eventIds = eventIds;
+        this.shadowed = new ShadowedFieldWarning("${%s}", configured);
+        this.shadowedInMustache = new ShadowedFieldWarning("{{%s}}", configured);
+    }
+
+    /** The value as JSON. */
+    public String json(Schema schema, Object value) {
+        return json(out -> write(schema, value, out));
+    }
+
+    public String json(Content content) {
+        StringWriter text = new StringWriter();
+        try (JsonGenerator json = JSON.createGenerator(text)) {
+            content.write(json);
+        } catch (IOException e) {
+            throw new UncheckedIOException("writing to memory does not fail", e);
+        }
+        return text.toString();
+    }
+
+    public void write(Schema schema, Object value, JsonGenerator json) {
+        ConnectJsonWriter.write(schema, value, format, json);
+    }
+
+    /**
+     * The value of a placeholder, which may be null.
+     *
+     * @throws RecordException if it is required and missing, or a header that isn't text
+     */
+    public SelectedValue select(Placeholder placeholder, SinkRecord record) {
+        MustacheTemplate template = templates.get(placeholder.name());
+        SelectedValue found = template == null ? find(placeholder, record) : template.render(record, this);
+        shadowed.check(placeholder, found, record);
+        if (!found.present() && placeholder.isRequired()) {
+            throw new RecordException(placeholder + " is missing; "
+                    + placeholder
+                            .selector()
+                            .nearMiss(record, SelectedValue.missing())
+                            .orElse("let the producer write it, or write ${" + placeholder.selector()
+                                    + "?} if it may be missing"));
+        }
+        return found;
+    }
+
+    /** Returns the value of a Mustache tag that doesn't belong to the item of a section. */
+    SelectedValue findTag(Placeholder tag, SinkRecord record) {
+        SelectedValue found = find(tag, record);
+        shadowedInMustache.check(tag, found, record);
+        return found;
+    }
+
+    /**
+     * The value in the record. A field {@code event.id} of the value comes before the event id, because released
+     * templates mean that.
+     */
+    private SelectedValue find(Placeholder placeholder, SinkRecord record) {
+        SelectedValue found = placeholder.select(record);
+        if (!found.present() && placeholder.isRequired() && placeholder.name().equals(EVENT_ID)) {
+            return SelectedValue.ofText(eventIds.apply(record));
+        }
+        if (placeholder.selector().root() == SelectorRoot.HEADER
+                && found.hasValue()
+                && !(found.value() instanceof String)) {
+            throw new RecordException(
+                    placeholder + " is not text: the header converter has converted it, and its text may be"
+                            + " lost. Set header.converter=org.apache.kafka.connect.storage.StringConverter on the connector");
+        }
+        return found;
+    }
+
+    /**
+     * The text of a template for a record.
+     *
+     * @return empty if the template is a single optional placeholder, and the record has no value for it
+     * @throws RecordException if another value is missing, null, or can't be written as text
+     */
+    public Optional<String> render(RecordTemplate template, SinkRecord record) {
+        return template.single().filter(only -> isLeftOut(only, record)).isPresent()
+                ? Optional.empty()
+                : Optional.of(render(template, record, UnaryOperator.identity()));
+    }
+
+    /** @param encoding applied to each value before it is inserted */
+    public String render(RecordTemplate template, SinkRecord record, UnaryOperator<String> encoding) {
+        return template.fill(
+                each -> isLeftOut(each, record) ? "" : encoding.apply(text(each::toString, select(each, record))));
+    }
+
+    public boolean isLeftOut(Placeholder placeholder, SinkRecord record) {
+        return placeholder.isOptional() && !select(placeholder, record).hasValue();
+    }
+
+    /**
+     * A value within text: as in JSON, without quotes.
+     *
+     * @throws RecordException if it is null, an object or a list
+     */
+    String text(Supplier<String> placeholder, SelectedValue selected) {
+        SelectedValue found = UnionStructs.unwrap(selected);
+        Object value = found.value();
+        if (value == null) {
+            throw new RecordException(placeholder.get() + " is null, which can't be written as text");
+        }
+        boolean plain = (found.schema() == null || found.schema().name() == null)
+                && !format.unavailable().is(value);
+        if (plain && (value instanceof String || value instanceof Boolean || isWhole(value))) {
+            return value.toString();
+        }
+        String json = json(found.schema(), value);
+        return switch (json.charAt(0)) {
+            case '{', '[' ->
+                throw new RecordException(placeholder.get() + " is an object or a list, which can't be part of text");
+            case '"' -> unquoted(json);
+            case 't', 'f' -> json;
+            default -> new BigDecimal(json).toPlainString();
+        };
+    }
+
+    private static boolean isWhole(Object value) {
+        return value instanceof Long
+                || value instanceof Integer
+                || value instanceof Short
+                || value instanceof Byte
+                || value instanceof BigInteger;
+    }
+
+    private static String unquoted(String json) {
+        try (JsonParser parser = JSON.createParser(json)) {
+            parser.nextToken();
+            return parser.getText();
+        } catch (IOException e) {
+            throw new UncheckedIOException("writing to memory does not fail", e);
+        }
+    }
+}

@@ -1,0 +1,34 @@
+package io.effectivelyonce.http.delivery;
+
+import io.effectivelyonce.core.metrics.WaitCause;
+import io.effectivelyonce.delivery.Statuses;
+import io.effectivelyonce.http.config.RequestOptions;
+
+/** Says what the statuses of HTTP mean for waiting and for retries. */
+public final class HttpStatuses implements Statuses {
+    @Override
+    public WaitCause waitCause(String cause) {
+        return WaitCause.ofHttp(cause);
+    }
+
+    @Override
+    public boolean mayBeNewAddress(String cause) {
+        return ResponseClassifier.NOT_FOUND.contains(Integer.parseInt(cause));
+    }
+
+    @Override
+    public boolean isConflict(String cause) {
+        return cause.equals("409");
+    }
+
+    @Override
+    public String contentOption() {
+        return RequestOptions.BODY;
+    }
+
+    @Override
+    public String repeatedRefusal(String lastMessage) {
+        return "the receiver refuses the request repeatedly (" + lastMessage
+                + "); compare the record with what the receiver's API expects";
+    }
+}

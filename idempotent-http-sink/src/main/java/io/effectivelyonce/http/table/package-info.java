@@ -1,2 +1,0 @@
-/** The delivery table, which records requests and their results. */
-package io.effectivelyonce.http.table;

@@ -1,0 +1,95 @@
+package io.effectivelyonce.delivery.table;
+
+import static io.effectivelyonce.sink.testing.Waiting.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.effectivelyonce.core.Scheduler;
+import io.effectivelyonce.http.request.DeliveryRequest;
+import io.effectivelyonce.sink.testing.Waiting;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+class TableQueueTest {
+
+    private final TableQueue queue = new TableQueue(Scheduler.system());
+
+    private static TableWork.Request request(String consumer, String event) {
+        DeliveryRequest request = new DeliveryRequest(
+                "POST",
+                URI.create("http://127.0.0.1/mails"),
+                List.of(),
+                new byte[0],
+                event,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
+        return new TableWork.Request(new Claim(consumer, request, UUID.randomUUID(), true), answer -> {});
+    }
+
+    private static TableWork.Result sent(String event) {
+        return new TableWork.Result(
+                request("mailer", event).claim(), RequestStatus.SENT, Optional.empty(), recorded -> {});
+    }
+
+    @Test
+    void aTransactionHasOneConsumer() throws InterruptedException {
+        queue.add(sent("a"));
+        queue.add(request("other", "b"));
+
+        assertThat(queue.take(Duration.ZERO).requests()).isEmpty();
+        assertThat(queue.take(Duration.ZERO).consumer()).isEqualTo("other");
+    }
+
+    @Test
+    void aSecondClaimOfAnEventWaitsForTheResultOfTheFirst() throws InterruptedException {
+        TableWork.Request first = request("mailer", "a");
+        TableWork.Request second = request("mailer", "a");
+        TableWork.Request other = request("mailer", "b");
+        queue.add(first);
+        queue.add(second);
+        queue.add(other);
+
+        assertThat(queue.take(Duration.ZERO).requests()).containsExactly(first, other);
+        assertThat(queue.take(Duration.ZERO).requests()).containsExactly(second);
+        assertThat(queue.take(Duration.ZERO).size()).isZero();
+    }
+
+    @Test
+    void aResultAndTheClaimThatFollowsItAreWrittenTogether() throws Exception {
+        CompletableFuture<TableWork> taken = new CompletableFuture<>();
+        Thread writer = new Thread(() -> {
+            try {
+                taken.complete(queue.take(Duration.ofHours(1)));
+            } catch (InterruptedException e) {
+                taken.completeExceptionally(e);
+            }
+        });
+        writer.setDaemon(true);
+        writer.start();
+        queue.add(sent("a"));
+        queue.add(request("mailer", "b"));
+        await().until(() -> writer.getState() == Thread.State.TIMED_WAITING);
+        assertThat(taken).isNotDone();
+        queue.flush();
+
+        assertThat(taken.get(Waiting.LIMIT.toSeconds(), TimeUnit.SECONDS).size())
+                .isEqualTo(2);
+    }
+
+    @Test
+    void theRemainingContentIsWrittenAfterTheQueueIsClosed() throws InterruptedException {
+        queue.add(sent("a"));
+        queue.close();
+
+        assertThat(queue.isOver()).isFalse();
+        assertThat(queue.take(Duration.ofHours(1)).results()).hasSize(1);
+        assertThat(queue.isOver()).isTrue();
+        assertThat(queue.take(Duration.ofHours(1)).size()).isZero();
+    }
+}
