@@ -51,7 +51,7 @@ check_replay() {
     def option($key): .[$key] // "" | ascii_downcase | gsub(" "; "");
     if option("behavior.on.too.old") == "apply" then "behavior.on.too.old is apply"
     elif option("dedupe.mode") == "none" and option("version.from") == "" then "dedupe.mode is none"
-    elif option("connector.class") | test("idempotenthttp") | not then empty
+    elif option("connector.class") | test("idempotenthttp|smtpsink") | not then empty
     elif [option("delivery.table", "idempotency.key.header", "idempotency.key.body.field", "webhook.secrets")] | add == ""
       then "it has neither delivery.table nor idempotency keys"
     elif option("behavior.on.too.old") == "" then "behavior.on.too.old is not set; set it to fail"

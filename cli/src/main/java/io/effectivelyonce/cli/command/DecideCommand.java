@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "decide",
         description =
-                "Records whether the service carried out requests in doubt. After the last one, restarts the failed tasks.",
+                "Records whether the server accepted requests or mails in doubt. After the last one, restarts the failed tasks.",
         footer =
                 "  effectively-once unknown decide sink-emails sent \\%n    --id 0197a3f0-7c1e-7d2a-9b44-3f5a6b7c8d9e --execute")
 final class DecideCommand extends AbstractRepairCommand {
@@ -26,7 +26,7 @@ final class DecideCommand extends AbstractRepairCommand {
     @Parameters(
             index = "1",
             paramLabel = "DECISION",
-            description = "sent: the request is never sent again. not-done: it may be sent again.")
+            description = "sent: it is never sent again. not-done: it may be sent again.")
     String decision;
 
     @Option(names = "--id", required = true, paramLabel = "ID", description = "The event id. Repeatable.")
@@ -49,7 +49,8 @@ final class DecideCommand extends AbstractRepairCommand {
         boolean restarts =
                 chosen.size() == all.size() && !sink.connector().failures().isEmpty();
         if (!execute.confirms(
-                "record " + chosen.size() + " of " + all.size() + " requests in doubt as " + decision
+                "record " + chosen.size() + " of " + all.size() + " "
+                        + sink.deliveryKind().pluralInDoubt() + " as " + decision
                         + (restarts ? ", and restart the failed tasks" : ""),
                 report)) {
             return ExitCodes.OK;
@@ -69,7 +70,8 @@ final class DecideCommand extends AbstractRepairCommand {
         }
         report.field("decided", chosen.size());
         if (!done) {
-            report.note("A request that the sink has already passed is sent by: effectively-once reapply " + connector
+            report.note("A " + sink.deliveryKind().noun()
+                    + " that the sink has already passed is sent by: effectively-once reapply " + connector
                     + " --id ID");
         }
         return ExitCodes.OK;
@@ -81,8 +83,8 @@ final class DecideCommand extends AbstractRepairCommand {
      */
     private void requireDecided(String id, boolean done) {
         RecordEvidence stored = SinkEvidence.ofTable(sink, id)
-                .orElseThrow(() ->
-                        new CommandException(sink.name() + " has no request of event " + id + "; see 'unknown list'"));
+                .orElseThrow(() -> new CommandException(sink.name() + " has no "
+                        + sink.deliveryKind().noun() + " of event " + id + "; see 'unknown list'"));
         String state =
                 "Event " + id + " is not in doubt: it is " + stored.target().reason() + ".";
         if (stored.state() == RecordState.UNKNOWN || (done && stored.state() != RecordState.APPLIED)) {

@@ -62,7 +62,7 @@ public final class EffectivelyOnce {
 
     @Command(
             name = "unknown",
-            description = "Lists HTTP requests with an unknown outcome, or records their outcome.",
+            description = "Lists requests and mails with an unknown outcome, or records it.",
             footerHeading = "%nExamples:%n",
             footer = "  effectively-once unknown list",
             subcommands = {ListUnknownCommand.class, DecideCommand.class})

@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "list",
         description =
-                "Lists the requests that a service may or may not have carried out. With --values, shows their bodies as they were sent.",
+                "Lists the requests and mails that a server may or may not have accepted. With --values, shows their bodies as they were sent.",
         footer = "  effectively-once unknown list sink-emails --values")
 final class ListUnknownCommand extends AbstractQueryCommand {
 
@@ -43,7 +43,7 @@ final class ListUnknownCommand extends AbstractQueryCommand {
     static RequestsInDoubt requests(Sink sink) {
         return sink.inspector()
                 .requestsInDoubt()
-                .orElseThrow(() -> new CommandException(
-                        sink.name() + " records no requests; name an HTTP sink with a delivery.table"));
+                .orElseThrow(() -> new CommandException(sink.name()
+                        + " records no requests or mails; name an HTTP sink with a delivery.table, or an SMTP sink"));
     }
 }

@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "preview",
-        description = "Shows the SQL, document or request that a record becomes. Writes and sends nothing.",
+        description = "Shows the SQL, document, request or mail that a record becomes. Writes and sends nothing.",
         footer = {
             "  effectively-once preview sink-business --record outbox.event.order:2:41",
             "  effectively-once preview payments.json --value-file paid.json \\%n    --header eventType=OrderPaid"

@@ -36,7 +36,8 @@ import picocli.CommandLine.Parameters;
         })
 final class TestCommand extends ReportingCommand {
     private static final String PASSWORD = "EFFECTIVELY_ONCE_TARGET_PASSWORD";
-    private static final Pattern ADDRESS_OPTION = Pattern.compile(".*(connection|http|http\\.api|reconcile)\\.url");
+    private static final Pattern ADDRESS_OPTION =
+            Pattern.compile(".*(connection|http|http\\.api|reconcile)\\.url|smtp\\.(host|port)");
 
     @Parameters(paramLabel = "CONFIG", description = "The connector's .json or .properties file.")
     Path config;
@@ -48,13 +49,14 @@ final class TestCommand extends ReportingCommand {
             names = "--target",
             paramLabel = "URL",
             required = true,
-            description = "The database, search server or HTTP service to write to. The connector's own is never used.")
+            description =
+                    "The database, search server, HTTP service or smtp://HOST:PORT to write to. The connector's own is never used.")
     String target;
 
     @Option(
             names = "--delivery-table",
             paramLabel = "URL",
-            description = "The database for an HTTP sink's delivery table.")
+            description = "The database for an HTTP or SMTP sink's delivery table.")
     Optional<String> deliveryTable = Optional.empty();
 
     @Option(names = "--user", paramLabel = "NAME", description = "The user of that database or search server.")

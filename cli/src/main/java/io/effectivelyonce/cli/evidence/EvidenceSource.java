@@ -1,6 +1,7 @@
 package io.effectivelyonce.cli.evidence;
 
 import io.effectivelyonce.cli.kafka.OffsetRange;
+import io.effectivelyonce.cli.sink.DeliveryKind;
 import io.effectivelyonce.cli.sink.InspectedRecord;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.WriteSet;
@@ -41,6 +42,11 @@ interface EvidenceSource {
     List<OffsetRange> ranges(String topic);
 
     void read(List<OffsetRange> ranges, Consumer<List<ConsumerRecord<byte[], byte[]>>> action);
+
+    /** Returns what the sink sends if it has a delivery table. */
+    default DeliveryKind deliveryKind() {
+        return DeliveryKind.REQUEST;
+    }
 
     /** Tells the operator how many offsets have been checked. */
     default void progress(long done, long total) {}

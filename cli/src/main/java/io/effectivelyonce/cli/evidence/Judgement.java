@@ -46,7 +46,7 @@ public record Judgement(RecordState state, String why, Gap gap) {
             case APPLIED -> byClaim(record);
             case SUPERSEDED -> is(RecordState.SUPERSEDED, shown);
             case OTHER_CONTENT -> is(RecordState.CONFLICTING, shown);
-            case IN_DOUBT -> is(RecordState.UNKNOWN, "its request has no clear response: " + shown);
+            case IN_DOUBT -> unknown(record, shown);
             default -> Optional.empty();
         };
     }
@@ -66,11 +66,15 @@ public record Judgement(RecordState state, String why, Gap gap) {
                 .or(() -> is(RecordState.APPLIED, target.at().isPresent() ? "" : target.reason()));
     }
 
+    private static Optional<Judgement> unknown(RecordEvidence record, String evidence) {
+        return is(RecordState.UNKNOWN, record.sink().source().deliveryKind().noClearAnswer() + ": " + evidence);
+    }
+
     private static Optional<Judgement> byDecisions(RecordEvidence record) {
         Optional<String> rejected =
                 record.rejection().filter(any -> record.isRejected()).map(Rejection::reason);
         if (rejected.isPresent() && record.mayBeDelivered()) {
-            return is(RecordState.UNKNOWN, "its request has no clear response: " + rejected.get());
+            return unknown(record, rejected.get());
         }
         String shown = record.target().reason();
         return record.unresolvedWrite()

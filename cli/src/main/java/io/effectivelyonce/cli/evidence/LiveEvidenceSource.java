@@ -4,6 +4,7 @@ import io.effectivelyonce.cli.connect.ReusedOffsets;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.sink.DeliveryKind;
 import io.effectivelyonce.cli.sink.InspectedRecord;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.sink.inspect.DedupeTable;
@@ -66,6 +67,11 @@ final class LiveEvidenceSource implements EvidenceSource {
     public Optional<String> failure(InspectedRecord record) {
         return Optional.ofNullable(failures.get(record.position()))
                 .or(() -> record.unreadable().filter(why -> failedBeforeTheSink));
+    }
+
+    @Override
+    public DeliveryKind deliveryKind() {
+        return sink.deliveryKind();
     }
 
     @Override

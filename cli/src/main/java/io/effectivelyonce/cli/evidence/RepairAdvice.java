@@ -17,7 +17,7 @@ public record RepairAdvice(RecordEvidence record) {
             return Optional.empty();
         }
         if (record.shows(Finding.IN_DOUBT) || record.mayBeDelivered()) {
-            return Optional.of("the service may have carried it out"
+            return Optional.of(record.sink().source().deliveryKind().doubt()
                     + (record.shows(Finding.IN_DOUBT) ? "; see 'unknown list'" : ", as its dead letter says"));
         }
         if (record.shows(Finding.UNPROTECTED) || record.shows(Finding.TOO_OLD) || record.shows(Finding.STOPS_TASK)) {

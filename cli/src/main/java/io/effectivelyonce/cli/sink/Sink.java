@@ -74,6 +74,11 @@ public final class Sink implements AutoCloseable {
         return provider.connector().config().names().contains(key);
     }
 
+    /** Returns what the sink sends if it has a delivery table. This needs none of its secrets. */
+    public DeliveryKind deliveryKind() {
+        return isOption("smtp.host") ? DeliveryKind.MAIL : DeliveryKind.REQUEST;
+    }
+
     public SinkInspector<?> inspector() {
         if (inspector == null) {
             inspector = configured(provider::inspect);

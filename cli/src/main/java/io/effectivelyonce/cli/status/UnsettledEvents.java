@@ -16,8 +16,8 @@ import java.util.function.LongSupplier;
 import org.apache.kafka.common.KafkaException;
 
 /**
- * Counts a sink's events that need an operator: open dead letters, skipped records, and HTTP requests whose result is
- * in doubt.
+ * Counts a sink's events that need an operator: open dead letters, skipped records, and requests or mails whose result
+ * is in doubt.
  */
 final class UnsettledEvents {
     /** Checking more dead letters than this would make {@code status} too slow. */
@@ -61,10 +61,10 @@ final class UnsettledEvents {
 
     private Optional<Long> countRequestsInDoubt() {
         if (sink.cluster().hasOwnLogin() && CommandException.fails(sink::inspector)) {
-            status.addUnchecked("its requests in doubt");
+            status.addUnchecked("its " + sink.deliveryKind().pluralInDoubt());
             return Optional.empty();
         }
-        return count(Notice.Kind.UNKNOWN, "requests in doubt", "unknown list", this::requestsInDoubt);
+        return count(Notice.Kind.UNKNOWN, sink.deliveryKind().pluralInDoubt(), "unknown list", this::requestsInDoubt);
     }
 
     private Optional<Long> countDeadLetters() {

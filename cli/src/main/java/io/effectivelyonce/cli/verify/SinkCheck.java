@@ -12,6 +12,7 @@ import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Texts;
+import io.effectivelyonce.cli.sink.DeliveryKind;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.cli.status.Health;
 import io.effectivelyonce.cli.status.RemovedRecords;
@@ -121,8 +122,9 @@ final class SinkCheck {
                 .flatMap(requests -> requests.list().stream())
                 .anyMatch(request -> request.since().isBefore(since))) {
             tally.fail(
-                    "older requests in doubt",
-                    "Requests are in doubt; see: effectively-once unknown list " + sink.name());
+                    "older " + sink.deliveryKind().pluralInDoubt(),
+                    (sink.deliveryKind() == DeliveryKind.MAIL ? "Mails" : "Requests")
+                            + " are in doubt; see: effectively-once unknown list " + sink.name());
         }
         followed.values().stream()
                 .filter(table -> !changedKeys.containsKey(table.topic()))

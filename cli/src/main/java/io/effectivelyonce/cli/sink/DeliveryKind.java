@@ -1,0 +1,35 @@
+package io.effectivelyonce.cli.sink;
+
+/** What a sink with a delivery table sends, in the words that the CLI's messages use for it. */
+public enum DeliveryKind {
+    REQUEST("request", "response", "the service may have carried it out"),
+    MAIL("mail", "reply", "the mail server may have accepted it");
+
+    private final String noun;
+    private final String answer;
+    private final String doubt;
+
+    DeliveryKind(String noun, String answer, String doubt) {
+        this.noun = noun;
+        this.answer = answer;
+        this.doubt = doubt;
+    }
+
+    public String noun() {
+        return noun;
+    }
+
+    public String pluralInDoubt() {
+        return noun + "s in doubt";
+    }
+
+    /** Says why a record's outcome is unknown. */
+    public String noClearAnswer() {
+        return "its " + noun + " has no clear " + answer;
+    }
+
+    /** Says what may have happened to a record whose outcome is unknown. */
+    public String doubt() {
+        return doubt;
+    }
+}
