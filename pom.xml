@@ -100,6 +100,10 @@
     <maven.deploy.skip>false</maven.deploy.skip>
     <!-- what tests and plugins log goes to target/*-reports -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <!-- A failed integration test is repeated once. The profile tested reports and judges the repeats. -->
+    <failsafe.rerunFailingTestsCount>1</failsafe.rerunFailingTestsCount>
+    <failures.folder>${project.root}/target/failures/${build.time}/${project.artifactId}</failures.folder>
+    <maven.test.failure.ignore>false</maven.test.failure.ignore>
     <!-- true leaves out Error Prone -->
     <analysis.skip>false</analysis.skip>
     <!-- false if tests are asked for by name -->
@@ -494,6 +498,7 @@
           <configuration>
             <excludedGroups>${excluded.tags}</excludedGroups>
             <systemPropertyVariables>
+              <failures.folder>${failures.folder}</failures.folder>
               <junit.jupiter.tempdir.cleanup.mode.default>ON_SUCCESS</junit.jupiter.tempdir.cleanup.mode.default>
               <project.root>${project.root}</project.root>
             </systemPropertyVariables>
@@ -586,6 +591,11 @@
               </goals>
             </execution>
           </executions>
+        </plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>exec-maven-plugin</artifactId>
+          <version>3.6.4</version>
         </plugin>
         <plugin>
           <groupId>org.cyclonedx</groupId>
@@ -884,6 +894,31 @@
           <scope>test</scope>
         </dependency>
       </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>repeated-tests</id>
+                <phase>post-integration-test</phase>
+                <goals>
+                  <goal>java</goal>
+                </goals>
+                <configuration>
+                  <mainClass>io.effectivelyonce.reporting.RepeatedTests</mainClass>
+                  <classpathScope>test</classpathScope>
+                  <arguments>
+                    <argument>${failures.folder}</argument>
+                    <argument>${maven.test.failure.ignore}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!--
       Tests that are asked for by name run alone, whatever their tags, and without the analysis and the formatter.

@@ -13,7 +13,7 @@
   <artifactId>reporting</artifactId>
   <name>Effectively Once :: reporting</name>
   <!-- Every module with tests depends on this one, so its own tests are in the module manual. -->
-  <description>What all tests share: settings of the JDK, the seed, and the command that repeats a failure.</description>
+  <description>What all tests share: settings of the JDK, the seed, and the reports of failed and flaky tests.</description>
 
   <properties>
     <!-- only used within this checkout -->
@@ -38,7 +38,6 @@
         <!-- Every module with tests needs this one, so a misspelt name of a test fails the build at its beginning. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.6.4</version>
         <executions>
           <execution>
             <id>named-tests</id>

@@ -2,10 +2,8 @@ package io.effectivelyonce.reporting;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.function.Consumer;
 import org.junit.platform.engine.TestExecutionResult;
-import org.junit.platform.engine.UniqueId;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
@@ -42,7 +40,7 @@ public final class ConsoleReport implements TestExecutionListener {
     }
 
     private void printFailure(TestIdentifier test) {
-        String name = className(test);
+        String name = TestNames.className(test);
         boolean integration = name.endsWith("IT");
         console.accept("FAILED %s %s, with seed %s. Logs: %s/target/%s-reports"
                 .formatted(
@@ -60,13 +58,6 @@ public final class ConsoleReport implements TestExecutionListener {
         if (Files.isDirectory(serverLogs)) {
             console.accept("  logs of the servers: " + serverLogs);
         }
-    }
-
-    /** The simple name of the outermost class, or the engine's name if the engine itself has failed. */
-    private static String className(TestIdentifier test) {
-        List<UniqueId.Segment> segments = test.getUniqueIdObject().getSegments();
-        String name = segments.get(Math.min(1, segments.size() - 1)).getValue();
-        return name.substring(name.lastIndexOf('.') + 1);
     }
 
     /**

@@ -8,7 +8,10 @@ import java.nio.file.Path;
 import org.junit.platform.launcher.LauncherSession;
 import org.junit.platform.launcher.LauncherSessionListener;
 
-/** Gives each JVM of the build's tests a {@link ConsoleReport}, and a folder for its servers' logs. */
+/**
+ * Gives each JVM of the build's tests a {@link ConsoleReport}, its {@link FailureFiles}, and a folder for its servers'
+ * logs.
+ */
 public final class ConsoleSessionListener implements LauncherSessionListener {
     /** Maven sends {@code System.err} to a file, but shows what is written to the descriptor itself. */
     private static final PrintStream CONSOLE =
@@ -34,5 +37,9 @@ public final class ConsoleSessionListener implements LauncherSessionListener {
     public void launcherSessionOpened(LauncherSession session) {
         System.setProperty("servers.logs", SERVER_LOGS.toString());
         session.getLauncher().registerTestExecutionListeners(report);
+        String failures = System.getProperty(FailureFiles.PROPERTY);
+        if (failures != null) {
+            session.getLauncher().registerTestExecutionListeners(new FailureFiles(Path.of(failures)));
+        }
     }
 }

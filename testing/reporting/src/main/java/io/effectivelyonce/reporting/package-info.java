@@ -1,5 +1,5 @@
 /**
- * What all tests share: settings of the JDK, the seed, and the command that repeats a failure. JUnit and jqwik find it
- * as services.
+ * What all tests share: settings of the JDK, the seed, the command that repeats a failure, and the list of flaky tests.
+ * JUnit and jqwik find it as services.
  */
 package io.effectivelyonce.reporting;

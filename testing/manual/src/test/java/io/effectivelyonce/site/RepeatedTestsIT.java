@@ -1,0 +1,110 @@
+package io.effectivelyonce.site;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs the build on planted tests that fail once or always. */
+@Tag("system")
+class RepeatedTestsIT {
+    private static final String MAVEN = "./mvnw --batch-mode verify";
+    private static final String SCRIPT = "bash .ci/run verify";
+
+    private static final String FAILING_ONCE = """
+            import org.junit.jupiter.api.*;
+
+            class PlantedIT {
+                static final java.util.Set<String> FAILED = new java.util.HashSet<>();
+
+                static void failOnce(String name) {
+                    Assertions.assertFalse(FAILED.add(name));
+                }
+
+                @Test void passes() {}
+
+                @Test void plain() { failOnce("plain"); }
+
+                @org.junit.jupiter.params.ParameterizedTest
+                @org.junit.jupiter.params.provider.ValueSource(booleans = {false, true})
+                void cases(boolean fails) { if (fails) failOnce("case"); }
+
+                @net.jqwik.api.Example void property() { failOnce("property"); }
+
+                @Nested class Part {
+                    @Test void nested() { failOnce("nested"); }
+                }
+            }
+
+            class PlantedStartIT {
+                @BeforeAll static void start() { PlantedIT.failOnce("start"); }
+
+                @Test void passes() {}
+            }
+            """;
+
+    /** Failsafe alone would take both failures for flaky. */
+    private static final String FAILING_ALWAYS = """
+            import org.junit.jupiter.api.*;
+
+            abstract class Suite {
+                @Test void inherited() { Assertions.assertFalse(this instanceof PlantedIT.Part); }
+            }
+
+            class PlantedIT {
+                @Nested class Part extends Suite {}
+
+                @Nested class Passing extends Suite {}
+            }
+
+            class PlantedEndIT {
+                @Test void passes() {}
+
+                @AfterAll static void end() { Assertions.fail(); }
+            }
+            """;
+
+    @TempDir
+    private Path checkout;
+
+    @ParameterizedTest
+    @ValueSource(strings = {MAVEN, SCRIPT})
+    void passesAndNamesFlakyTestsAtTheEnd(String command) throws Exception {
+        PlantedBuild.Result build = new PlantedBuild(checkout, FAILING_ONCE).run(command);
+
+        assertThat(build.exitCode()).as(build.output()).isZero();
+        assertThat(build.output().substring(build.output().indexOf("io.effectivelyonce:later")))
+                .contains(
+                        "FLAKY in planted: PlantedIT plain has failed once",
+                        "FLAKY in planted: PlantedIT cases #2 has",
+                        "FLAKY in planted: PlantedIT property has",
+                        "FLAKY in planted: PlantedIT Part nested has",
+                        "FLAKY in planted: PlantedStartIT has")
+                .doesNotContain("passes", "cases #1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {MAVEN, SCRIPT})
+    void failsOnFlakyTestInCi(String command) throws Exception {
+        PlantedBuild.Result build = new PlantedBuild(checkout, FAILING_ONCE).run("CI=true " + command);
+
+        assertThat(build.exitCode()).as(build.output()).isOne();
+        assertThat(build.output()).contains("[ERROR] PlantedIT plain needed its repeat");
+    }
+
+    @Test
+    void failsOnTestThatFailsTwice() throws Exception {
+        PlantedBuild.Result build = new PlantedBuild(checkout, FAILING_ALWAYS).run(MAVEN);
+
+        assertThat(build.exitCode()).as(build.output()).isOne();
+        assertThat(build.output())
+                .contains(
+                        "PlantedIT Part inherited has failed, and has passed no repeat",
+                        "PlantedEndIT has failed, and has passed no repeat")
+                .doesNotContain("FLAKY");
+    }
+}
