@@ -239,11 +239,9 @@ class HttpSenderTest {
 
     @Test
     void aMissingServerIsDistinguishedFromOneThatClosesTheConnection() throws Exception {
-        int free;
-        try (ServerSocket closed = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            free = closed.getLocalPort();
+        try (RefusingPort absent = new RefusingPort()) {
+            assertThat(failure(absent.url())).isEqualTo(Failure.NOT_CONNECTED);
         }
-        assertThat(failure("http://127.0.0.1:" + free)).isEqualTo(Failure.NOT_CONNECTED);
 
         try (ServerSocket closing = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             threads.execute(() -> {

@@ -224,11 +224,11 @@ class TlsContextTest {
         assertThat(problem(URI.create("http://host.invalid/"), Map.of()))
                 .hasValueSatisfying(problem -> assertThat(problem)
                         .hasToString("Problem[option=url, message=names a host that can't be resolved]"));
-        try (ServerSocket closed = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            URI absent = URI.create("http://127.0.0.1:" + closed.getLocalPort());
-            assertThat(problem(absent, Map.of())).isEmpty();
-            closed.close();
-            assertThat(problem(absent, Map.of()))
+        try (ServerSocket listening = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                RefusingPort absent = new RefusingPort()) {
+            assertThat(problem(URI.create("http://127.0.0.1:" + listening.getLocalPort()), Map.of()))
+                    .isEmpty();
+            assertThat(problem(URI.create(absent.url()), Map.of()))
                     .hasValueSatisfying(problem -> assertThat(problem.message())
                             .isEqualTo("can't be reached: no server listens on this" + " port"));
         }

@@ -138,6 +138,8 @@ abstract class AbstractMySqlServerIT extends SuitePart {
         try (SinkTaskHarness task = server.payments().start()) {
             task.write(payments(0, 1));
             await().until(() -> server.otherSessions().isEmpty());
+            // On a busy machine, the short limit could also end the next session in the middle of its transaction.
+            db.run("DROP TRIGGER limits");
 
             assertThat(LogCapture.during(() -> task.write(payments(1, 2)))).doesNotContain("Writing to the database");
         }

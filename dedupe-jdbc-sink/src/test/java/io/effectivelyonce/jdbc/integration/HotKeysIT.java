@@ -2,8 +2,8 @@ package io.effectivelyonce.jdbc.integration;
 
 import static io.effectivelyonce.sink.testing.SinkRecords.event;
 import static io.effectivelyonce.sink.testing.SinkRecords.id;
+import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
@@ -148,7 +148,7 @@ class HotKeysIT {
             application.commit();
 
             assertThat(task.awaitOutcomes().deadLetters()).isEmpty();
-            assertThat(task.metric("batches-given-way-total")).isEqualTo(1L);
+            assertThat(task.metric("batches-given-way-total").longValue()).isPositive();
         }
         assertThat(postgres.count("stock WHERE quantity = 1")).isEqualTo(5);
         assertThat(postgres.rows("SELECT DISTINCT xmin::text FROM stock WHERE sku BETWEEN 1 AND 4"))

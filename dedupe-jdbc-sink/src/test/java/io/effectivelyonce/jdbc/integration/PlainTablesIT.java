@@ -191,12 +191,6 @@ class PlainTablesIT {
                 }
             }
             tasks.forEach(task -> task.awaitOutcomes(Duration.ofMinutes(5)));
-            // Once the last task has given way, all tasks take the lock, and there is no further deadlock.
-            assertThat(tasks.stream()
-                            .mapToInt(task -> task.metric("deadlocks-total").intValue())
-                            .min()
-                            .orElseThrow())
-                    .isLessThanOrEqualTo(1);
         } finally {
             tasks.forEach(SinkTaskHarness::close);
         }

@@ -56,7 +56,7 @@ class RulesAcrossRowsIT {
                     .mapToObj(id -> lines.put(id, "parent", 1))
                     .toList());
             await().until(() -> task.poll().paused().equals(Set.of(lines.partition())));
-            assertThat(task.metric("waiting").intValue()).isOne();
+            await().until(() -> task.poll().metric("waiting").intValue() == 1);
             assertThat(log.text()).contains("waits for the change of another row", "of_order");
             task.write(orders.put(1, "code", "late"));
             assertThat(task.deadLetters()).isEmpty();

@@ -56,8 +56,12 @@ class OutagesIT {
 
     @Test
     void writesContinueAfterAFrozenServerCausedTimeouts() {
-        try (SinkTaskHarness task = TestConfigs.start(server.url(), Map.of("read.timeout.ms", "300"))) {
+        // Creating the index may take longer than the short limit.
+        try (SinkTaskHarness task = TestConfigs.start(server.url(), Map.of())) {
             task.write(topic.product("p1", 1));
+        }
+        try (SinkTaskHarness task = TestConfigs.start(server.url(), Map.of("read.timeout.ms", "3000"))) {
+            task.write(topic.product("p3", 1));
             server.process().freeze();
             try {
                 task.put(topic.product("p1", 2), topic.product("p2", 1))

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests the rules of the build that a green run on Linux would not show to be broken. */
@@ -14,6 +15,10 @@ class BuildRulesTest {
     private static final Pattern VERSION = Pattern.compile("<([\\w.-]+\\.version)>([^<]+)<");
     private static final Pattern NEEDS_UNIX = Pattern.compile(
             "ProcessBuilder\\(\\s*(List\\.of\\(\\s*)?\"|import .*\\.Posix\\w+;|createSymbolicLink\\(|\"/(proc|dev)/");
+
+    /** A call of Awaitility's {@code await} whose statement doesn't name a limit. */
+    private static final Pattern DEFAULT_LIMIT =
+            Pattern.compile("Awaitility\\.await\\((\"[^\"]*\")?\\)(?![^;]*\\.atMost\\()");
 
     @Test
     void keepsUnixOutOfUnitTests() throws IOException {
@@ -35,6 +40,18 @@ class BuildRulesTest {
     }
 
     @Test
+    void forbidsDefaultLimitOfAwaitility() throws IOException {
+        Map<String, String> tests = Sources.of("test");
+
+        // Classes of different modules may have the same name, and then share an entry.
+        assertThat(tests.keySet())
+                .filteredOn(name -> Stream.of(tests.get(name).split("(?m)^package ", -1))
+                        .anyMatch(BuildRulesTest::usesDefaultLimit))
+                .as("tests that wait for only ten seconds: use Waiting.await, or give atMost a generous limit")
+                .isEmpty();
+    }
+
+    @Test
     void givesServersAndTestsTheSameVersions() throws IOException {
         Map<String, String> top = versions("pom.xml");
         Map<String, String> parts = versions("testing/local-stack/parts/pom.xml");
@@ -43,6 +60,14 @@ class BuildRulesTest {
                 .filteredOn(top::containsKey)
                 .isNotEmpty()
                 .allSatisfy(name -> assertThat(parts.get(name)).as(name).isEqualTo(top.get(name)));
+    }
+
+    private static boolean usesDefaultLimit(String source) {
+        String qualified = source;
+        if (source.contains("import static org.awaitility.Awaitility.await;")) {
+            qualified = source.replaceAll("(?<![\\w.])await\\(", "Awaitility.await(");
+        }
+        return DEFAULT_LIMIT.matcher(qualified).find();
     }
 
     private static Map<String, String> versions(String pom) throws IOException {

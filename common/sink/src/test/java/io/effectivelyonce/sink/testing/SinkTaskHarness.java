@@ -1,7 +1,5 @@
 package io.effectivelyonce.sink.testing;
 
-import static org.awaitility.Awaitility.await;
-
 import io.effectivelyonce.sink.task.TaskNote;
 import java.time.Duration;
 import java.util.Collection;

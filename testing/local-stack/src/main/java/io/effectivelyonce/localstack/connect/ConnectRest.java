@@ -49,13 +49,16 @@ public final class ConnectRest {
     }
 
     /**
-     * Waits until this worker also knows a new connector, which the cluster's leader knows first, so that the next
-     * request to this worker can rely on it.
+     * Waits until this worker knows a new connector and a status of it, so that the next request to this worker can
+     * rely on both. The cluster's leader knows the connector first, and the expanded listing omits one without a
+     * status.
      */
     private void configure(String name, Object config) {
         client.request("PUT", connector(name) + "/config", config);
-        if (!Wait.until(CHANGE, () -> connectors().contains(name))) {
-            throw new RestFailedException(0, name + " was created, but this worker doesn't know it after " + CHANGE);
+        if (!Wait.until(
+                CHANGE, () -> connectors().contains(name) && !status(name).isEmpty())) {
+            throw new RestFailedException(
+                    0, name + " was created, but this worker has no status of it after " + CHANGE);
         }
     }
 
