@@ -216,7 +216,7 @@ class DatabaseValidatorIT {
                 .set("dedupe.retention.ms", "864000000");
         assertThat(onlyProblem(keeping, "dedupe.table.name")).contains("ADD event_day date");
         assertThat(onlyProblem(keeping.set("dedupe.table.layout", "daily"), "dedupe.table.name"))
-                .contains("PARTITION BY RANGE (event_day)");
+                .contains("set dedupe.table.layout=plain");
         postgres.run("ALTER TABLE processed_events ADD event_day date NOT NULL DEFAULT current_date,"
                 + " ADD processed_at timestamptz DEFAULT now()");
         assertThat(keeping.set("dedupe.table.layout", "plain").problems()).isEmpty();

@@ -1,115 +1,157 @@
 package io.effectivelyonce.jdbc.claims;
 
+import static io.effectivelyonce.jdbc.claims.ClaimsLayout.CONSUMER;
+import static io.effectivelyonce.jdbc.claims.ClaimsLayout.DAY;
+import static io.effectivelyonce.jdbc.claims.ClaimsLayout.EVENT_ID;
+import static io.effectivelyonce.jdbc.claims.ClaimsLayout.TIME;
+
 import io.effectivelyonce.database.TableName;
+import io.effectivelyonce.jdbc.claims.ClaimsColumn.Kind;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
 import io.effectivelyonce.jdbc.config.DedupeOptions;
+import io.effectivelyonce.jdbc.config.RetentionConfig;
 import io.effectivelyonce.sink.event.EventIdOptions;
 import io.effectivelyonce.sink.event.EventIdType;
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
- * Builds the SQL script with which an operator converts an unsuitable table into a claims table and keeps its event
- * ids. The table is either the dedupe table of a hand-written consumer, or a claims table of UUIDs whose connector now
- * has text ids.
+ * Builds the advice with which an operator keeps the event ids of a table that the sink has refused. The table is
+ * altered if that is enough. Otherwise this consumer's ids are copied to a new table, and the old table stays as it is,
+ * because other consumers may still need it.
  */
 public abstract class ClaimsMigration {
-
-    /**
-     * A column of the table that is to be converted.
-     *
-     * @param identifies whether the column is a unique key by itself, and not a serial number
-     */
-    public record Column(String name, String type, boolean identifies) {}
-
     protected final ClaimsConfig config;
 
     protected ClaimsMigration(ClaimsConfig config) {
         this.config = config;
     }
 
-    protected abstract List<Column> columns(Connection connection) throws SQLException;
+    /** Returns the clause of ALTER TABLE that makes a column a {@code varchar} which compares its values exactly. */
+    protected abstract String toExactText(ClaimsColumn column, int length);
 
-    /** Returns the script. If the script stops after any statement, it must not leave an empty claims table behind. */
-    protected abstract String sql(Column id, String definition);
+    protected abstract String allowNull(ClaimsColumn column);
 
-    /**
-     * Returns the SQL that turns this UUID column into text in lower case with dashes, or nothing if the column has
-     * another type.
-     */
-    protected abstract Optional<String> uuidAsText(Column id);
+    /** Returns the clause that adds the column {@code consumer}, with this consumer's name as its default. */
+    protected abstract String addConsumer(int length);
+
+    /** Returns the clause that adds the column {@code processed_at}, which is null in the existing rows. */
+    protected abstract String addTime();
+
+    /** Returns the SQL for today's date in UTC. */
+    protected abstract String today();
+
+    /** Returns the SQL that converts the column to a text id. A UUID is written in lower case with dashes. */
+    protected abstract String asText(ClaimsColumn id);
+
+    /** Returns the SQL that converts a column of UUIDs to the type that the sink's own table has for them. */
+    protected abstract String asUuid(ClaimsColumn id);
 
     protected abstract String consumerLiteral();
 
-    /**
-     * Returns the advice with the script if the table can be converted. A hand-written table with several consumers is
-     * not converted, because the ids of the other consumers would make the sink skip events.
-     *
-     * @param definition the statements that create the sink's tables
-     */
-    Optional<String> remedy(Connection connection, String definition) throws SQLException {
-        List<Column> columns = columns(connection);
-        // No script is offered for daily partitions, because they would need the time of each old event.
-        if (config.daily()) {
-            return Optional.empty();
-        }
-        if (columns.stream().anyMatch(column -> column.name().equals("consumer"))) {
-            return columns.stream()
-                    .filter(column -> column.name().equals("event_id") && config.type() == EventIdType.TEXT)
-                    .findFirst()
-                    .flatMap(this::uuidAsText)
-                    .map(ids -> forTextIds(ids, definition));
-        }
-        List<Column> keys = columns.stream().filter(Column::identifies).toList();
-        return keys.stream()
-                .filter(column -> keys.size() == 1 || column.name().equalsIgnoreCase("event_id"))
-                .findFirst()
-                .map(id -> "If its " + id.name()
-                        + " holds the events that this connector must not apply again, stop the program"
-                        + " that fills it, and check that " + EventIdOptions.TYPE
-                        + " fits those ids. Otherwise name another table with "
-                        + DedupeOptions.TABLE + ". To keep them as claims, and the table as " + old() + ", run: "
-                        + sql(id, definition));
+    /** Returns the statements that create the sink's tables for another configuration. */
+    protected abstract String definition(ClaimsConfig other);
+
+    /** Claims without a day of their own get today's, so that they are kept for the whole retention. */
+    String addDay() {
+        return "ADD event_day date NOT NULL DEFAULT (" + today() + ")";
     }
 
-    /**
-     * The claims are copied to a new table, because other connectors may still need the table of UUIDs. Claims keep
-     * their times, because operators' decisions refer to a claim by its time.
-     */
-    private String forTextIds(String ids, String definition) {
-        TableName from = config.table();
-        TableName to = from.with("_text");
-        String times = config.retention().isPresent() ? "event_day, processed_at" : "processed_at";
-        String sql = definition.replace(from.sql() + " (", to.sql() + " (") + "; INSERT INTO " + to.sql()
-                + " (consumer, event_id, " + times + ") SELECT consumer, " + ids + ", " + times + " FROM " + from.sql()
-                + " WHERE consumer = " + consumerLiteral();
-        if (config.retention().isPresent()) {
-            String oldCutoff = ClaimsTable.cutoffTableOf(from).sql();
-            String newCutoff = ClaimsTable.cutoffTableOf(to).sql();
-            sql = sql.replace(oldCutoff + " (", newCutoff + " (") + "; INSERT INTO " + newCutoff + " SELECT "
-                    + consumerLiteral() + ", max(forgotten_before) FROM " + oldCutoff + " WHERE consumer IN ('', "
-                    + consumerLiteral() + ") HAVING count(*) > 0";
+    protected String quoted(ClaimsColumn column) {
+        return config.table().syntax().quoted(column.name());
+    }
+
+    /** Returns the advice to alter the table. */
+    String alteration(ClaimsLayout layout, List<String> clauses) {
+        return (layout.column(CONSUMER).isPresent() ? "" : ownership()) + "To keep its claims, run: ALTER TABLE "
+                + config.table().sql() + " " + String.join(", ", clauses);
+    }
+
+    /** The ids of another consumer would make the sink skip events. */
+    private String ownership() {
+        return "Its ids become the claims of consumer '" + config.consumer() + "', so " + DedupeOptions.TABLE
+                + " must name the table of the consumer that this connector replaces. ";
+    }
+
+    /** Returns the advice to copy the ids, with a script if the table shows which ids are this consumer's. */
+    String copy(ClaimsLayout layout, boolean hasCutoff) {
+        Optional<ClaimsColumn> id = idColumn(layout);
+        if (id.isEmpty() || !id.get().isConvertible()) {
+            return copyByHand();
         }
-        return "For text ids set " + DedupeOptions.TABLE + "=" + to
-                + ". If this connector has run before, first stop it"
-                + " and copy its claims, which then match only UUIDs in lower case with dashes. As its user, run: "
-                + sql;
+        Optional<ClaimsColumn> consumer = consumerColumn(layout, id.get());
+        if (consumer.isEmpty() && !layout.keys().contains(Set.of(id.get().name()))) {
+            return copyByHand();
+        }
+        EventIdType type = id.get().kind() == Kind.UUID ? config.type() : EventIdType.TEXT;
+        TableName copy = config.table().with("_" + type.columnType());
+        Optional<RetentionConfig> plain = config.retention().map(how -> new RetentionConfig(false, how.keep()));
+        String whose = consumer.isEmpty()
+                ? ownership()
+                : "The following SQL copies the ids whose " + consumer.get().name() + " is '" + config.consumer()
+                        + "', as in " + DedupeOptions.CONSUMER + ". ";
+        boolean respelt = id.get().kind() == Kind.UUID && type == EventIdType.TEXT;
+        return whose + (respelt ? "The copies match only UUIDs in lower case with dashes. " : "")
+                + "Stop whatever writes these ids, copy them, and only then set "
+                + (type == config.type() ? "" : EventIdOptions.TYPE + "=text and ") + DedupeOptions.TABLE + "=" + copy
+                + ". As the connector's user, run: " + definition(config.in(copy, type, plain)) + "; "
+                + copyOfIds(layout, id.get(), consumer, copy, type)
+                + (hasCutoff && plain.isPresent() ? "; " + copyOfCutoff(copy) : "");
     }
 
-    protected TableName old() {
-        return config.table().with("_old");
+    /** Returns the advice for a table whose ids only the operator can find or convert. */
+    String copyByHand() {
+        TableName copy = config.table().with("_new");
+        return "Without its ids, their events would be applied again. Insert each id of this consumer into a new table,"
+                + " with the consumer '" + config.consumer() + "'"
+                + (config.retention().isPresent() ? " and the day of its event" : "") + ", and only then name it in "
+                + DedupeOptions.TABLE + ". The new table is: "
+                + definition(config.in(copy, config.type(), config.retention()));
     }
 
-    /**
-     * Returns the statement that copies the ids. With a retention the claims get today's date, so that they are kept
-     * for the whole retention period.
-     */
-    protected String copy(TableName from, TableName to, String ids) {
-        boolean hasDay = config.retention().isPresent();
-        return "INSERT INTO " + to.sql() + " (consumer, event_id" + (hasDay ? ", event_day" : "")
-                + ") SELECT DISTINCT " + consumerLiteral() + ", " + ids + (hasDay ? ", current_date" : "")
-                + " FROM " + from.sql();
+    /** Returns the column that is named for the event's id, or else the only key that the database doesn't number. */
+    private static Optional<ClaimsColumn> idColumn(ClaimsLayout layout) {
+        for (String name : List.of(EVENT_ID, "eventid", "message_id", "messageid")) {
+            if (layout.column(name).isPresent()) {
+                return layout.column(name);
+            }
+        }
+        List<ClaimsColumn> keys = layout.columns().stream()
+                .filter(column -> !column.numbered() && layout.keys().contains(Set.of(column.name())))
+                .toList();
+        return keys.size() == 1 && layout.keys().size() == 1 ? Optional.of(keys.get(0)) : Optional.empty();
+    }
+
+    /** Returns the column that is named for the consumer, such as {@code consumer_group} or {@code handler}. */
+    private static Optional<ClaimsColumn> consumerColumn(ClaimsLayout layout, ClaimsColumn id) {
+        if (layout.column(CONSUMER).isPresent()) {
+            return layout.column(CONSUMER);
+        }
+        return layout.columns().stream()
+                .filter(column -> column.name().matches("(?i).*(consumer|handler|listener|subscriber|group).*"))
+                .filter(column -> !column.equals(id) && layout.keys().contains(Set.of(id.name(), column.name())))
+                .findFirst();
+    }
+
+    /** Claims keep their times, because operators' decisions refer to a claim by its time. */
+    private String copyOfIds(
+            ClaimsLayout layout, ClaimsColumn id, Optional<ClaimsColumn> consumer, TableName copy, EventIdType type) {
+        String ids = type == EventIdType.UUID ? asUuid(id) : asText(id);
+        String time = layout.has(TIME, Kind.TIMESTAMP) ? "coalesce(max(processed_at), now())" : "now()";
+        String day = layout.has(DAY, Kind.DATE) ? "coalesce(max(event_day), " + today() + ")" : today();
+        boolean dated = config.retention().isPresent();
+        return "INSERT INTO " + copy.sql() + " (consumer, event_id, processed_at" + (dated ? ", event_day" : "")
+                + ") SELECT " + consumerLiteral() + ", " + ids + ", " + time + (dated ? ", " + day : "") + " FROM "
+                + config.table().sql() + " WHERE " + quoted(id) + " IS NOT NULL"
+                + (consumer.isEmpty() ? "" : " AND " + quoted(consumer.get()) + " = " + consumerLiteral())
+                + " GROUP BY 2";
+    }
+
+    private String copyOfCutoff(TableName copy) {
+        return "INSERT INTO " + ClaimsTable.cutoffTableOf(copy).sql() + " SELECT " + consumerLiteral()
+                + ", max(forgotten_before) FROM "
+                + ClaimsTable.cutoffTableOf(config.table()).sql() + " WHERE consumer IN ('', " + consumerLiteral()
+                + ") HAVING count(*) > 0";
     }
 }

@@ -39,13 +39,45 @@ public abstract class ClaimsTable extends OwnTable {
         return claims.with("_horizon");
     }
 
-    /**
-     * Returns why the table might lose claims or treat two events as one. The text is worded to follow the table's
-     * name.
-     */
-    protected abstract Optional<String> layoutProblem(Connection connection) throws SQLException;
+    /** Reads the columns and the keys of the existing table. */
+    public abstract ClaimsLayout layout(Connection connection) throws SQLException;
 
-    protected abstract ClaimsMigration migration();
+    /**
+     * Returns why the table might lose claims or treat two events as one, apart from what its layout shows. Each text
+     * is worded to follow the table's name.
+     */
+    protected abstract List<String> otherProblems(Connection connection) throws SQLException;
+
+    protected boolean isPartitionedByDay(Connection connection) throws SQLException {
+        return false;
+    }
+
+    protected abstract ClaimsMigration migration(Connection connection) throws SQLException;
+
+    /**
+     * Returns an error message with all that keeps the table from holding claims, and with a remedy that keeps them.
+     */
+    public Optional<String> layoutProblem(Connection connection) throws SQLException {
+        ClaimsLayout layout = layout(connection);
+        ClaimsMigration migration = migration(connection);
+        boolean byDay = isPartitionedByDay(connection);
+        ClaimsTableCheck check = new ClaimsTableCheck(config, layout, migration, byDay, otherProblems(connection));
+        if (check.problems().isEmpty()) {
+            return Optional.empty();
+        }
+        String problems = this + " " + String.join(". It also ", check.problems());
+        if (check.needsCopy()) {
+            // A script can't know which partitions the copy would need.
+            return Optional.of(problems + ". "
+                    + (byDay
+                            ? migration.copyByHand()
+                            : migration.copy(layout, database.exists(connection, cutoffTableOf(name)))));
+        }
+        return Optional.of(
+                check.alterations().isEmpty()
+                        ? problems
+                        : problems + ". " + migration.alteration(layout, check.alterations()));
+    }
 
     /** Returns an error message if the role may not write claims or delete expired ones. */
     protected Optional<String> privilegeProblem(Connection connection) throws SQLException {
@@ -110,10 +142,7 @@ public abstract class ClaimsTable extends OwnTable {
     protected Optional<String> defect(Connection connection) throws SQLException {
         Optional<String> layout = layoutProblem(connection);
         if (layout.isPresent()) {
-            return Optional.of(migration()
-                    .remedy(connection, definition())
-                    .map(remedy -> this + " " + layout.get() + ". " + remedy)
-                    .orElse(unlikeDefinition(layout.get())));
+            return layout;
         }
         Optional<String> lacking = privilegeProblem(connection);
         return lacking.isEmpty() && hasCutoffTable(connection)

@@ -97,6 +97,7 @@ public final class EventClaimer {
         }
         begin.createPartitions(days);
         try {
+            begin.requireStorable(ids.keySet());
             return claimed(begin, offsets, ids, events, old, days);
         } catch (SQLException e) {
             throw SqlStateClassifier.ofClaim(kind, "the claim", e);

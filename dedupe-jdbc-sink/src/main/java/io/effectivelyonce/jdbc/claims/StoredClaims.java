@@ -89,6 +89,7 @@ public final class StoredClaims implements DedupeTable {
             }
             TransactionStarter begin = transactions.run(connection);
             connection.setAutoCommit(false);
+            begin.requireStorable(List.of(event));
             begin.createPartitions(day.stream().toList());
             begin.claim(Optional.empty(), Map.of(event, day), true);
             connection.commit();

@@ -26,6 +26,14 @@ public interface TransactionStarter {
      */
     record ClaimedIds(Optional<Set<EventId>> fresh, Optional<LocalDate> cutoff) {}
 
+    /**
+     * Rejects an id that the claims table would cut, or would confuse with another id. Must be called between
+     * transactions.
+     *
+     * @throws io.effectivelyonce.sink.RecordException if there is such an id
+     */
+    default void requireStorable(Collection<EventId> ids) throws SQLException {}
+
     /** Begins a transaction without claims. */
     void begin(Optional<OffsetUpdates> offsets, boolean alone) throws DatabaseException;
 

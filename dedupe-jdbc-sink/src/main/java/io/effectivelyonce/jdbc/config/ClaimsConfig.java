@@ -13,9 +13,19 @@ import java.util.Optional;
  * @param table the claims table
  * @param create whether a missing table is created
  * @param retention how long claims are kept; empty if claims don't store the day of their event and are kept forever
+ * @param timeZone the zone of a claim's time if its column has none
  */
 public record ClaimsConfig(
-        String consumer, EventIdType type, TableName table, boolean create, Optional<RetentionConfig> retention) {
+        String consumer,
+        EventIdType type,
+        TableName table,
+        boolean create,
+        Optional<RetentionConfig> retention,
+        String timeZone) {
+    /** Returns the settings for this consumer's claims in another table. */
+    public ClaimsConfig in(TableName other, EventIdType idType, Optional<RetentionConfig> kept) {
+        return new ClaimsConfig(consumer, idType, other, create, kept, timeZone);
+    }
 
     /** Returns whether the claims table has a partition for each day. */
     public boolean daily() {

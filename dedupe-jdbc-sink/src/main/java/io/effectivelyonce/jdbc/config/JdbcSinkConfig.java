@@ -127,7 +127,8 @@ public record JdbcSinkConfig(
                 type,
                 TableName.parse(options.text(DedupeOptions.TABLE), StatementOptions.syntax(options.configured())),
                 options.getBoolean(DedupeOptions.CREATE),
-                retention(options)));
+                retention(options),
+                options.text(ConnectionOptions.TIME_ZONE)));
     }
 
     private static Optional<RetentionConfig> retention(OptionValues options) {

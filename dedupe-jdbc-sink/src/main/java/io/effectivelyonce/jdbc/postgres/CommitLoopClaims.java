@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.postgres;
 
 import static io.effectivelyonce.jdbc.postgres.statement.LoopStatement.variable;
 
+import io.effectivelyonce.jdbc.claims.ClaimsLayout;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.OffsetsConfig;
@@ -29,11 +30,11 @@ final class CommitLoopClaims {
      */
     private final Optional<LoopStatement> cutoffCheck;
 
-    CommitLoopClaims(JdbcSinkConfig config) {
+    CommitLoopClaims(JdbcSinkConfig config, Optional<ClaimsLayout> layout) {
         OffsetsConfig offsets = config.offsets().orElseThrow();
         this.claims = config.claims();
         this.consumer = offsets.consumer();
-        this.statement = claims.map(CommitLoopClaims::claim).orElseGet(() -> progress(offsets));
+        this.statement = claims.map(known -> claim(known, layout.orElseThrow())).orElseGet(() -> progress(offsets));
         this.cutoffCheck = claims.filter(any -> config.tooOld() != TooOldBehavior.APPLY)
                 .flatMap(known -> new PostgresClaimsTable(known).cutoffQuery(variable(0)))
                 .map(query -> LoopStatement.own(
@@ -44,15 +45,12 @@ final class CommitLoopClaims {
      * Returns the INSERT of a claim. The event was new when the message was prepared, so the message fails if another
      * task has claimed the event since.
      */
-    private static LoopStatement claim(ClaimsConfig claims) {
+    private static LoopStatement claim(ClaimsConfig claims, ClaimsLayout layout) {
         boolean dated = claims.retention().isPresent();
+        String values =
+                variable(0) + ", " + variable(1) + "::" + claims.type().columnType() + (dated ? ", " + day(2) : "");
         return LoopStatement.own(
-                "INSERT INTO " + claims.table().sql() + " (consumer, event_id" + (dated ? ", event_day" : "")
-                        + ") VALUES (" + variable(0) + ", " + variable(1) + "::"
-                        + claims.type().columnType()
-                        + (dated ? ", " + day(2) : "") + ")",
-                dated ? 3 : 2,
-                ExpectedRows.ONE);
+                new PostgresClaimsTable(claims).insert(layout, values), dated ? 3 : 2, ExpectedRows.ONE);
     }
 
     private static String day(int parameter) {

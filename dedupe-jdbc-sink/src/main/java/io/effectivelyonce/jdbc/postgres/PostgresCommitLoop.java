@@ -125,7 +125,7 @@ final class PostgresCommitLoop implements CommitLoop {
         this.begin = begin;
         this.statements = statements;
         this.offsetsTable = new PostgresOffsetsTable(config.offsets().orElseThrow());
-        this.claims = new CommitLoopClaims(config);
+        this.claims = new CommitLoopClaims(config, begin.claimsLayout());
         this.replicaRole = replicaRole;
     }
 

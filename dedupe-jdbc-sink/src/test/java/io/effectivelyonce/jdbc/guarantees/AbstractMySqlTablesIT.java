@@ -70,8 +70,8 @@ abstract class AbstractMySqlTablesIT extends SuitePart {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            events  | dedupe  | MODIFY event_id varchar(36) CHARSET latin1               | event_id binary(16)
-            events  | dedupe  | MODIFY consumer varchar(255) COLLATE utf8mb4_bin         | consumer varbinary(255)
+            events  | dedupe  | MODIFY event_id varchar(36) CHARSET latin1               | set event.id.type=text
+            events  | dedupe  | MODIFY consumer varchar(255) COLLATE utf8mb4_general_ci  | different values as equal
             events  | dedupe  | DROP PRIMARY KEY, ADD PRIMARY KEY (event_id(8), consumer) | whole columns
             events  | dedupe  | ENGINE=MyISAM                                            | not an InnoDB table
             offsets | offsets | ADD UNIQUE (topic, next_offset)                          | no other unique key

@@ -114,7 +114,7 @@ class ClaimsIT {
             assertThatThrownBy(() -> task.write(payment(0, id(1), 5)))
                     .isInstanceOf(ConnectException.class)
                     .hasMessageContaining("claims table processed_events ")
-                    .hasMessageContaining("CREATE TABLE");
+                    .hasMessageMatching(".*(run: (CREATE|ALTER) TABLE|set event.id.type=text).*");
             assertThat(task.deadLetters()).isEmpty();
         }
         assertThat(balance()).isEqualTo("0");

@@ -38,7 +38,8 @@ final class MySqlClaimsCleaner implements ClaimsCleaner {
     private void deleteExpired(Connection connection) throws SQLException {
 
         ClaimRows rows = table.rows(connection);
-        String expired = "event_day < '" + cutoff.orElseThrow() + "' AND processed_at <= now() - INTERVAL 1 DAY";
+        String expired =
+                "event_day < '" + cutoff.orElseThrow() + "' AND (processed_at > now() - INTERVAL 1 DAY) IS NOT TRUE";
         List<EventId> ids = rows.next(Optional.empty(), expired);
         while (!ids.isEmpty()) {
             rows.delete(ids, expired);

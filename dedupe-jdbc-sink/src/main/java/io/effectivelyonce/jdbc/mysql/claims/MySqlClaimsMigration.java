@@ -1,48 +1,66 @@
 package io.effectivelyonce.jdbc.mysql.claims;
 
-import io.effectivelyonce.database.IdentifierSyntax;
 import io.effectivelyonce.database.MySqlLiterals;
-import io.effectivelyonce.database.TableName;
+import io.effectivelyonce.jdbc.claims.ClaimsColumn;
+import io.effectivelyonce.jdbc.claims.ClaimsColumn.Kind;
 import io.effectivelyonce.jdbc.claims.ClaimsMigration;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
-import io.effectivelyonce.mysql.MySqlTableDescription;
-import io.effectivelyonce.mysql.MySqlTableDescription.Index;
-import io.effectivelyonce.sink.event.EventIdType;
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.util.List;
-import java.util.Optional;
 
-/**
- * Builds MySQL's script for migrating a table of event ids. MySQL commits each DDL statement, so the new table gets its
- * final name only when it has all claims.
- */
+/** The SQL of MySQL and MariaDB for altering or copying a table of event ids. */
 final class MySqlClaimsMigration extends ClaimsMigration {
+    private final String exactCollation;
 
-    MySqlClaimsMigration(ClaimsConfig config) {
+    MySqlClaimsMigration(ClaimsConfig config, String exactCollation) {
         super(config);
+        this.exactCollation = exactCollation;
+    }
+
+    /** MODIFY replaces the column's whole definition, so the clause repeats what is to stay. */
+    @Override
+    protected String toExactText(ClaimsColumn column, int length) {
+        return "MODIFY " + quoted(column) + " " + varchar(length) + (column.notNull() ? " NOT NULL" : "")
+                + column.defaultValue()
+                        .map(text -> " DEFAULT " + MySqlLiterals.of(text))
+                        .orElse("");
+    }
+
+    private String varchar(int length) {
+        return "varchar(" + length + ") CHARACTER SET utf8mb4 COLLATE " + exactCollation;
     }
 
     @Override
-    protected List<Column> columns(Connection connection) throws SQLException {
-        MySqlTableDescription table = new MySqlTableDescription(connection, config.table());
-        List<List<String>> keys = table.indexes().stream()
-                .filter(Index::unique)
-                .map(Index::columns)
-                .toList();
-        return table.columns().stream()
-                .map(column -> new Column(
-                        column.name(),
-                        column.declared(),
-                        keys.contains(List.of(column.name())) && !column.isAutoIncrement()))
-                .toList();
+    protected String allowNull(ClaimsColumn column) {
+        return "MODIFY " + quoted(column) + " " + column.declared() + " NULL";
     }
 
     @Override
-    protected Optional<String> uuidAsText(Column id) {
-        return Optional.of(
-                        "lower(insert(insert(insert(insert(hex(event_id), 21, 0, '-'), 17, 0, '-'), 13, 0, '-'), 9, 0, '-'))")
-                .filter(text -> id.type().equals("binary(16)"));
+    protected String addConsumer(int length) {
+        return "ADD consumer " + varchar(length) + " NOT NULL DEFAULT " + consumerLiteral();
+    }
+
+    @Override
+    protected String addTime() {
+        return "ADD processed_at datetime(6)";
+    }
+
+    @Override
+    protected String today() {
+        return "utc_date()";
+    }
+
+    @Override
+    protected String asText(ClaimsColumn id) {
+        if (id.kind() == Kind.UUID) {
+            return "lower(insert(insert(insert(insert(hex(" + asUuid(id)
+                    + "), 21, 0, '-'), 17, 0, '-'), 13, 0, '-'), 9, 0, '-'))";
+        }
+        return id.kind() == Kind.BYTES ? quoted(id) : "cast(convert(" + quoted(id) + " USING utf8mb4) AS binary)";
+    }
+
+    /** The cast gives the 16 bytes of MariaDB's type {@code uuid} too. */
+    @Override
+    protected String asUuid(ClaimsColumn id) {
+        return "cast(" + quoted(id) + " AS binary)";
     }
 
     @Override
@@ -51,15 +69,7 @@ final class MySqlClaimsMigration extends ClaimsMigration {
     }
 
     @Override
-    protected String sql(Column id, String definition) {
-        String table = config.table().sql();
-        TableName filled = config.table().with("_new");
-        String column = IdentifierSyntax.MYSQL.quoted(id.name());
-        String ids = config.type() == EventIdType.UUID && !id.type().endsWith("binary(16)")
-                ? "unhex(replace(" + column + ", '-', ''))"
-                : "convert(" + column + " USING " + (id.type().contains("binary") ? "binary" : "utf8mb4") + ")";
-        return definition.replace(table + " (", filled.sql() + " (") + "; "
-                + copy(config.table(), filled, ids)
-                + "; RENAME TABLE " + table + " TO " + old().sql() + ", " + filled.sql() + " TO " + table;
+    protected String definition(ClaimsConfig other) {
+        return new MySqlClaimsTable(other).definition();
     }
 }

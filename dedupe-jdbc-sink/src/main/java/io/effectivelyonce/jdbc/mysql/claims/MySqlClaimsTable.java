@@ -4,11 +4,15 @@ import io.effectivelyonce.database.DatabaseCheck.Check;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.claims.ClaimsCleaner;
+import io.effectivelyonce.jdbc.claims.ClaimsColumn;
+import io.effectivelyonce.jdbc.claims.ClaimsLayout;
 import io.effectivelyonce.jdbc.claims.ClaimsMigration;
 import io.effectivelyonce.jdbc.claims.ClaimsTable;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
 import io.effectivelyonce.jdbc.config.RetentionConfig;
+import io.effectivelyonce.mysql.MySqlCatalog;
 import io.effectivelyonce.mysql.MySqlDatabase;
+import io.effectivelyonce.mysql.MySqlTableDescription;
 import io.effectivelyonce.mysql.NamedLock;
 import io.effectivelyonce.sink.event.EventId;
 import io.effectivelyonce.sink.event.EventIdType;
@@ -17,7 +21,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +50,7 @@ public final class MySqlClaimsTable extends ClaimsTable {
     }
 
     ClaimRows rows(Connection connection) throws SQLException {
-        return new ClaimRows(connection, config);
+        return new ClaimRows(connection, config, layout(connection));
     }
 
     @Override
@@ -71,28 +74,33 @@ public final class MySqlClaimsTable extends ClaimsTable {
     }
 
     @Override
-    protected ClaimsMigration migration() {
-        return new MySqlClaimsMigration(config);
+    protected ClaimsMigration migration(Connection connection) throws SQLException {
+        return new MySqlClaimsMigration(config, MySqlCatalog.exactCollation(connection));
     }
 
     @Override
-    protected Optional<String> layoutProblem(Connection connection) throws SQLException {
-        Optional<String> problem = problemOf(connection, name, columns, "event_id", "consumer")
-                .map(found -> found.contains("event_day date")
-                        ? found + "; ALTER TABLE ... ADD event_day date NOT NULL DEFAULT '"
-                                + LocalDate.now(ZoneOffset.UTC) + "' gives existing claims today's date"
-                        : found);
-        return problem.isEmpty() && hasCutoffTable(connection)
-                ? problemOf(connection, cutoffTable, CUTOFF_COLUMNS, "consumer")
-                        .map(found -> "needs table " + cutoffTable + ", which " + found)
-                : problem;
+    public ClaimsLayout layout(Connection connection) throws SQLException {
+        List<ClaimsColumn> found = new MySqlTableDescription(connection, name)
+                .columns().stream().map(MySqlClaimsColumns::of).toList();
+        return new ClaimsLayout(found, database.uniqueKeys(connection, name));
     }
 
-    private Optional<String> problemOf(Connection connection, TableName part, List<String> expected, String... key)
-            throws SQLException {
+    @Override
+    protected List<String> otherProblems(Connection connection) throws SQLException {
+        return unreliability(connection, name, "INSERT", "UPDATE").stream().toList();
+    }
+
+    @Override
+    public Optional<String> layoutProblem(Connection connection) throws SQLException {
+        Optional<String> problem = super.layoutProblem(connection);
+        if (problem.isPresent() || !hasCutoffTable(connection)) {
+            return problem;
+        }
         return Check.first(
-                () -> unreliability(connection, part, "INSERT", "UPDATE"),
-                () -> layoutProblem(connection, part, expected, key));
+                        () -> unreliability(connection, cutoffTable, "INSERT", "UPDATE"),
+                        () -> layoutProblem(connection, cutoffTable, CUTOFF_COLUMNS, "consumer"))
+                .map(found -> this + " needs table " + cutoffTable + ", which " + found + "; keep its rows, and alter"
+                        + " it to match: " + definition(cutoffTable, CUTOFF_COLUMNS, "consumer"));
     }
 
     /**

@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.mysql.claims;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.SqlStateClassifier;
+import io.effectivelyonce.jdbc.claims.IdColumnCheck;
 import io.effectivelyonce.jdbc.claims.TransactionStarter;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
@@ -10,6 +11,7 @@ import io.effectivelyonce.sink.event.EventId;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.LocalDate;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +33,7 @@ public final class MySqlTransactionStarter implements TransactionStarter {
     private final Optional<MySqlOffsetsTable> offsetsTable;
     private final Optional<MySqlClaimsTable> claimsTable;
     private final Optional<ClaimRows> claims;
+    private final Optional<IdColumnCheck> idCheck;
     private int attempts;
 
     public MySqlTransactionStarter(Connection connection, JdbcSinkConfig config, MySqlTransactionControl transactions)
@@ -40,6 +43,12 @@ public final class MySqlTransactionStarter implements TransactionStarter {
         this.offsetsTable = config.offsets().map(MySqlOffsetsTable::new);
         this.claimsTable = config.claims().map(MySqlClaimsTable::new);
         this.claims = claimsTable.isPresent() ? Optional.of(claimsTable.get().rows(connection)) : Optional.empty();
+        this.idCheck = claims.map(rows -> new IdColumnCheck(claimsTable.orElseThrow(), connection, rows.layout()));
+    }
+
+    @Override
+    public void requireStorable(Collection<EventId> ids) throws SQLException {
+        idCheck.orElseThrow().requireStorable(ids);
     }
 
     @Override

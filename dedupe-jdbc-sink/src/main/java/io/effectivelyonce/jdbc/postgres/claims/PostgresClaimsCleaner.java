@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.postgres.claims;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.claims.ClaimsCleaner;
+import io.effectivelyonce.jdbc.config.ClaimsConfig;
 import io.effectivelyonce.jdbc.config.RetentionConfig;
 import io.effectivelyonce.postgres.AdvisoryLock;
 import io.effectivelyonce.postgres.Catalog;
@@ -24,11 +25,13 @@ final class PostgresClaimsCleaner implements ClaimsCleaner {
 
     private static final int CLAIMS_AT_ONCE = 10_000;
 
-    private static final String RECENT = "processed_at > now() - interval '1 day'";
+    /** An application's own table may have claims without a time. */
+    private static final String RECENT = "(processed_at > now() - interval '1 day') IS TRUE";
 
     private final TableName claims;
     private final RetentionConfig retention;
     private final String consumer;
+    private final String timeZone;
     private final RetentionCutoffTable cutoffTable;
     private final AdvisoryLock lock;
     private final DailyPartitions days;
@@ -36,10 +39,11 @@ final class PostgresClaimsCleaner implements ClaimsCleaner {
     private volatile Optional<LocalDate> oldestDay = Optional.empty();
     private Optional<LocalDate> cleanedBefore = Optional.empty();
 
-    PostgresClaimsCleaner(TableName claims, RetentionConfig retention, String consumer) {
-        this.claims = claims;
+    PostgresClaimsCleaner(ClaimsConfig config, RetentionConfig retention) {
+        this.claims = config.table();
         this.retention = retention;
-        this.consumer = consumer;
+        this.consumer = config.consumer();
+        this.timeZone = config.timeZone();
         this.cutoffTable = new RetentionCutoffTable(claims, retention, consumer);
         this.lock = new AdvisoryLock(claims);
         this.days = new DailyPartitions(claims);
@@ -117,8 +121,9 @@ final class PostgresClaimsCleaner implements ClaimsCleaner {
      * Drops a partition unless it has recent claims. The lock on the partition waits for uncommitted claims, so that
      * the test misses none.
      */
-    private static void drop(Connection connection, DailyPartitions.Partition day) throws SQLException {
+    private void drop(Connection connection, DailyPartitions.Partition day) throws SQLException {
         Sql.run(connection, "LOCK TABLE " + day.name() + " IN SHARE MODE");
+        Sql.text(connection, PostgresClaimsTable.SET_TIME_ZONE, timeZone);
         if (!Catalog.isTrue(connection, "SELECT EXISTS (SELECT FROM " + day.name() + " WHERE " + RECENT + ")")) {
             Sql.run(connection, "DROP TABLE " + day.name());
         }
@@ -144,6 +149,7 @@ final class PostgresClaimsCleaner implements ClaimsCleaner {
 
         void delete(Connection connection, String before) throws SQLException {
             Sql.run(connection, "SET LOCAL synchronize_seqscans = off");
+            Sql.text(connection, PostgresClaimsTable.SET_TIME_ZONE, timeZone);
             String delete = "WITH old AS (SELECT ctid FROM " + claims.sql()
                     + " WHERE ctid > ?::tid AND consumer = ? AND event_day < ?::date AND NOT (" + RECENT + ") LIMIT "
                     + CLAIMS_AT_ONCE + "), gone AS (DELETE FROM " + claims.sql()

@@ -1,23 +1,28 @@
 package io.effectivelyonce.jdbc.postgres.claims;
 
-import io.effectivelyonce.database.DatabaseCheck.Check;
+import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.claims.ClaimsCleaner;
+import io.effectivelyonce.jdbc.claims.ClaimsColumn;
+import io.effectivelyonce.jdbc.claims.ClaimsLayout;
 import io.effectivelyonce.jdbc.claims.ClaimsMigration;
 import io.effectivelyonce.jdbc.claims.ClaimsTable;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
 import io.effectivelyonce.jdbc.config.RetentionOptions;
 import io.effectivelyonce.postgres.Catalog;
 import io.effectivelyonce.postgres.PostgresDatabase;
+import io.effectivelyonce.postgres.PostgresTableDescription;
 import io.effectivelyonce.postgres.UuidArray;
 import io.effectivelyonce.sink.event.EventId;
 import io.effectivelyonce.sink.event.EventIdType;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -27,12 +32,16 @@ import java.util.Optional;
 /**
  * The claims table in PostgreSQL: {@code (consumer text, event_id uuid|text, [event_day date,] processed_at timestamptz
  * default now(), primary key (event_id, consumer[, event_day]))}. The column event_day exists if claims expire or the
- * table is partitioned, and is part of the key only if the table is partitioned.
+ * table is partitioned, and is part of the key only if the table is partitioned. An existing table may differ from that
+ * as far as {@link ClaimsLayout} describes.
  */
 public final class PostgresClaimsTable extends ClaimsTable {
 
     /** Days are sent as numbers, which the server doesn't have to parse. */
     private static final String DAY = "date '1970-01-01' + day";
+
+    /** This query sets the time zone for the rest of the transaction. */
+    static final String SET_TIME_ZONE = "SELECT set_config('TimeZone', ?, true)";
 
     private final Optional<RetentionCutoffTable> cutoffTable;
 
@@ -66,22 +75,47 @@ public final class PostgresClaimsTable extends ClaimsTable {
     }
 
     /** Returns the SQL that claims many events, returns the ids of the new ones and leaves existing claims alone. */
-    String claim() {
-        return claimed() + " ON CONFLICT (" + keyColumns() + ") DO NOTHING RETURNING event_id" + thenCutoffQuery();
+    String claim(ClaimsLayout layout) {
+        return claimed(layout) + " ON CONFLICT (" + keyColumns() + ") DO NOTHING RETURNING event_id"
+                + thenCutoffQuery();
     }
 
     /** Returns the SQL that claims many events, and fails if one of them is already claimed. */
-    String claimAll() {
-        return claimed() + thenCutoffQuery();
+    String claimAll(ClaimsLayout layout) {
+        return claimed(layout) + thenCutoffQuery();
     }
 
-    private String claimed() {
+    private String claimed(ClaimsLayout layout) {
         String ids = "?::" + config.type().columnType() + "[]";
         return config.retention().isEmpty()
-                ? "INSERT INTO " + config.table().sql() + " (consumer, event_id) SELECT ?::text, unnest(" + ids + ")"
-                : "INSERT INTO " + config.table().sql()
-                        + " (consumer, event_id, event_day) SELECT ?::text, id, " + DAY + " FROM unnest(" + ids
-                        + ", ?::int[]) AS claimed (id, day)";
+                ? insert(layout, "?::text, unnest(" + ids + ")")
+                : insert(layout, "?::text, id, " + DAY) + " FROM unnest(" + ids + ", ?::int[]) AS claimed (id, day)";
+    }
+
+    /**
+     * Returns the INSERT of claims, which ends with the list of a SELECT.
+     *
+     * @param values the SQL for the consumer, the id and, if claims have a day, the day
+     */
+    public String insert(ClaimsLayout layout, String values) {
+        StringBuilder names = new StringBuilder("consumer, event_id");
+        StringBuilder selected = new StringBuilder(values);
+        if (config.retention().isPresent()) {
+            names.append(", event_day");
+        }
+        for (ClaimsColumn column : layout.filledColumns()) {
+            names.append(", ").append(column.name());
+            selected.append(", ").append(newValue(column));
+        }
+        return "INSERT INTO " + config.table().sql() + " (" + names + ") SELECT " + selected;
+    }
+
+    private static String newValue(ClaimsColumn column) {
+        return switch (column.kind()) {
+            case UUID -> "gen_random_uuid()";
+            case BIGINT -> "uuid_hash_extended(gen_random_uuid(), 0) | (1::bigint << 63)";
+            default -> "now()";
+        };
     }
 
     /**
@@ -120,19 +154,32 @@ public final class PostgresClaimsTable extends ClaimsTable {
         return "SELECT event_id FROM " + config.table().sql() + " JOIN (SELECT ?::text AS who, id, " + DAY
                 + " AS day FROM unnest(?::" + config.type().columnType()
                 + "[], ?::int[]) AS requested (id, day)) AS requested"
-                + " ON consumer = who AND event_id = id" + (config.daily() ? " AND event_day = day" : "");
+                + " ON consumer = requested.who AND event_id = requested.id"
+                + (config.daily() ? " AND event_day = requested.day" : "");
     }
 
     @Override
-    protected ClaimsMigration migration() {
+    protected ClaimsMigration migration(Connection connection) {
         return new PostgresClaimsMigration(config);
     }
 
     @Override
-    protected Optional<String> layoutProblem(Connection connection) throws SQLException {
-        return Check.first(
-                () -> new ClaimsTableValidator(config, database).problem(connection),
-                () -> unreliability(connection, name, "INSERT"));
+    public ClaimsLayout layout(Connection connection) throws SQLException {
+        List<ClaimsColumn> columns = new PostgresTableDescription(connection, name.sql())
+                .columns().stream().map(PostgresClaimsColumns::of).toList();
+        return new ClaimsLayout(columns, database.uniqueKeys(connection, name));
+    }
+
+    @Override
+    protected List<String> otherProblems(Connection connection) throws SQLException {
+        List<String> problems = new ArrayList<>(ClaimsTableCatalog.problems(connection, name));
+        unreliability(connection, name, "INSERT").ifPresent(problems::add);
+        return problems;
+    }
+
+    @Override
+    protected boolean isPartitionedByDay(Connection connection) throws SQLException {
+        return ClaimsTableCatalog.isPartitionedByDay(connection, name);
     }
 
     @Override
@@ -155,22 +202,52 @@ public final class PostgresClaimsTable extends ClaimsTable {
         // The row is read as JSON, because a table that was created by hand may lack the column processed_at.
         String query = "SELECT event_id, (to_jsonb(claim) ->> 'processed_at')::timestamptz" + fromIds();
         Map<EventId, Optional<Instant>> found = new HashMap<>();
-        Sql.RowUser add = row -> found.put(
-                config.type().parse(row.getString(1)),
-                Optional.ofNullable(row.getObject(2, OffsetDateTime.class)).map(OffsetDateTime::toInstant));
-        Sql.forEach(connection, query, add, config.consumer(), array(connection, config.type(), ids));
+        MultiStatementResult.Reader add = rows -> {
+            while (rows.next()) {
+                found.put(
+                        config.type().parse(rows.getString(1)),
+                        Optional.ofNullable(rows.getObject(2, OffsetDateTime.class))
+                                .map(OffsetDateTime::toInstant));
+            }
+        };
+        inTimeZone(connection, query, add, config.timeZone(), config.consumer(), array(connection, config.type(), ids));
         return found;
     }
 
     @Override
     protected int forget(Connection connection, EventId id, Instant before) throws SQLException {
-        Object ids = array(connection, config.type(), List.of(id));
-        return Sql.execute(
+        List<String> deleted = new ArrayList<>();
+        MultiStatementResult.Reader add = rows -> {
+            while (rows.next()) {
+                deleted.add(rows.getString(1));
+            }
+        };
+        inTimeZone(
                 connection,
-                "DELETE" + fromIds() + " AND processed_at < ?",
+                "DELETE" + fromIds() + " AND processed_at < ?::timestamptz RETURNING event_id",
+                add,
+                config.timeZone(),
                 config.consumer(),
-                ids,
+                array(connection, config.type(), List.of(id)),
                 before.atOffset(ZoneOffset.UTC));
+        return deleted.size();
+    }
+
+    /**
+     * Runs a statement in the time zone in which the sink writes a {@code processed_at} that has no zone.
+     *
+     * @param arguments the time zone, followed by the statement's arguments
+     */
+    private static void inTimeZone(
+            Connection connection, String sql, MultiStatementResult.Reader reader, Object... arguments)
+            throws SQLException {
+        try (PreparedStatement message = connection.prepareStatement(SET_TIME_ZONE + "; " + sql)) {
+            message.setFetchSize(ConnectionFactory.ALL_ROWS);
+            Sql.bind(message, arguments);
+            MultiStatementResult results = new MultiStatementResult(message);
+            results.rows(zone -> {});
+            results.rows(reader);
+        }
     }
 
     private String fromIds() {
@@ -188,7 +265,6 @@ public final class PostgresClaimsTable extends ClaimsTable {
 
     @Override
     public Optional<ClaimsCleaner> cleaner() {
-        return config.retention()
-                .map(retention -> new PostgresClaimsCleaner(config.table(), retention, config.consumer()));
+        return config.retention().map(retention -> new PostgresClaimsCleaner(config, retention));
     }
 }

@@ -6,6 +6,8 @@ import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.SqlStateClassifier;
+import io.effectivelyonce.jdbc.claims.ClaimsLayout;
+import io.effectivelyonce.jdbc.claims.IdColumnCheck;
 import io.effectivelyonce.jdbc.claims.TransactionStarter;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
@@ -62,6 +64,8 @@ public final class PostgresTransactionStarter implements TransactionStarter {
     private final TransactionSettings settings;
     private final Optional<ClaimsConfig> claims;
     private final Optional<PostgresClaimsTable> claimsTable;
+    private final Optional<ClaimsLayout> layout;
+    private final Optional<IdColumnCheck> idCheck;
     private final Optional<DailyPartitions> partitions;
     private final Optional<PostgresOffsetsTable> offsetsTable;
     private final Map<String, PreparedStatement> prepared;
@@ -77,6 +81,8 @@ public final class PostgresTransactionStarter implements TransactionStarter {
         this.settings = new TransactionSettings(connection, config.timeZone(), moreSettings);
         this.claims = config.claims();
         this.claimsTable = claims.map(PostgresClaimsTable::new);
+        this.layout = claimsTable.isPresent() ? Optional.of(claimsTable.get().layout(connection)) : Optional.empty();
+        this.idCheck = layout.map(columns -> new IdColumnCheck(claimsTable.orElseThrow(), connection, columns));
         this.partitions = claims.filter(ClaimsConfig::daily).map(one -> new DailyPartitions(one.table()));
         this.offsetsTable = config.offsets().map(PostgresOffsetsTable::new);
         this.prepared = new HashMap<>();
@@ -92,6 +98,8 @@ public final class PostgresTransactionStarter implements TransactionStarter {
         this.settings = writing.settings;
         this.claims = writing.claims;
         this.claimsTable = writing.claimsTable;
+        this.layout = writing.layout;
+        this.idCheck = writing.idCheck;
         this.partitions = writing.partitions;
         this.offsetsTable = writing.offsetsTable;
         this.prepared = writing.prepared;
@@ -108,6 +116,16 @@ public final class PostgresTransactionStarter implements TransactionStarter {
 
     public TransactionSettings settings() {
         return settings;
+    }
+
+    /** Returns the layout that the claims table had when the session began, or nothing if events are not claimed. */
+    public Optional<ClaimsLayout> claimsLayout() {
+        return layout;
+    }
+
+    @Override
+    public void requireStorable(Collection<EventId> ids) throws SQLException {
+        idCheck.orElseThrow().requireStorable(ids);
     }
 
     @Override
@@ -198,8 +216,11 @@ public final class PostgresTransactionStarter implements TransactionStarter {
     public ClaimedIds claim(Optional<OffsetUpdates> offsets, Map<EventId, Optional<LocalDate>> ids, boolean alone)
             throws SQLException {
         PostgresClaimsTable table = claimsTable.orElseThrow();
-        MultiStatementResult results =
-                send(offsets, alone, writes ? table.claim() : table.lookUpWithCutoff(), withCutoffQuery(ids));
+        MultiStatementResult results = send(
+                offsets,
+                alone,
+                writes ? table.claim(layout.orElseThrow()) : table.lookUpWithCutoff(),
+                withCutoffQuery(ids));
         // The claim returns the ids that are new, and the lookup returns the ids that are not.
         Set<EventId> fresh = writes ? new HashSet<>() : new HashSet<>(ids.keySet());
         Consumer<EventId> returned = writes ? fresh::add : fresh::remove;
@@ -218,7 +239,7 @@ public final class PostgresTransactionStarter implements TransactionStarter {
             return Optional.of(claim(offsets, ids, alone));
         }
         MultiStatementResult results =
-                send(offsets, alone, claimsTable.orElseThrow().claimAll(), withCutoffQuery(ids));
+                send(offsets, alone, claimsTable.orElseThrow().claimAll(layout.orElseThrow()), withCutoffQuery(ids));
         int claimed = results.counts();
         Optional<LocalDate> cutoff = cutoff(results);
         return claimed == ids.size() ? Optional.of(new ClaimedIds(Optional.empty(), cutoff)) : Optional.empty();

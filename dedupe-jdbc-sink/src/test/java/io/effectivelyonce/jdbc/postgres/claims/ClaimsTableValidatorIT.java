@@ -75,10 +75,10 @@ class ClaimsTableValidatorIT {
     }
 
     @Test
-    void aConsumerColumnThatIsNotTextIsRefused() {
+    void refusesNarrowConsumerColumn() {
         postgres.run("CREATE TABLE processed_events (consumer varchar(3), event_id uuid,"
                 + " PRIMARY KEY (event_id, consumer))");
-        assertRefused(JdbcSinkProperties.payments(postgres), "ALTER consumer TYPE text");
+        assertRefused(JdbcSinkProperties.payments(postgres), "has 8 characters, but the column consumer holds only 3");
     }
 
     @ParameterizedTest

@@ -1,0 +1,54 @@
+package io.effectivelyonce.jdbc.claims;
+
+import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.event.EventId;
+import io.effectivelyonce.sink.event.EventIdOptions;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Collection;
+import java.util.Optional;
+
+/** Rejects the event ids that the claims table would cut, or would confuse with other ids. */
+public final class IdColumnCheck {
+    private final ClaimsTable table;
+    private final Connection connection;
+    private Optional<ClaimsColumn> column;
+
+    public IdColumnCheck(ClaimsTable table, Connection connection, ClaimsLayout layout) {
+        this.table = table;
+        this.connection = connection;
+        this.column = layout.column(ClaimsLayout.EVENT_ID);
+    }
+
+    /**
+     * Checks the ids. Must be called between the transactions of a connection without auto-commit.
+     *
+     * @throws RecordException if the column can't hold one of the ids
+     */
+    public void requireStorable(Collection<EventId> ids) throws SQLException {
+        if (refusal(ids).isEmpty()) {
+            return;
+        }
+        // The column is read again, because an operator may have altered it in order to re-drive this very record.
+        column = table.layout(connection).column(ClaimsLayout.EVENT_ID);
+        connection.rollback();
+        Optional<String> refusal = refusal(ids);
+        if (refusal.isPresent()) {
+            throw new RecordException("the event id " + refusal.get() + " in " + table + "; alter that column, or"
+                    + " correct the id that " + EventIdOptions.FROM + " selects");
+        }
+    }
+
+    private Optional<String> refusal(Collection<EventId> ids) {
+        if (column.isEmpty() || !column.get().isExactText()) {
+            return Optional.empty();
+        }
+        for (EventId id : ids) {
+            Optional<String> refusal = column.get().refusal(id.text());
+            if (refusal.isPresent()) {
+                return refusal;
+            }
+        }
+        return Optional.empty();
+    }
+}
