@@ -172,6 +172,7 @@ class KafkaAclsIT {
     @Order(4)
     void namesTopicThatTaskMayNotWrite() throws Exception {
         stack.database.run("insert into acl_outbox (aggregatetype, aggregateid, payload) values ('other', 'k', '{}')");
+        // Connect shows the failure only after it has waited for the task's producer, which always takes 30 seconds.
         await().atMost(LIMIT)
                 .until(() -> !rest().status(SOURCE).findValues("trace").isEmpty());
         pipeline.run("status " + SOURCE + pipeline.as(LOOKS)).exits(1).prints("failed", "acl.other", "#kafka-acls");
