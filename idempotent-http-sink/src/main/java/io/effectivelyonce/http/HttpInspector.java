@@ -118,18 +118,14 @@ public final class HttpInspector extends SinkInspector<DeliveryRequest> {
     private Evidence withoutRow(
             ConvertedRecord<DeliveryRequest> read, Optional<DeliveryTableInspector.Coverage> table) {
         Claim claim = Claim.of("", read.event(), read.record());
-        Optional<ClaimResponse.TooOld> tooOld = table.isPresent() ? table.get().tooOld(claim) : noTable.tooOld(claim);
+        if (table.isPresent()) {
+            return table.get().withoutRow(claim);
+        }
+        Optional<ClaimResponse.TooOld> tooOld = noTable.tooOld(claim);
         if (tooOld.isPresent()) {
             return Evidence.tooOld(tooOld.get().behavior(), tooOld.get().finding());
         }
-        if (table.isPresent()) {
-            return table.get().covers(claim)
-                    ? new Evidence(Finding.NOT_APPLIED, "it has no row in the delivery table")
-                    : new Evidence(
-                            Finding.UNCOVERED,
-                            "it has no row in the delivery table, and is older than the table's rows",
-                            table.get().began());
-        }
+
         if (read.event().isIdempotent()) {
             return new Evidence(
                     Finding.OVERWRITES,

@@ -13,12 +13,15 @@ import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.http.delivery.HttpStatuses;
 import io.effectivelyonce.http.request.DeliveryRequest;
 import io.effectivelyonce.sink.ErrorTolerance;
+import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.ResultQueue;
+import io.effectivelyonce.sink.WriteResult;
 import io.effectivelyonce.sink.testing.FakeSinkTaskContext;
 import io.effectivelyonce.sink.testing.PendingRecords;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -33,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The steps for a record, with a clock, a request log and a sender that respond when the test says so. */
 class DeliveriesTest {
@@ -61,6 +65,8 @@ class DeliveriesTest {
     private long now;
     private boolean ready = true;
     private boolean fetchesToken;
+    private boolean withoutToken;
+    private DeliveryResults<DeliveryRequest> passedOn;
     private Runnable fetched;
 
     private final RequestLog log = new RequestLog() {
@@ -87,7 +93,9 @@ class DeliveriesTest {
 
         @Override
         public void prepare(Delivery<DeliveryRequest> delivery, Runnable prepared, Consumer<AttemptResult> failed) {
-            if (fetchesToken) {
+            if (withoutToken) {
+                failed.accept(AttemptResult.of(AttemptOutcome.PAUSED, "credentials", "no token"));
+            } else if (fetchesToken) {
                 fetched = prepared;
             } else {
                 prepared.run();
@@ -122,14 +130,15 @@ class DeliveriesTest {
                 "delivery.connection.url",
                 "jdbc:postgresql://127.0.0.1/unused"));
         config.putAll(options);
+        passedOn = new DeliveryResults<>(
+                outcomes,
+                ErrorTolerance.of(
+                        Map.of("errors.tolerance", options.getOrDefault("errors.tolerance", "all")), context));
         deliveries = new Deliveries<>(
                 new HttpSinkConfig(config),
                 log,
                 sender,
-                new DeliveryResults<>(
-                        outcomes,
-                        ErrorTolerance.of(
-                                Map.of("errors.tolerance", options.getOrDefault("errors.tolerance", "all")), context)),
+                passedOn,
                 new DeliveryMetrics(TaskMetrics.of(context)),
                 () -> now,
                 new SplittableRandom(1));
@@ -362,5 +371,70 @@ class DeliveriesTest {
         add(1);
 
         assertThat(claims).hasSize(1);
+    }
+
+    /** So many records would otherwise make all wait for one probe after the other. */
+    @ParameterizedTest
+    @EnumSource(names = {"UNAVAILABLE", "PAUSED", "FAILED"})
+    void rejectsEachRecordAfterItsAttempts(AttemptOutcome outcome) {
+        start(6, Map.of("record.max.attempts", "4", "retry.backoff.ms", "1000"));
+        for (int seconds : new int[] {1, 2, 4}) {
+            failAll(outcome);
+            now += seconds * SECOND - 1;
+            grantClaims();
+            assertThat(inFlight).isEmpty();
+            now++;
+        }
+        assertThat(results).hasSize(18).containsOnly(RequestStatus.NOT_DONE);
+
+        failAll(outcome);
+        assertThat(results).filteredOn(RequestStatus.REJECTED::equals).hasSize(6);
+    }
+
+    /** Refusals lower the limit of requests in flight, so this takes several rounds. */
+    private void failAll(AttemptOutcome outcome) {
+        for (int round = 0; round < 6; round++) {
+            answerAll(outcome, 503, 0);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"skip, 1, FILTERED", "skip, 4, FILTERED", "resend, 1, REJECTED"})
+    void leavesUnknownAttemptToItsOption(String onUnknown, String attempts, Outcome outcome) {
+        start(1, Map.of("record.max.attempts", attempts, "behavior.on.unknown", onUnknown));
+        grantClaims();
+        inFlight.remove()
+                .accept(new AttemptResult(
+                        AttemptOutcome.UNAVAILABLE,
+                        true,
+                        "none",
+                        "",
+                        Optional.empty(),
+                        Optional.empty(),
+                        false,
+                        false));
+        now += 60 * SECOND;
+        grantClaims();
+        passedOn.flush();
+
+        assertThat(inFlight).isEmpty();
+        assertThat(results).containsExactly(RequestStatus.UNKNOWN);
+        assertThat(outcomes.takeResults())
+                .singleElement()
+                .isInstanceOf(outcome == Outcome.REJECTED ? WriteResult.Rejected.class : WriteResult.Done.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void countsAttemptsWithoutToken(boolean wasSent) {
+        withoutToken = true;
+        start(1, Map.of("record.max.attempts", "2"));
+        assertThat(claims).isEmpty();
+        now += SECOND;
+        deliveries.proceed();
+        claims.remove().accept(wasSent ? new ClaimResponse.Sent(Instant.EPOCH, Optional.empty()) : GIVEN);
+
+        assertThat(inFlight).isEmpty();
+        assertThat(results).isEqualTo(wasSent ? List.of() : List.of(RequestStatus.REJECTED));
     }
 }

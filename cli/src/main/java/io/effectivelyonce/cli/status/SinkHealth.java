@@ -59,6 +59,11 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unsettle
                 Health.stuck(
                         "the server refuses the credentials: " + serverProblem().orElse(servers.targetName()),
                         "correct the secret or the user's rights; the task tries again on its own");
+            case RELAY ->
+                Health.stuck(
+                        "the mail server refuses the sender, or refuses to relay to a recipient: "
+                                + servers.targetName(),
+                        "check mail.from and the login, or have the server allow them; the task tries again on its own");
             case LOCK ->
                 Health.stuck(
                         "a lock or a slow statement holds up the transaction",

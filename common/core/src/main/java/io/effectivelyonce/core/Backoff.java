@@ -31,10 +31,16 @@ public final class Backoff {
 
     /** Returns how long to pause before the next attempt. */
     public Duration next() {
-        long nanos = ceiling.toNanos();
+        long nanos = nextCeiling().toNanos();
+        return Duration.ofNanos(nanos / 2 + random.nextLong(nanos / 2 + 1));
+    }
+
+    /** Returns the next pause without jitter, for a user who expects the attempts at certain times. */
+    public Duration nextCeiling() {
+        Duration current = ceiling;
         Duration doubled = ceiling.multipliedBy(2);
         ceiling = doubled.compareTo(longest) < 0 ? doubled : longest;
-        return Duration.ofNanos(nanos / 2 + random.nextLong(nanos / 2 + 1));
+        return current;
     }
 
     /** This method must be called when an attempt has succeeded: the next pause is short again. */

@@ -31,6 +31,8 @@ public enum AttemptOutcome {
      * retried.
      */
     UNAVAILABLE,
+    /** An outage that may affect only some records, and is never their fault, as when a server refuses to relay. */
+    BLOCKED,
     /** An outage for which all records wait at once. */
     PAUSED;
 
@@ -44,6 +46,6 @@ public enum AttemptOutcome {
     }
 
     public boolean isOutage() {
-        return this == UNAVAILABLE || this == PAUSED || this == FORBIDDEN;
+        return this == UNAVAILABLE || this == BLOCKED || this == PAUSED || this == FORBIDDEN;
     }
 }

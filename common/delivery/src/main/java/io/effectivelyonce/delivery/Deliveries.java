@@ -38,8 +38,9 @@ import org.slf4j.LoggerFactory;
  * </ol>
  *
  * <p>If the process dies between two steps, the partition's next task reads the record again. If that happens after the
- * second step, the log shows that the request may have been sent; after the fourth step, it shows the result. Used only
- * by the delivery thread.
+ * second step, the log shows that the request may have been sent; after the fourth step, it shows the result. With a
+ * {@link LateClaimLog} the second step only reads, and the sender has it recorded during the third. Used only by the
+ * delivery thread.
  */
 final class Deliveries<R extends Request> {
     private static final Logger LOG = LoggerFactory.getLogger(Deliveries.class);
@@ -87,8 +88,13 @@ final class Deliveries<R extends Request> {
             RandomGenerator random) {
         long now = nanos.getAsLong();
         this.policy = new RetryPolicy(config, sender.statuses(), random);
-        this.health =
-                new ReceiverHealth(policy.newBackoff(), config.longestRequestedPause(), sender.statuses(), random, now);
+        this.health = new ReceiverHealth(
+                policy.newBackoff(),
+                config.longestRequestedPause(),
+                !policy.limitsAttempts(),
+                sender.statuses(),
+                random,
+                now);
         this.limits = new RequestLimits(
                 config, health, new InFlightLimit(config.maxInFlight(), metrics.ofTask(), nanos), now);
         this.failing = new FailingRecords(config.retry(), health, sender.statuses(), metrics);
@@ -154,7 +160,13 @@ final class Deliveries<R extends Request> {
                 failure -> {
                     preparing = false;
                     health.failed(delivery, failure, now, nanos.getAsLong());
-                    retry(delivery, afterFailure(delivery, failure, nanos.getAsLong()), failure.message());
+                    delivery.failures().countAttempt(failure);
+                    if (policy.noAttemptLeft(delivery, now).isPresent()) {
+                        claim(delivery); // only the table can say whether the record is a duplicate, and it records
+                        // the rejection
+                    } else {
+                        retry(delivery, afterFailure(delivery, failure, nanos.getAsLong()), failure.message());
+                    }
                 });
     }
 
@@ -178,8 +190,11 @@ final class Deliveries<R extends Request> {
         if (fault.isPresent()) {
             reject(delivery, fault.get());
         } else if (answer instanceof ClaimResponse.Given given) {
-            delivery.claimed(given, asked, nanos.getAsLong());
-            if (delivery.isActive()) {
+            delivery.claimed(unsettled.get(delivery), given, asked, nanos.getAsLong());
+            Optional<RecordException> exhausted = policy.noAttemptLeft(delivery, asked);
+            if (exhausted.isPresent()) {
+                settleRejection(delivery, exhausted.get());
+            } else if (delivery.isActive()) {
                 claimed.add(new Claimed<>(delivery, asked + DeliveryConfig.SEND_WITHIN.toNanos()));
                 sendClaimed();
             } else {
@@ -287,9 +302,12 @@ final class Deliveries<R extends Request> {
         }
         health.failed(delivery, result, sent, now);
         delivery.failures().add(result, health, sent, now);
-        Optional<RecordException> fault = policy.fault(delivery, result);
+        if (delivery.wasAttempted()) {
+            delivery.failures().countAttempt(result);
+        }
+        Optional<RecordException> fault = policy.fault(delivery, result).or(() -> policy.noAttemptLeft(delivery, now));
         if (fault.isPresent()) {
-            settleFailure(delivery, RequestStatus.REJECTED, () -> reject(delivery, fault.get()));
+            settleRejection(delivery, fault.get());
         } else if (!isStopped() && unknownRequests.endsAttempts() && !policy.isHarmlessToSend(delivery, now)) {
             decideUnknown(delivery, now);
         } else {
@@ -304,7 +322,12 @@ final class Deliveries<R extends Request> {
         } catch (ConnectException timeout) {
             results.fail(timeout); // the thread continues, to record the requests in flight
         }
-        return now + Math.max(delivery.lengthenPause().toNanos(), policy.requestedPause(result));
+        return now
+                + Math.max(delivery.lengthenPause(!policy.limitsAttempts()).toNanos(), policy.requestedPause(result));
+    }
+
+    private void settleRejection(Delivery<R> delivery, RecordException fault) {
+        settleFailure(delivery, RequestStatus.REJECTED, () -> reject(delivery, fault));
     }
 
     /** Gives up the claim until the next attempt. */

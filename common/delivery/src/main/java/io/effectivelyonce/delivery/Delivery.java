@@ -1,6 +1,7 @@
 package io.effectivelyonce.delivery;
 
 import io.effectivelyonce.core.Backoff;
+import io.effectivelyonce.delivery.table.Claim;
 import io.effectivelyonce.delivery.table.ClaimResponse;
 import io.effectivelyonce.delivery.table.Request;
 import io.effectivelyonce.sink.Coordinates;
@@ -45,8 +46,14 @@ public final class Delivery<R extends Request> {
     private final Backoff backoff;
     private final Failures failures = new Failures();
     private Optional<byte[]> earlierBody = Optional.empty();
+    private Claim claim;
     private int attempt;
+    private int reportedAttempt = -1;
     private boolean attempted;
+
+    /** Whether an attempt of this task has ended in doubt since the last report. */
+    private boolean isOwnDoubt;
+
     private long due;
     private Optional<Doubt> doubt = Optional.empty();
 
@@ -77,7 +84,8 @@ public final class Delivery<R extends Request> {
      * Takes over what the table knows. If the attempt's number hasn't risen, there is no table or it has lost commits,
      * and a doubt stays.
      */
-    void claimed(ClaimResponse.Given given, long asked, long now) {
+    void claimed(Claim granted, ClaimResponse.Given given, long asked, long now) {
+        claim = granted;
         if (given.doubt().isPresent()) {
             ClaimResponse.Doubt stored = given.doubt().get();
             Doubt known = doubt.filter(own -> given.attempt() <= attempt + 1)
@@ -98,6 +106,22 @@ public final class Delivery<R extends Request> {
         }
         attempt = given.attempt();
         attempted = false;
+    }
+
+    /** The claim under which the current attempt is made. */
+    public Claim claim() {
+        return claim;
+    }
+
+    /**
+     * Notes that a doubt is reported, and returns whether it is a new one. A sink that claims late finds the same doubt
+     * again after each attempt that has ended before its claim.
+     */
+    boolean markDoubtReported() {
+        boolean isNew = markHappened(Once.UNKNOWN) && (isOwnDoubt || attempt != reportedAttempt);
+        reportedAttempt = attempt;
+        isOwnDoubt = false;
+        return isNew;
     }
 
     void attempted() {
@@ -124,8 +148,13 @@ public final class Delivery<R extends Request> {
     }
 
     /** Lengthens the pause between the record's attempts, and returns it. */
-    Duration lengthenPause() {
-        return backoff.next();
+    Duration lengthenPause(boolean withJitter) {
+        return withJitter ? backoff.next() : backoff.nextCeiling();
+    }
+
+    /** Whether the request was sent under the last claim, as opposed to a question about it. */
+    boolean wasAttempted() {
+        return attempted;
     }
 
     public Optional<Doubt> doubt() {
@@ -133,6 +162,7 @@ public final class Delivery<R extends Request> {
     }
 
     void addDoubt(long sent, long now, String reason) {
+        isOwnDoubt = true;
         doubt = Optional.of(new Doubt(doubt.map(Doubt::first).orElse(sent), now, reason, Optional.empty()));
     }
 

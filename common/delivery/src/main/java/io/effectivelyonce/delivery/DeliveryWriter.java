@@ -3,6 +3,7 @@ package io.effectivelyonce.delivery;
 import io.effectivelyonce.core.Scheduler;
 import io.effectivelyonce.delivery.config.DeliveryConfig;
 import io.effectivelyonce.delivery.table.DeliveryTableThread;
+import io.effectivelyonce.delivery.table.LateClaimLog;
 import io.effectivelyonce.delivery.table.NoRequestLog;
 import io.effectivelyonce.delivery.table.Request;
 import io.effectivelyonce.delivery.table.RequestLog;
@@ -16,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /**
  * Sends the records of a task. {@link Deliveries} has the steps for each record. It runs on one thread, while the
@@ -37,13 +38,13 @@ public final class DeliveryWriter<R extends Request> extends QueuedSinkWriter<R>
     /**
      * Starts the threads, without contacting the receiver or the database.
      *
-     * @param senders creates the sender for the thread on which it must run its callbacks; the sender is closed with
-     *     the writer
+     * @param senders creates the sender from the thread on which it must run its callbacks, and the log; the sender is
+     *     closed with the writer
      * @param database the connection to the delivery table, if there is one
      */
     public DeliveryWriter(
             DeliveryConfig config,
-            Function<Executor, Sender<R>> senders,
+            BiFunction<Executor, RequestLog, Sender<R>> senders,
             Optional<TableConnection> database,
             Scheduler scheduler,
             ErrorTolerance tolerance,
@@ -53,12 +54,16 @@ public final class DeliveryWriter<R extends Request> extends QueuedSinkWriter<R>
         this.requestTimeout = config.requestTimeout();
         this.recorded = database.isPresent();
         this.thread = new DeliveryThread<>(scheduler);
-        this.sender = senders.apply(thread);
+
         DeliveryResults<R> outcomes = new DeliveryResults<>(results, tolerance);
-        this.log = recorded
-                ? new DeliveryTableThread(
-                        config, database.get(), scheduler, metrics.ofTask().waiting(), thread, outcomes::fail)
-                : new NoRequestLog(config.ageLimits(), scheduler);
+        if (recorded) {
+            DeliveryTableThread table = new DeliveryTableThread(
+                    config, database.get(), scheduler, metrics.ofTask().waiting(), thread, outcomes::fail);
+            this.log = config.claimsLate() ? new LateClaimLog(table) : table;
+        } else {
+            this.log = new NoRequestLog(config.ageLimits(), scheduler);
+        }
+        this.sender = senders.apply(thread, log);
         this.deliveries =
                 new Deliveries<>(config, log, sender, outcomes, metrics, scheduler::nanoTime, scheduler.random());
         thread.start(name + "-delivery", deliveries, outcomes);

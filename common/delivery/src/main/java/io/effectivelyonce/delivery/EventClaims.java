@@ -2,7 +2,6 @@ package io.effectivelyonce.delivery;
 
 import io.effectivelyonce.delivery.config.DeliveryConfig;
 import io.effectivelyonce.delivery.config.DeliveryOptions;
-import io.effectivelyonce.delivery.config.DeliveryTableConfig;
 import io.effectivelyonce.delivery.table.Claim;
 import io.effectivelyonce.delivery.table.ClaimResponse;
 import io.effectivelyonce.sink.PendingRecord;
@@ -14,11 +13,10 @@ import io.effectivelyonce.sink.replay.TooOldBehavior;
 import io.effectivelyonce.sink.replay.TooOldRecordHandler;
 import java.time.Instant;
 import java.util.EnumMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.kafka.connect.header.Header;
+import java.util.function.Function;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
@@ -26,40 +24,25 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * thread.
  */
 final class EventClaims {
-    private static final String FAILED_CONNECTOR = "__connect.errors.connector.name";
 
-    private final String consumer;
+    private final Function<SinkRecord, String> consumers;
     private final boolean redrive;
-    private final boolean consumerIsNamed;
+
     private final boolean idsAreOffsets;
     private final Map<TooOldBehavior, TooOldRecordHandler> tooOld = new EnumMap<>(TooOldBehavior.class);
     private final DeliveryMetrics metrics;
 
     EventClaims(DeliveryConfig config, DeliveryMetrics metrics) {
-        this.consumer =
-                config.deliveryTable().map(DeliveryTableConfig::consumer).orElse("");
+        this.consumers = config.consumers();
         this.redrive = config.redrives();
-        this.consumerIsNamed = config.namesConsumer();
+
         this.idsAreOffsets = config.eventId().isOfCoordinates();
         this.metrics = metrics;
     }
 
     Claim of(Delivery<?> delivery) {
         SinkRecord record = delivery.pending().record();
-        return Claim.of(
-                redrive && !consumerIsNamed ? firstConnector(record) : consumer,
-                delivery.pending().event(),
-                record);
-    }
-
-    /**
-     * Returns the name of the connector that first sent the record to the dead letter queue. A re-drive records its
-     * request in the delivery table under that name. Otherwise that connector would find no row for the event during a
-     * replay, and would send the request again.
-     */
-    private String firstConnector(SinkRecord record) {
-        Iterator<Header> names = record.headers().allWithName(FAILED_CONNECTOR);
-        return names.hasNext() ? String.valueOf(names.next().value()) : consumer;
+        return Claim.of(consumers.apply(record), delivery.pending().event(), record);
     }
 
     /** The error with which the record is rejected or stops the task, if the answer calls for one. */

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.OptionalLong;
 
 /**
- * The failed attempts of one record, and which of them count against the record instead of the receiver. Only
- * {@link #add} changes it. All times are on the clock of {@link System#nanoTime()}.
+ * The failed attempts of one record, and which of them count against the record instead of the receiver. All times are
+ * on the clock of {@link System#nanoTime()}.
  */
 final class Failures {
     private OptionalLong lastEnded = OptionalLong.empty();
@@ -17,6 +17,8 @@ final class Failures {
     private boolean lastWasError;
     private int refusals;
     private long errorNanos;
+    private int attempts;
+    private AttemptResult lastAttempt;
 
     /** Adds an attempt that was sent at {@code sent} and has failed now. */
     void add(AttemptResult result, ReceiverHealth health, long sent, long now) {
@@ -67,5 +69,20 @@ final class Failures {
      */
     Duration errorTime() {
         return Duration.ofNanos(errorNanos);
+    }
+
+    /** Counts a failed attempt towards {@code record.max.attempts}, whoever is at fault. */
+    void countAttempt(AttemptResult result) {
+        attempts++;
+        lastAttempt = result;
+    }
+
+    int attempts() {
+        return attempts;
+    }
+
+    /** The result of the last attempt that was counted. */
+    AttemptResult lastAttempt() {
+        return lastAttempt;
     }
 }

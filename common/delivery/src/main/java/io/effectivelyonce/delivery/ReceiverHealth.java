@@ -25,6 +25,7 @@ final class ReceiverHealth {
     private final Statuses statuses;
     private final RandomGenerator random;
     private final Duration longestRequested;
+    private final boolean waitsOutOutages;
     private final RepeatedWarning refusalWarning = new RepeatedWarning(InstantSource.system());
     private final RepeatedWarning limitWarning = new RepeatedWarning(InstantSource.system());
     private int failedInRow;
@@ -36,8 +37,19 @@ final class ReceiverHealth {
     /** When the latest successful request was sent. */
     private long lastSuccess;
 
-    /** @param longestRequested the longest pause that the receiver can request */
-    ReceiverHealth(Backoff pauses, Duration longestRequested, Statuses statuses, RandomGenerator random, long now) {
+    /**
+     * @param longestRequested the longest pause that the receiver can request
+     * @param waitsOutOutages false if records are rejected after some attempts in any case, so that all of them wait
+     *     only at the receiver's request
+     */
+    ReceiverHealth(
+            Backoff pauses,
+            Duration longestRequested,
+            boolean waitsOutOutages,
+            Statuses statuses,
+            RandomGenerator random,
+            long now) {
+        this.waitsOutOutages = waitsOutOutages;
         this.statuses = statuses;
         this.random = random;
 
@@ -110,10 +122,10 @@ final class ReceiverHealth {
             failedInRow++;
         }
         lastWasRefused = outcome == AttemptOutcome.REFUSED;
-        if (outcome == AttemptOutcome.PAUSED || result.pause().isPresent() || allFail()) {
+        if (result.pause().isPresent() || (waitsOutOutages && (outcome == AttemptOutcome.PAUSED || allFail()))) {
             pause(result.pause(), sent, now);
         }
-        if (refusesAll() && refusalWarning.isDue("")) {
+        if (waitsOutOutages && refusesAll() && refusalWarning.isDue("")) {
             LOG.warn(
                     "The last {} different records have all failed ({}: {}), so the configuration"
                             + " may be wrong. None of these records is rejected until a request succeeds."

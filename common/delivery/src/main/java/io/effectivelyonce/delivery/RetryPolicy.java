@@ -4,9 +4,11 @@ import io.effectivelyonce.core.Backoff;
 import io.effectivelyonce.core.RetryConfig;
 import io.effectivelyonce.delivery.config.DeliveryConfig;
 import io.effectivelyonce.delivery.config.DeliveryOptions;
+import io.effectivelyonce.delivery.config.OnUnknown;
 import io.effectivelyonce.sink.RecordException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.random.RandomGenerator;
 
 /**
@@ -26,6 +28,8 @@ final class RetryPolicy {
     private final Duration longestRequested;
     private final Duration keyWindow;
     private final boolean keyed;
+    private final OptionalInt maxAttempts;
+    private final boolean resendsUnknown;
 
     /**
      * Whether there is a delivery table, which is also for receivers where even a second PUT or DELETE has a second
@@ -41,6 +45,8 @@ final class RetryPolicy {
         this.longestRequested = config.longestRequestedPause();
         this.keyWindow = config.keyWindow();
         this.keyed = config.reliesOnKeys();
+        this.maxAttempts = config.maxAttempts();
+        this.resendsUnknown = config.onUnknown() == OnUnknown.RESEND;
         this.recorded = config.deliveryTable().isPresent();
     }
 
@@ -66,6 +72,7 @@ final class RetryPolicy {
     /** Advice for the log about a record that waits: the committed offset can't pass it. */
     String advice(AttemptResult result) {
         return !recorded
+                        && !limitsAttempts()
                         && recordTimeout.isEmpty()
                         && (result.outcome() == AttemptOutcome.FAILED
                                 || result.outcome() == AttemptOutcome.MISCONFIGURED)
@@ -79,13 +86,36 @@ final class RetryPolicy {
      * if it is sent again.
      */
     Optional<RecordException> fault(Delivery<?> delivery, AttemptResult result) {
-        return whyInvalid(delivery.failures(), result)
-                .map(why -> withDoubt(why, delivery, result))
-                .map(why -> new RecordException(why)
-                        .withReason(result.cause())
-                        .withDetail(result.excerpt()
-                                .map(text -> RecordException.BEFORE_DETAIL + text)
-                                .orElse("")));
+        return whyInvalid(delivery.failures(), result).map(why -> rejection(why, delivery, result));
+    }
+
+    /** Whether attempts are limited, so that each record keeps its own pauses, as in a listener with retry topics. */
+    boolean limitsAttempts() {
+        return maxAttempts.isPresent();
+    }
+
+    /**
+     * The error with which the record is rejected because it has had all its attempts. It is empty while
+     * {@code behavior.on.unknown} has to decide about one of them.
+     */
+    Optional<RecordException> noAttemptLeft(Delivery<?> delivery, long now) {
+        Failures failures = delivery.failures();
+        if (!limitsAttempts()
+                || failures.attempts() < maxAttempts.getAsInt()
+                || !(resendsUnknown || isHarmlessToSend(delivery, now))) {
+            return Optional.empty();
+        }
+        String why = "all attempts that " + DeliveryOptions.MAX_ATTEMPTS + " allows have failed ("
+                + failures.lastAttempt().message() + "); re-drive the record when the cause is gone";
+        return Optional.of(rejection(why, delivery, failures.lastAttempt()));
+    }
+
+    private RecordException rejection(String why, Delivery<?> delivery, AttemptResult result) {
+        return new RecordException(withDoubt(why, delivery, result))
+                .withReason(result.cause())
+                .withDetail(result.excerpt()
+                        .map(text -> RecordException.BEFORE_DETAIL + text)
+                        .orElse(""));
     }
 
     private String withDoubt(String why, Delivery<?> delivery, AttemptResult result) {

@@ -16,10 +16,12 @@ public interface Sender<R extends Request> {
     void send(Delivery<R> delivery, Consumer<AttemptResult> then);
 
     /** Asks whether an earlier attempt was processed. If it wasn't, the delivery is no longer in doubt. */
-    void reconcile(Delivery<R> delivery, Consumer<AttemptResult> then);
+    default void reconcile(Delivery<R> delivery, Consumer<AttemptResult> then) {
+        throw new UnsupportedOperationException("this sink refuses behavior.on.unknown=reconcile");
+    }
 
     /** To be called for each request that the receiver has processed, at whatever time. */
-    void delivered(Delivery<R> delivery);
+    default void delivered(Delivery<R> delivery) {}
 
     /** Says what the causes in this sender's results mean. */
     Statuses statuses();

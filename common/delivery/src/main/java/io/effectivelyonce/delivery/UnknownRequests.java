@@ -33,7 +33,7 @@ final class UnknownRequests {
 
     /** Counts and logs the request, once for each doubt, and returns what to do with it. */
     OnUnknown report(Delivery<?> delivery) {
-        if (!delivery.markHappened(Delivery.Once.UNKNOWN)) {
+        if (!delivery.markDoubtReported()) {
             return choice;
         }
         metrics.unknown(choice);

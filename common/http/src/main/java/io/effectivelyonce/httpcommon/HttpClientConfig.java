@@ -93,7 +93,7 @@ public final class HttpClientConfig {
      * The current certificates and keys. If the object is not the same as before, earlier connections may have used
      * others.
      */
-    TlsContext tls() {
+    public TlsContext tls() {
         if (files.haveChanged()) {
             readFilesAgain();
         }
@@ -122,7 +122,7 @@ public final class HttpClientConfig {
     }
 
     /** To be called when a TLS handshake has failed. */
-    void handshakeFailed() {
+    public void handshakeFailed() {
         refresher.refused();
     }
 

@@ -30,24 +30,36 @@ public final class HttpSettingsValidator {
         rules.ifSet(proxyUser).requires(settings.option(HttpSetting.PROXY_HOST));
         rules.ifSet(proxyPassword).requires(settings.option(HttpSetting.PROXY_HOST));
 
-        String certificates = settings.option(HttpSetting.TRUSTED_CERTIFICATES);
-        String trustStore = settings.option(HttpSetting.TRUST_STORE);
-        rules.ifSet(settings.option(HttpSetting.FINGERPRINT)).excludes(certificates, trustStore);
-        rules.ifSet(certificates).excludes(trustStore);
-        rules.requireTogether(settings.option(HttpSetting.PRIVATE_KEY), settings.option(HttpSetting.CERTIFICATE_CHAIN));
-
+        checkCombination(settings, rules);
         if (urls.stream().noneMatch(HttpSettingsValidator::isHttps)) {
             ONLY_FOR_TLS.stream()
                     .filter(settings::isSet)
                     .forEach(setting -> rules.refuse(
                             settings.option(setting),
                             "has no effect: no address in " + urlOption + " starts with https:"));
-        } else if (TlsOptions.names("").keySet().stream().map(settings::option).allMatch(rules::areValid)) {
+        } else {
             checkCertificates(settings, rules);
         }
     }
 
+    /** Checks only the options for TLS, for a client that uses it. */
+    public static void checkTls(HttpSettings settings, OptionRules rules) {
+        checkCombination(settings, rules);
+        checkCertificates(settings, rules);
+    }
+
+    private static void checkCombination(HttpSettings settings, OptionRules rules) {
+        String certificates = settings.option(HttpSetting.TRUSTED_CERTIFICATES);
+        String trustStore = settings.option(HttpSetting.TRUST_STORE);
+        rules.ifSet(settings.option(HttpSetting.FINGERPRINT)).excludes(certificates, trustStore);
+        rules.ifSet(certificates).excludes(trustStore);
+        rules.requireTogether(settings.option(HttpSetting.PRIVATE_KEY), settings.option(HttpSetting.CERTIFICATE_CHAIN));
+    }
+
     private static void checkCertificates(HttpSettings settings, OptionRules rules) {
+        if (!TlsOptions.names("").keySet().stream().map(settings::option).allMatch(rules::areValid)) {
+            return;
+        }
         try {
             TlsContext.of(settings);
         } catch (InvalidOptionException e) {

@@ -13,10 +13,9 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * The TLS settings in the form that the HTTP client needs: trusted certificates, the client's key, versions and cipher
- * suites.
+ * The TLS settings in the form that a client needs: trusted certificates, the client's key, versions and cipher suites.
  */
-record TlsContext(SSLContext context, SSLParameters parameters) {
+public record TlsContext(SSLContext context, SSLParameters parameters) {
 
     /** Reads the files that the settings name. */
     static TlsContext of(HttpSettings settings) {

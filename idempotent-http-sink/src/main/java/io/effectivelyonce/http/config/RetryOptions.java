@@ -84,5 +84,6 @@ public final class RetryOptions {
                                 + " records have all failed. Even without a limit, a record is rejected if it gets"
                                 + " status 409 for longer than key.window.ms, or if the receiver marks its failure as"
                                 + " permanent, as Stripe does.");
+        DeliveryOptions.defineMaxAttempts(group);
     }
 }

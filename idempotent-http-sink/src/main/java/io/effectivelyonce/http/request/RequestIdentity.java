@@ -36,12 +36,7 @@ final class RequestIdentity {
     }
 
     String requiredEventId(SinkRecord record) {
-        return ids.read(record)
-                .orElseThrow(() -> new RecordException(
-                        config.onMissingId(),
-                        "the record has no event id at " + ids.places() + ids.hint(record) + "; set "
-                                + EventIdOptions.FROM + " to the selector of the id, and let no transform remove it"))
-                .text();
+        return ids.require(record, config.onMissingId()).text();
     }
 
     /**

@@ -28,6 +28,12 @@ final class MemoryTable {
         }
     }
 
+    MemoryTable copy() {
+        MemoryTable copy = new MemoryTable();
+        copy.rows.putAll(rows);
+        return copy;
+    }
+
     /** Sets the status of a row, as an operator does. */
     void decide(String event, RequestStatus status, Instant time) {
         Stored stored = rows.getOrDefault(event, new Stored(DeliveryRow.absent(time), Optional.empty()));

@@ -54,6 +54,13 @@ public final class SameRules {
                 TableWork work = randomWork(number / SAME_EVENTS);
                 // A negative lease has ended already, so no time has to pass.
                 Duration lease = Duration.ofDays(random.nextBoolean() ? 1 : -1);
+                TableWork lookUp = new TableWork(List.of(), work.requests(), true);
+                if (work.results().isEmpty()) {
+                    assertThat(kinds(real.write(lookUp, lease)))
+                            .as("look-up %d", number)
+                            .isEqualTo(
+                                    kinds(model.copy().write(work, lease, options.resendsRejected(), Instant.EPOCH)));
+                }
                 DeliveryTable.Written expected = model.write(work, lease, options.resendsRejected(), Instant.EPOCH);
                 DeliveryTable.Written actual = real.write(work, lease);
 
@@ -90,7 +97,9 @@ public final class SameRules {
             return newClaim(event);
         }
         Claim claim = earlier.get(random.nextInt(4) > 0 ? earlier.size() - 1 : random.nextInt(earlier.size()));
-        return status == RequestStatus.UNKNOWN && random.nextBoolean() ? claim.unused() : claim;
+        return (status == RequestStatus.UNKNOWN || status == RequestStatus.REJECTED) && random.nextBoolean()
+                ? claim.unused()
+                : claim;
     }
 
     private Claim newClaim(String event) {
@@ -126,5 +135,17 @@ public final class SameRules {
             return "attempt " + given.attempt() + ", " + doubt + ", rejected before: " + wasRejected;
         }
         return answer.getClass().getSimpleName();
+    }
+
+    /** A look-up reads no bodies, so only the kind of each answer, its number and its doubt can be compared. */
+    private static Map<String, String> kinds(DeliveryTable.Written written) {
+        Map<String, String> kinds = new TreeMap<>();
+        written.answers()
+                .forEach((event, answer) -> kinds.put(
+                        event,
+                        answer instanceof ClaimResponse.Given given
+                                ? given.attempt() + " " + given.doubt().isPresent()
+                                : answer.getClass().getSimpleName()));
+        return kinds;
     }
 }

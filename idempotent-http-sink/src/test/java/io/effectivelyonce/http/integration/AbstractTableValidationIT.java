@@ -3,11 +3,16 @@ package io.effectivelyonce.http.integration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.http.TestConnectors;
+import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.testing.ReservedPort;
+import io.effectivelyonce.sink.testing.SinkRecords;
+import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** Validation checks with a real database whether requests can be recorded there. */
@@ -53,5 +58,31 @@ abstract class AbstractTableValidationIT {
             assertThat(problems("delivery.connection.url", url)).containsOnlyKeys("delivery.connection.url");
         }
         assertThat(problems("delivery.connection.user", "nobody")).containsOnlyKeys("delivery.connection.user");
+    }
+
+    @Test
+    void keepsIdsOfForeignTable() {
+        String id = "0197a3f0-7c1e-7d2a-9b44-3f5a6b7c8d90";
+        boolean isPostgres = table.database() instanceof PostgresExtension;
+        table.database()
+                .run("CREATE TABLE sent_mails (event_id " + (isPostgres ? "uuid" : "binary(16)") + ", status text)");
+        table.database()
+                .run("INSERT INTO sent_mails VALUES ("
+                        + (isPostgres ? "'" + id + "'" : "unhex('" + id.replace("-", "") + "')") + ", 'SENT')");
+
+        String problem = problems("delivery.table", "sent_mails").get("delivery.table");
+        assertThat(problem).contains("has no column consumer, attempt", "delivery.table=sent_mails_deliveries");
+        for (String statement : problem.split("Run: ", 2)[1].split("; ", -1)) {
+            table.database().run(statement);
+        }
+
+        assertThat(problems("delivery.table", "sent_mails_deliveries")).isEmpty();
+        Map<String, String> options = table.options("fail");
+        options.putAll(Map.of("delivery.table", "sent_mails_deliveries", "name", "http"));
+        try (Receiver receiver = Receiver.start();
+                SinkTaskHarness task = TestConfigs.start(receiver.url(), options)) {
+            task.write(SinkRecords.newTopic().id(UUID.fromString(id)).value("mail"));
+            assertThat(task.count(Outcome.DUPLICATE)).isOne();
+        }
     }
 }

@@ -9,9 +9,14 @@ import io.effectivelyonce.sink.event.EventIdExtractor;
 import io.effectivelyonce.sink.event.EventIdOptions;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.function.Function;
+import org.apache.kafka.connect.header.Header;
+import org.apache.kafka.connect.sink.SinkRecord;
 
 /** The part of a validated configuration that says how requests are recorded, limited and retried. */
 public abstract class DeliveryConfig {
@@ -40,6 +45,14 @@ public abstract class DeliveryConfig {
 
     /** How long a request may take from its start to the last byte of the response. */
     public abstract Duration requestTimeout();
+
+    /**
+     * Whether a claim is committed only just before the last step of an attempt, because the receiver does nothing with
+     * an unfinished request.
+     */
+    public boolean claimsLate() {
+        return false;
+    }
 
     /** How long no other task can claim a request. */
     public abstract Duration lease();
@@ -135,5 +148,27 @@ public abstract class DeliveryConfig {
 
     public Limits limits() {
         return Limits.of(values.getInt(DeliveryOptions.BUFFERED), BUFFERED_BYTES);
+    }
+
+    /** How often a record is tried before it is rejected; empty for no limit. */
+    public OptionalInt maxAttempts() {
+        int attempts = values.getInt(DeliveryOptions.MAX_ATTEMPTS);
+        return attempts > 0 ? OptionalInt.of(attempts) : OptionalInt.empty();
+    }
+
+    /**
+     * Returns what gives a record its consumer name. A re-drive records a request under the name of the connector that
+     * first sent the record to the dead letter queue. Otherwise that connector would find no row for the event during a
+     * replay, and would send the request again.
+     */
+    public Function<SinkRecord, String> consumers() {
+        String own = deliveryTable().map(DeliveryTableConfig::consumer).orElse("");
+        if (!redrives() || namesConsumer()) {
+            return record -> own;
+        }
+        return record -> {
+            Iterator<Header> names = record.headers().allWithName("__connect.errors.connector.name");
+            return names.hasNext() ? String.valueOf(names.next().value()) : own;
+        };
     }
 }

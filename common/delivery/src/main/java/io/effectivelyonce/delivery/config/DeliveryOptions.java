@@ -31,6 +31,7 @@ public final class DeliveryOptions {
     public static final String MAX_AGE = "max.record.age.ms";
     public static final String RULES = "response.rules";
     public static final String RECORD_TIMEOUT = "record.retry.timeout.ms";
+    public static final String MAX_ATTEMPTS = "record.max.attempts";
     public static final String ERROR_LENGTH = "response.error.max.length";
     public static final String IN_FLIGHT = "max.in.flight.requests";
     public static final String RATE = "max.requests.per.second";
@@ -92,6 +93,27 @@ public final class DeliveryOptions {
                 .ifPresent(problem -> rules.report(URL, problem));
         if (values.isSet(TABLE)) {
             rules.parse(TABLE, TableName::parse);
+        }
+    }
+
+    /** Adds {@link #MAX_ATTEMPTS}. */
+    public static void defineMaxAttempts(OptionGroup group) {
+        group.add(
+                MAX_ATTEMPTS,
+                ConfigDef.Type.INT,
+                -1,
+                (ConfigDef.Validator) DeliveryOptions::requireAttempt,
+                Importance.MEDIUM,
+                "How often a record is tried before it is rejected; -1 sets no limit. With 4 and retry.backoff.ms=1000, the"
+                        + " pauses are 1, 2 and 4 seconds. Attempts during an outage count too, so a long outage rejects every"
+                        + " record that arrives meanwhile. Each record then has its own pauses, and all records wait only if the"
+                        + " receiver names a time. The count begins again when the task restarts. If the result of an"
+                        + " attempt is unknown, behavior.on.unknown decides first.");
+    }
+
+    private static void requireAttempt(String key, Object value) {
+        if (value instanceof Integer attempts && attempts != -1 && attempts < 1) {
+            throw new ConfigException(key, value, "must be -1, or at least 1");
         }
     }
 }

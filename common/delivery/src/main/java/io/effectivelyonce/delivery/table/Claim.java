@@ -11,7 +11,8 @@ import org.apache.kafka.connect.sink.SinkRecord;
  *
  * @param id a new one for each attempt. It is a UUID of version 7 with the record's timestamp, so that any delivery
  *     table can store that
- * @param counts false if its request was not sent and stays in doubt, so that its result takes the attempt back
+ * @param counts false if its request was not sent. If an earlier attempt is in doubt, the result then takes this
+ *     attempt back
  */
 public record Claim(String consumer, Request request, UUID id, boolean counts) {
     private static final int TIME_SHIFT = 16;

@@ -52,9 +52,14 @@ record DeliveryRow(
                 now);
     }
 
-    /** What was or may have been processed is recorded even if its claim is no longer in the row. */
-    boolean accepts(UUID id, RequestStatus result) {
-        return (claim.equals(id) && (status == RequestStatus.SENDING || status == result))
+    /**
+     * What was or may have been processed is recorded even if its claim is no longer in the row. So is the rejection of
+     * a request that waits, if no claim was needed for that.
+     */
+    boolean accepts(Claim own, RequestStatus result) {
+        UUID id = own.id();
+        return (result == RequestStatus.REJECTED && status == RequestStatus.NOT_DONE && !own.counts())
+                || (claim.equals(id) && (status == RequestStatus.SENDING || status == result))
                 || (result == RequestStatus.SENT && status != RequestStatus.SENT)
                 || (result == RequestStatus.UNKNOWN
                         && (status == RequestStatus.NOT_DONE || status == RequestStatus.REJECTED));

@@ -2,17 +2,40 @@ package io.effectivelyonce.delivery.table;
 
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.OwnTable;
+import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.delivery.config.DeliveryOptions;
 import io.effectivelyonce.delivery.config.DeliveryTableConfig;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
 /** The delivery table, with the operations that each kind of database does in its own way. */
 public abstract class DeliveryTable extends OwnTable {
+    /** The columns that every format of the table has. */
+    static final List<String> COLUMNS = List.of(
+            "consumer",
+            "event_id",
+            "status",
+            "attempt",
+            "claim",
+            "lease_until",
+            "in_doubt_since",
+            "request",
+            "updated_at");
+
+    private static final String COPY =
+            "INSERT INTO %s (consumer, event_id, status, attempt, claim, lease_until, updated_at)"
+                    + " SELECT '%s', %s, 'sent', 0, '%s', current_timestamp(6), current_timestamp(6)"
+                    + " FROM (SELECT DISTINCT event_id FROM %s) AS ids WHERE event_id IS NOT NULL";
+
+    /** Writes a UUID that MySQL stores as 16 bytes in its usual form. */
+    private static final String UUID_TEXT =
+            "lower(insert(insert(insert(insert(hex(event_id), 9, 0, '-'), 14, 0, '-'), 19, 0, '-'), 24, 0, '-'))";
+
     final DeliveryTableConfig config;
 
     DeliveryTable(DeliveryTableConfig config) {
@@ -25,6 +48,51 @@ public abstract class DeliveryTable extends OwnTable {
             case POSTGRES -> new PostgresTable(config);
             case MYSQL -> new MySqlTable(config);
         };
+    }
+
+    /**
+     * Returns why the table can't be used. A task doesn't check the key and the privileges, because a view or a grant
+     * on columns may serve as well as what is checked here.
+     */
+    Optional<String> validate(Connection connection) throws SQLException {
+        Optional<String> problem = problem(connection, Traces.NONE);
+        if (problem.isPresent() || !exists(connection)) {
+            return problem;
+        }
+        Optional<String> key = layoutProblem(connection, name, List.of(), "consumer", "event_id");
+        return key.isPresent()
+                ? Optional.of(unlikeDefinition(key.get()))
+                : privilegeProblem(connection, name, "SELECT", "INSERT", "UPDATE");
+    }
+
+    /**
+     * Returns the problem if the table lacks some of these columns. It is then probably the table of an earlier
+     * consumer, so the remedy keeps the ids that it has.
+     */
+    Optional<String> missingColumns(Connection connection, List<String> needed) throws SQLException {
+        Map<String, String> present = database.columns(connection, name);
+        List<String> missing =
+                needed.stream().filter(column -> !present.containsKey(column)).toList();
+        if (missing.isEmpty()) {
+            return Optional.empty();
+        }
+        TableName copy = name.with("_deliveries");
+        String id = present.getOrDefault("event_id", "").startsWith("binary(16)") ? UUID_TEXT : "event_id";
+        String sql = definitionOf(copy) + "; "
+                + COPY.formatted(copy.sql(), config.consumer().replace("'", "''"), id, new UUID(0, 0), name.sql());
+        return Optional.of(this + " has no column " + String.join(", ", missing)
+                + ". Create a table that has its events as sent, and set " + DeliveryOptions.TABLE + "=" + copy
+                + ". If a row can stand for an event that was not sent, add a condition to the inner SELECT"
+                + (present.containsKey("event_id") ? "" : ", and select the event's id there AS event_id") + ". Run: "
+                + sql);
+    }
+
+    /** Returns the {@code CREATE TABLE} for a delivery table with this name. */
+    abstract String definitionOf(TableName table);
+
+    @Override
+    protected List<String> definitions() {
+        return List.of(definitionOf(name));
     }
 
     @Override

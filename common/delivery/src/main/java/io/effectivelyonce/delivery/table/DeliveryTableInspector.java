@@ -57,18 +57,19 @@ public final class DeliveryTableInspector implements DedupeTable, RequestsInDoub
             this.hasRows = hasRows;
         }
 
-        /** Whether the record of a claim without a row is too old. */
-        public Optional<ClaimResponse.TooOld> tooOld(Claim claim) {
-            return ages.check(claim);
-        }
-
-        /** Whether the table was in use when the claim's record was made. */
-        public boolean covers(Claim claim) {
-            return hasRows && claim.recordTime().filter(ages.began()::isBefore).isPresent();
-        }
-
-        public Optional<Instant> began() {
-            return hasRows ? Optional.of(ages.began()) : Optional.empty();
+        /** Says what the table shows of a claim that has no row. */
+        public Evidence withoutRow(Claim claim) {
+            Optional<ClaimResponse.TooOld> tooOld = ages.check(claim);
+            if (tooOld.isPresent()) {
+                return Evidence.tooOld(tooOld.get().behavior(), tooOld.get().finding());
+            }
+            if (hasRows && claim.recordTime().filter(ages.began()::isBefore).isPresent()) {
+                return new Evidence(Finding.NOT_APPLIED, "it has no row in the delivery table");
+            }
+            return new Evidence(
+                    Finding.UNCOVERED,
+                    "it has no row in the delivery table, and is older than the table's rows",
+                    hasRows ? Optional.of(ages.began()) : Optional.empty());
         }
     }
 

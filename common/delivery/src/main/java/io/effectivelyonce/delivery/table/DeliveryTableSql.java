@@ -11,10 +11,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.TimeZone;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /** Finds rows and reads the values of the delivery table, in the same way for every database. */
 final class DeliveryTableSql {
+    /** The event id, and the columns of a {@link DeliveryRow}. */
+    static final String COLUMNS = "event_id, status, attempt, claim, lease_until, in_doubt_since, updated_at";
+
     private static final int IDS_IN_A_STATEMENT = 500;
 
     private DeliveryTableSql() {}
@@ -46,5 +50,16 @@ final class DeliveryTableSql {
     static Optional<Instant> time(ResultSet row, int column) throws SQLException {
         Calendar utc = Calendar.getInstance(TimeZone.getTimeZone(ZoneOffset.UTC), Locale.ROOT);
         return Optional.ofNullable(row.getTimestamp(column, utc)).map(time -> time.toInstant());
+    }
+
+    /** Reads a result that begins with {@link #COLUMNS}. */
+    static DeliveryRow row(ResultSet row) throws SQLException {
+        return new DeliveryRow(
+                RequestStatus.of(row.getString(2)),
+                row.getInt(3),
+                UUID.fromString(row.getString(4)),
+                time(row, 5).orElseThrow(),
+                time(row, 6),
+                time(row, 7).orElseThrow());
     }
 }

@@ -69,6 +69,11 @@ public final class DeliveryTableThread implements RequestLog {
         queue.add(new TableWork.Request(claim, then));
     }
 
+    /** Finds the answer that a claim would get, without writing anything. */
+    void lookUp(Claim claim, Consumer<ClaimResponse> then) {
+        queue.addLookUp(new TableWork.Request(claim, then));
+    }
+
     @Override
     public void settle(Claim claim, RequestStatus status, Optional<String> response, Consumer<Boolean> then) {
         queue.add(new TableWork.Result(claim, status, response, then));

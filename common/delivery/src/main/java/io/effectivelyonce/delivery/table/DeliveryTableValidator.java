@@ -3,7 +3,6 @@ package io.effectivelyonce.delivery.table;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseError;
 import io.effectivelyonce.database.DatabaseException;
-import io.effectivelyonce.database.OwnTable;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.database.SqlStateHints;
 import io.effectivelyonce.delivery.config.DeliveryOptions;
@@ -23,7 +22,7 @@ public final class DeliveryTableValidator {
         try (Connection connection = ConnectionFactory.connect(
                 table.connection(application).within(Math.toIntExact(stepTimeout.toSeconds())))) {
             return DeliveryTable.of(table)
-                    .problem(connection, OwnTable.Traces.NONE)
+                    .validate(connection)
                     .map(problem -> Map.of(DeliveryOptions.TABLE, problem))
                     .orElse(Map.of());
         } catch (SQLException e) {

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Rows of one consumer that a transaction has locked. It applies claims and results to them by the rules of
- * {@link DeliveryRow}.
+ * Rows of one consumer that a transaction has read, and locked if it will write them. It applies claims and results to
+ * them by the rules of {@link DeliveryRow}.
  */
 abstract class LockedRows {
     /**
@@ -53,7 +53,7 @@ abstract class LockedRows {
         for (TableWork.Result result : results) {
             Claim claim = result.claim();
             DeliveryRow row = get(claim.eventId()).orElseGet(() -> DeliveryRow.lost(claim.id(), now()));
-            if (row.accepts(claim.id(), result.status())) {
+            if (row.accepts(claim, result.status())) {
                 put(new Change(
                         claim.eventId(),
                         (claim.counts() ? row : row.withoutAttempt(claim.id())).settled(result.status(), now()),

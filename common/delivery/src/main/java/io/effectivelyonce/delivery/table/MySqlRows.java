@@ -7,7 +7,6 @@ import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.database.TableName;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -18,13 +17,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Some rows of one consumer in MySQL or MariaDB, which a transaction has locked, and its changes to them. */
 final class MySqlRows extends LockedRows {
-    private static final String COLUMNS = "event_id, status, attempt, claim, lease_until, in_doubt_since, updated_at";
+
     private static final String ROW = "(?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
 
     /**
@@ -65,12 +63,12 @@ final class MySqlRows extends LockedRows {
         this.consumer = consumer;
         for (DeliveryTableSql.Keys keys : DeliveryTableSql.keys(consumer, eventIds)) {
             // a scan, which the server prefers in a small table, would wait for the rows of other tasks
-            String sql = "SELECT " + COLUMNS + " FROM " + this.table + " FORCE INDEX (PRIMARY) WHERE "
+            String sql = "SELECT " + DeliveryTableSql.COLUMNS + " FROM " + this.table + " FORCE INDEX (PRIMARY) WHERE "
                     + keys.condition() + " FOR UPDATE";
             Sql.query(
                             connection,
                             sql,
-                            row -> Map.entry(DeliveryTableSql.text(row, 1), read(row)),
+                            row -> Map.entry(DeliveryTableSql.text(row, 1), DeliveryTableSql.row(row)),
                             keys.arguments().toArray())
                     .forEach(each -> stored.put(each.getKey(), each.getValue()));
         }
@@ -79,16 +77,6 @@ final class MySqlRows extends LockedRows {
                         "SELECT now(6)",
                         row -> DeliveryTableSql.time(row, 1).orElseThrow())
                 .get(0);
-    }
-
-    private static DeliveryRow read(ResultSet row) throws SQLException {
-        return new DeliveryRow(
-                RequestStatus.of(row.getString(2)),
-                row.getInt(3),
-                UUID.fromString(row.getString(4)),
-                DeliveryTableSql.time(row, 5).orElseThrow(),
-                DeliveryTableSql.time(row, 6),
-                DeliveryTableSql.time(row, 7).orElseThrow());
     }
 
     @Override
@@ -166,8 +154,8 @@ final class MySqlRows extends LockedRows {
         String rows = Sql.repeated(part.size(), ROW);
         Sql.execute(
                 connection,
-                "INSERT INTO " + table + " (consumer, " + COLUMNS + ", request, response) VALUES " + rows + " "
-                        + ending,
+                "INSERT INTO " + table + " (consumer, " + DeliveryTableSql.COLUMNS + ", request, response) VALUES "
+                        + rows + " " + ending,
                 part.stream().flatMap(this::values).toArray());
     }
 

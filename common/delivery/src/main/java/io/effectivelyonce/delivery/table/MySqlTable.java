@@ -3,6 +3,7 @@ package io.effectivelyonce.delivery.table;
 import io.effectivelyonce.database.DatabaseCheck.Check;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.Sql;
+import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.delivery.config.DeliveryTableConfig;
 import io.effectivelyonce.mysql.MySqlCatalog;
 import java.sql.Connection;
@@ -42,8 +43,8 @@ final class MySqlTable extends DeliveryTable {
     }
 
     @Override
-    protected List<String> definitions() {
-        return List.of(DEFINITION.formatted(name.sql()));
+    String definitionOf(TableName table) {
+        return DEFINITION.formatted(table.sql());
     }
 
     @Override
@@ -53,6 +54,10 @@ final class MySqlTable extends DeliveryTable {
 
     @Override
     protected Optional<String> defect(Connection connection) throws SQLException {
+        Optional<String> missing = missingColumns(connection, COLUMNS);
+        if (missing.isPresent()) {
+            return missing;
+        }
         return layoutProblem(connection, name, EXACT_COLUMNS, "consumer", "event_id")
                         .isEmpty()
                 ? MySqlCatalog.engineProblem(connection, name)

@@ -2,6 +2,7 @@ package io.effectivelyonce.delivery.table;
 
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.Sql;
+import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.delivery.config.DeliveryOptions;
 import io.effectivelyonce.delivery.config.DeliveryTableConfig;
 import io.effectivelyonce.postgres.Catalog;
@@ -9,7 +10,6 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -59,8 +59,8 @@ final class PostgresTable extends DeliveryTable {
     }
 
     @Override
-    protected List<String> definitions() {
-        return List.of(DEFINITION.formatted(name.sql()));
+    String definitionOf(TableName table) {
+        return DEFINITION.formatted(table.sql());
     }
 
     @Override
@@ -78,6 +78,10 @@ final class PostgresTable extends DeliveryTable {
 
     @Override
     protected Optional<String> defect(Connection connection) throws SQLException {
+        Optional<String> missing = missingColumns(connection, COLUMNS);
+        if (missing.isPresent()) {
+            return missing;
+        }
         return lacksResponse(connection) && !(config.create() && Catalog.owns(connection, name))
                 ? Optional.of("delivery table " + name + " has no column for " + DeliveryOptions.RESPONSE_FIELDS
                         + "; add it with: " + addResponse())

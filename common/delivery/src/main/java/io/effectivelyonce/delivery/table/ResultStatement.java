@@ -15,7 +15,7 @@ import java.util.function.Function;
  * no longer in the table.
  */
 final class ResultStatement {
-    /** Only a row that had to be inserted, because the database had lost its claim, has attempt 0. */
+    /** Only a row that had to be inserted, because its claim was lost or never written, has attempt 0. */
     private static final String SQL = """
             INSERT INTO %s AS known (consumer, event_id, status, attempt, claim, lease_until, in_doubt_since%s)
             SELECT ?::text, id, status, 0, claim::uuid, now(), CASE WHEN status = 'unknown' THEN now() END%s
@@ -27,6 +27,7 @@ final class ResultStatement {
             WHERE known.claim = excluded.claim AND known.status IN ('sending', excluded.status)
               OR excluded.status = 'sent' AND known.status <> 'sent'
               OR excluded.status = 'unknown' AND known.status IN ('not_done', 'rejected')
+              OR excluded.status = 'rejected' AND known.status = 'not_done' AND excluded.claim = ANY (?::text[]::uuid[])
             RETURNING event_id, CASE WHEN attempt > 0 THEN claim END""";
 
     private final String sql;
@@ -49,14 +50,14 @@ final class ResultStatement {
         statement.setObject(3, texts(work, result -> result.claim().id().toString()));
         statement.setObject(4, texts(work, result -> result.status().word()));
         statement.setObject(5, texts(work, result -> result.response().orElse(null)));
-        statement.setObject(
-                6,
-                work.results().stream()
-                        .map(TableWork.Result::claim)
-                        .filter(claim -> !claim.counts())
-                        .map(claim -> claim.id().toString())
-                        .toArray(String[]::new));
-        return 6;
+        String[] unused = work.results().stream()
+                .map(TableWork.Result::claim)
+                .filter(claim -> !claim.counts())
+                .map(claim -> claim.id().toString())
+                .toArray(String[]::new);
+        statement.setObject(6, unused);
+        statement.setObject(7, unused);
+        return 7;
     }
 
     private static String[] texts(TableWork work, Function<TableWork.Result, String> column) {

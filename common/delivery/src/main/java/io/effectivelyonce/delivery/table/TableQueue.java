@@ -2,6 +2,7 @@ package io.effectivelyonce.delivery.table;
 
 import io.effectivelyonce.core.Scheduler;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import java.util.function.Function;
 final class TableQueue {
     private final Scheduler scheduler;
     private final TableWork collected = TableWork.nothing();
+    private final List<TableWork.Request> lookUps = new ArrayList<>();
     private boolean flushed;
     private boolean closed;
 
@@ -26,6 +28,12 @@ final class TableQueue {
         collected.results().add(result);
     }
 
+    /** Adds a claim that is only to be answered. It needs no {@link #flush}, and comes after what has been flushed. */
+    synchronized void addLookUp(TableWork.Request request) {
+        lookUps.add(request);
+        notifyAll();
+    }
+
     /**
      * Completes the content of one transaction. Otherwise a result could be written alone, and the claim that follows
      * it would have to wait for another transaction.
@@ -39,18 +47,23 @@ final class TableQueue {
 
     /** Waits for claims and results, and takes all that fit into one transaction; none if there are none in time. */
     TableWork take(Duration atMost) throws InterruptedException {
-        scheduler.await(this, () -> flushed || closed, atMost);
+        scheduler.await(this, () -> flushed || closed || !lookUps.isEmpty(), atMost);
         return takeCollected();
     }
 
     private synchronized TableWork takeCollected() {
+        if (!flushed && !closed && !lookUps.isEmpty()) {
+            String consumer = lookUps.get(0).claim().consumer();
+            return new TableWork(List.of(), take(lookUps, TableWork.Request::claim, consumer), true);
+        }
         if (collected.size() == 0) {
             return TableWork.nothing();
         }
         String consumer = collected.consumer();
         TableWork taken = new TableWork(
                 take(collected.results(), TableWork.Result::claim, consumer),
-                take(collected.requests(), TableWork.Request::claim, consumer));
+                take(collected.requests(), TableWork.Request::claim, consumer),
+                false);
         flushed = collected.size() > 0;
         return taken;
     }

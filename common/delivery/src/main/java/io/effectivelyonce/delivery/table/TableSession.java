@@ -10,6 +10,7 @@ import io.effectivelyonce.delivery.config.DeliveryTableConfig;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
@@ -47,8 +48,12 @@ final class TableSession extends TableConnection {
     DeliveryTable.Written write(TableWork work, Duration lease) throws DatabaseException {
         Connection open = open();
         try {
-            return table.write(
-                    open, work, lease, retention.ageCheck(open, work.consumer()).tooOld(work));
+            Map<String, ClaimResponse.TooOld> tooOld =
+                    retention.ageCheck(open, work.consumer()).tooOld(work);
+            return work.readOnly()
+                    ? new RowSnapshot(open, table.config.tableName(), work)
+                            .apply(work, lease, tooOld, table.config.resendsRejected())
+                    : table.write(open, work, lease, tooOld);
         } catch (SQLException e) {
             DatabaseException failure =
                     SqlStateClassifier.ofStatement(config.current().kind(), "writing " + table, e);

@@ -39,6 +39,9 @@ final class TableTransaction {
 
     private void warnIfClaimWasLost(TableWork.Result result, DeliveryTable.Written written) {
         Claim claim = result.claim();
+        if (!claim.counts() && result.status() == RequestStatus.REJECTED) {
+            return; // the request was rejected before its claim was written
+        }
         Optional<UUID> own = Optional.of(claim.id());
         if (!own.equals(written.results().getOrDefault(claim.eventId(), own)) && warning.isDue("")) {
             LOG.warn(

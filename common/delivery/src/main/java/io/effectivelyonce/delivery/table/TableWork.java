@@ -5,15 +5,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The content of one transaction: results and claims of one consumer, at most one of each for an event. */
-record TableWork(List<Result> results, List<Request> requests) {
+/**
+ * The content of one transaction: results and claims of one consumer, at most one of each for an event.
+ *
+ * @param readOnly whether the claims are only answered, and not written
+ */
+record TableWork(List<Result> results, List<Request> requests, boolean readOnly) {
 
     record Result(Claim claim, RequestStatus status, Optional<String> response, Consumer<Boolean> then) {}
 
     record Request(Claim claim, Consumer<ClaimResponse> then) {}
 
     static TableWork nothing() {
-        return new TableWork(new ArrayList<>(), new ArrayList<>());
+        return new TableWork(new ArrayList<>(), new ArrayList<>(), false);
     }
 
     int size() {
@@ -23,7 +27,9 @@ record TableWork(List<Result> results, List<Request> requests) {
     /** Returns only the numbers, because claims and results contain bodies. */
     @Override
     public String toString() {
-        return requests.size() + " claims and " + results.size() + " results";
+        return readOnly
+                ? requests.size() + " look-ups"
+                : requests.size() + " claims and " + results.size() + " results";
     }
 
     String consumer() {
@@ -38,9 +44,11 @@ record TableWork(List<Result> results, List<Request> requests) {
         List<TableWork> parts = new ArrayList<>();
         for (Result result : results) {
             parts.add(new TableWork(
-                    List.of(new Result(result.claim(), result.status(), Optional.empty(), result.then())), List.of()));
+                    List.of(new Result(result.claim(), result.status(), Optional.empty(), result.then())),
+                    List.of(),
+                    readOnly));
         }
-        requests.forEach(request -> parts.add(new TableWork(List.of(), List.of(request))));
+        requests.forEach(request -> parts.add(new TableWork(List.of(), List.of(request), readOnly)));
         return parts;
     }
 

@@ -106,4 +106,17 @@ public final class EventIdExtractor {
                 .findFirst()
                 .orElse("");
     }
+
+    /**
+     * Returns the id of a record for a sink that has no way to do without it.
+     *
+     * @throws RecordException with this reaction if the record has no id
+     */
+    public EventId require(SinkRecord record, RecordException.Reaction reaction) {
+        return read(record)
+                .orElseThrow(() -> new RecordException(
+                        reaction,
+                        "the record has no event id at " + places() + hint(record) + "; set " + EventIdOptions.FROM
+                                + " to the selector of the id, and let no transform remove it"));
+    }
 }
