@@ -61,6 +61,7 @@ nav:
           - guides/mysql.md
           - guides/elasticsearch.md
           - guides/http.md
+          - guides/smtp.md
       - guides/existing-events.md
       - guides/testing.md
       - guides/migrating.md
@@ -88,6 +89,7 @@ nav:
           - dedupe-jdbc-sink: reference/dedupe-jdbc-sink.md
           - es-versioned-sink: reference/es-versioned-sink.md
           - idempotent-http-sink: reference/idempotent-http-sink.md
+          - smtp-sink: reference/smtp-sink.md
       - Rules for rare cases:
           - reference/ids-and-versions.md
           - reference/outbox-rules.md

@@ -45,6 +45,7 @@
     <module>dedupe-jdbc-sink</module>
     <module>es-versioned-sink</module>
     <module>idempotent-http-sink</module>
+    <module>smtp-sink</module>
     <module>outbox-smt</module>
     <module>outbox-source</module>
     <module>bundle/plugin</module>
@@ -80,6 +81,7 @@
     <httpcore5.version>5.4.3</httpcore5.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
     <jmustache.version>1.16</jmustache.version>
+    <angus-mail.version>2.0.5</angus-mail.version>
     <!-- only to compile against the driver; the version that its own pom names -->
     <checker-qual.version>3.55.1</checker-qual.version>
 
@@ -300,6 +302,11 @@
         <groupId>org.commonmark</groupId>
         <artifactId>commonmark-ext-gfm-tables</artifactId>
         <version>${commonmark.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.eclipse.angus</groupId>
+        <artifactId>angus-mail</artifactId>
+        <version>${angus-mail.version}</version>
       </dependency>
       <dependency>
         <groupId>org.junit.jupiter</groupId>

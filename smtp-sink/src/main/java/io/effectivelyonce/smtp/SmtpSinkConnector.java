@@ -1,0 +1,46 @@
+package io.effectivelyonce.smtp;
+
+import io.effectivelyonce.core.connector.ServerCheck;
+import io.effectivelyonce.delivery.table.DeliveryTableValidator;
+import io.effectivelyonce.sink.task.AbstractSinkConnector;
+import io.effectivelyonce.smtp.client.ConnectionException;
+import io.effectivelyonce.smtp.client.MailServer;
+import io.effectivelyonce.smtp.config.ServerOptions;
+import io.effectivelyonce.smtp.config.SmtpSinkConfig;
+import io.effectivelyonce.smtp.config.SmtpSinkOptions;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Sends each record as one e-mail. SMTP has no idempotency key, so a database table records which mails were sent, and
+ * each mail is accepted once or is reported as unknown.
+ */
+public final class SmtpSinkConnector extends AbstractSinkConnector {
+    private final Duration stepTimeout;
+
+    public SmtpSinkConnector() {
+        this(ServerCheck.STEP_TIMEOUT);
+    }
+
+    /** @param stepTimeout a third of the time that a validation may take */
+    SmtpSinkConnector(Duration stepTimeout) {
+        super(SmtpSinkOptions.INSTANCE, SmtpSinkTask.class);
+        this.stepTimeout = stepTimeout;
+    }
+
+    @Override
+    protected Map<String, String> serverProblems(Map<String, String> props) {
+        SmtpSinkConfig config = new SmtpSinkConfig(props);
+        return ServerCheck.run(ServerOptions.HOST, stepTimeout, () -> {
+            Map<String, String> problems = new TreeMap<>(DeliveryTableValidator.problems(
+                    config.deliveryTable().orElseThrow(), "smtp-sink-validate", stepTimeout));
+            try (MailServer server = new MailServer(config)) {
+                server.check(stepTimeout.multipliedBy(2)); // servers delay their reply to a wrong password by seconds
+            } catch (ConnectionException e) {
+                problems.put(e.option(), e.getMessage() + ServerCheck.REMEDY);
+            }
+            return problems;
+        });
+    }
+}

@@ -1,0 +1,215 @@
+package io.effectivelyonce.smtp.client;
+
+import io.effectivelyonce.core.TaskThread;
+import io.effectivelyonce.delivery.AttemptOutcome;
+import io.effectivelyonce.delivery.AttemptResult;
+import io.effectivelyonce.delivery.Delivery;
+import io.effectivelyonce.delivery.DeliveryMetrics;
+import io.effectivelyonce.delivery.Sender;
+import io.effectivelyonce.delivery.Statuses;
+import io.effectivelyonce.delivery.table.Claim;
+import io.effectivelyonce.delivery.table.RequestLog;
+import io.effectivelyonce.sink.json.JsonObjects;
+import io.effectivelyonce.smtp.config.SmtpSinkConfig;
+import io.effectivelyonce.smtp.mail.Mail;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes the attempts to send mails, each on a thread of its own. These are the steps of an attempt:
+ *
+ * <ol>
+ *   <li>The mail is uploaded without its final dot. If the process dies, the server discards the mail.
+ *   <li>The claim is committed. If the process dies from now on, the mail is unknown.
+ *   <li>The final dot is sent, and the server's reply is the result.
+ * </ol>
+ *
+ * <p>A result is committed no later than the next claim, so each connection leaves at most one mail unknown.
+ */
+public final class MailSender implements Sender<Mail> {
+    private static final Logger LOG = LoggerFactory.getLogger(MailSender.class);
+
+    /**
+     * How long the server has to wait for the final dot at most, and how often the claim is renewed after that. The
+     * lease is four times as long.
+     */
+    private static final Duration CLAIM_TIME = Duration.ofSeconds(5);
+
+    private static final int MAX_REPLY_LENGTH = 1_024;
+
+    private static final AttemptResult NOT_CLAIMED = AttemptResult.of(
+                    AttemptOutcome.DELAYED, ReplyClassifier.NO_REPLY, "its claim was refused or took too long")
+            .atOnceIf(true);
+
+    private final MailServer server;
+    private final Executor thread;
+    private final RequestLog log;
+    private final DeliveryMetrics metrics;
+    private final ReplyClassifier classifier;
+    private final Duration uploadTimeout;
+    private final Duration finalReplyTimeout;
+    private final ExecutorService attempts;
+
+    /**
+     * @param server is closed with this sender
+     * @param thread the delivery thread, which alone may use the log
+     */
+    public MailSender(
+            SmtpSinkConfig config, MailServer server, Executor thread, RequestLog log, DeliveryMetrics metrics) {
+        this.server = server;
+        this.thread = thread;
+        this.log = log;
+        this.metrics = metrics;
+        this.classifier = new ReplyClassifier(config.rules(), config.maxErrorLength());
+        this.uploadTimeout = config.requestTimeout();
+        this.finalReplyTimeout = config.finalReplyTimeout();
+        this.attempts = Executors.newCachedThreadPool(TaskThread.factory(config.name() + "-smtp"));
+    }
+
+    @Override
+    public void prepare(Delivery<Mail> delivery, Runnable ready, Consumer<AttemptResult> failed) {
+        server.logins().prepare(thread, missing -> {
+            if (missing.isPresent()) {
+                failed.accept(AttemptResult.of(
+                        AttemptOutcome.PAUSED,
+                        ReplyClassifier.CREDENTIALS,
+                        missing.get().getMessage()));
+            } else {
+                ready.run();
+            }
+        });
+    }
+
+    @Override
+    public boolean isReady() {
+        return server.logins().isReady();
+    }
+
+    @Override
+    public void send(Delivery<Mail> delivery, Consumer<AttemptResult> then) {
+        long start = System.nanoTime();
+        Login login = server.logins().current();
+        SmtpConnection connection = server.take();
+        Claim claim = delivery.claim();
+        metrics.sending(delivery.request().message().length);
+        CompletableFuture<AttemptResult> attempt =
+                CompletableFuture.supplyAsync(() -> attempt(connection, delivery, claim, login), attempts);
+        CompletableFuture<AttemptResult> unused = attempt.whenComplete((ignored, failure) -> thread.execute(() -> {
+            AttemptResult result =
+                    attempt.join(); // an unexpected exception ends the delivery thread, and so fails the task
+            server.giveBack(connection);
+            Duration took = Duration.ofNanos(System.nanoTime() - start);
+            metrics.ended(took);
+            if (LOG.isDebugEnabled()) {
+                LOG.debug(
+                        "The mail for {} with {} bytes ended in {} ms: {}",
+                        delivery.pending(),
+                        delivery.request().message().length,
+                        took.toMillis(),
+                        result.message().isEmpty() ? "accepted" : result.message());
+            }
+            boolean hasNewLogin = result.cause().equals(ReplyClassifier.CREDENTIALS)
+                    && server.logins().refused(login)
+                    && delivery.markHappened(Delivery.Once.NEW_CREDENTIALS);
+            then.accept(hasNewLogin ? result.atOnceIf(true) : result);
+        }));
+    }
+
+    private AttemptResult attempt(SmtpConnection connection, Delivery<Mail> delivery, Claim claim, Login login) {
+        try {
+            Optional<Reply> refusal = connection.upload(delivery.request(), login, uploadTimeout);
+            if (refusal.isPresent()) {
+                return classifier.ofFailure(refusal.get());
+            }
+        } catch (ConnectionException e) {
+            return ReplyClassifier.of(e);
+        }
+        if (!awaitClaim(connection, delivery, claim)) {
+            connection.disconnect();
+            return NOT_CLAIMED;
+        }
+        Future<?> renewal = server.timer()
+                .scheduleWithFixedDelay(
+                        () -> thread.execute(() -> log.confirm(claim, renewed -> {})),
+                        CLAIM_TIME.toMillis(),
+                        CLAIM_TIME.toMillis(),
+                        TimeUnit.MILLISECONDS);
+        Reply reply = connection.finish(finalReplyTimeout);
+        renewal.cancel(false);
+        return reply.isPositive() ? accepted(delivery.request(), reply) : classifier.ofFailure(reply);
+    }
+
+    /** Has the claim committed, and returns whether the final dot may follow. */
+    private boolean awaitClaim(SmtpConnection connection, Delivery<Mail> delivery, Claim claim) {
+        long asked = System.nanoTime();
+        CompletableFuture<Boolean> confirmed = new CompletableFuture<>();
+        thread.execute(() -> {
+            if (delivery.isActive()) {
+                log.confirm(claim, confirmed::complete);
+            } else {
+                confirmed.complete(false);
+            }
+        });
+        try {
+            try {
+                return confirmed.get(CLAIM_TIME.toMillis(), TimeUnit.MILLISECONDS)
+                        && System.nanoTime() - asked < CLAIM_TIME.toNanos()
+                        && connection.isOpen();
+            } catch (TimeoutException e) {
+                // A server that gives up first would make the mail look unknown. The attempt still lasts until the
+                // table
+                // has answered, so that no more claims are open than there are connections.
+                connection.disconnect();
+                confirmed.get();
+                return false;
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("the answer to a claim is never an exception", e);
+        }
+    }
+
+    /** The reply is kept because it usually has the id of the mail in the server's queue. */
+    private static AttemptResult accepted(Mail mail, Reply reply) {
+        Map<String, Object> response = new LinkedHashMap<>();
+        response.put(SmtpSinkConfig.MESSAGE_ID_FIELD, mail.messageId());
+        response.put(
+                SmtpSinkConfig.REPLY_FIELD,
+                reply.text().substring(0, Math.min(reply.text().length(), MAX_REPLY_LENGTH)));
+        return new AttemptResult(
+                AttemptOutcome.DELIVERED,
+                false,
+                Integer.toString(reply.code()),
+                "",
+                Optional.empty(),
+                Optional.of(JsonObjects.text(response)),
+                false,
+                false);
+    }
+
+    @Override
+    public Statuses statuses() {
+        return classifier;
+    }
+
+    @Override
+    public void close() {
+        attempts.shutdownNow();
+        server.close();
+    }
+}

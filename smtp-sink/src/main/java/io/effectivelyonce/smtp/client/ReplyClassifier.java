@@ -1,0 +1,215 @@
+package io.effectivelyonce.smtp.client;
+
+import io.effectivelyonce.core.metrics.WaitCause;
+import io.effectivelyonce.delivery.AttemptOutcome;
+import io.effectivelyonce.delivery.AttemptResult;
+import io.effectivelyonce.delivery.Statuses;
+import io.effectivelyonce.delivery.config.DeliveryOptions;
+import io.effectivelyonce.delivery.config.ResponseMeaning;
+import io.effectivelyonce.delivery.config.ResponseRules;
+import io.effectivelyonce.smtp.client.Reply.Step;
+import io.effectivelyonce.smtp.config.MailOptions;
+import io.effectivelyonce.smtp.config.ServerOptions;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Says what a reply means. Only a reply that is known to concern the mail itself rejects its record at once. Servers
+ * also use permanent codes for their own troubles, such as a missing permission to relay or a quota.
+ */
+final class ReplyClassifier implements Statuses {
+    static final String NO_REPLY = "none";
+    static final String CREDENTIALS = "credentials";
+    static final String RELAY = "relay";
+    static final String BUSY = "busy";
+
+    /** The statuses for a recipient that doesn't exist (RFC 3463, RFC 7505) or is disabled. */
+    private static final Pattern UNKNOWN_RECIPIENT = Pattern.compile("5\\.1\\.([0-46]|10)|5\\.2\\.1");
+
+    /** The same in the words of servers that send no status. */
+    private static final Pattern UNKNOWN_RECIPIENT_TEXT = Pattern.compile(
+            "(?i)(user|recipient|mailbox) (unknown|not found)|(unknown|invalid|no such) (user|recipient|mailbox)|unrouteable address");
+
+    /** Postfix refuses a sender only at the first recipient, and with 5.1.0. */
+    private static final Pattern SENDER_TEXT = Pattern.compile("(?i)\\bsender\\b");
+
+    private static final Pattern TOO_LARGE = Pattern.compile("5\\.3\\.4|5\\.2\\.3");
+    private static final Pattern MAILBOX_FULL = Pattern.compile("[45]\\.2\\.2");
+    private static final Pattern QUOTA_TEXT = Pattern.compile("(?i)quota|\\blimit|throttl|too (many|much)");
+    private static final Pattern RELAY_TEXT = Pattern.compile("(?i)relay|authenticat");
+
+    private static final int CLOSING = 421;
+    private static final int LOGIN_REQUIRED = 530;
+    private static final int EXCEEDED_STORAGE = 552;
+
+    private final ResponseRules rules;
+    private final int maxErrorLength;
+
+    ReplyClassifier(ResponseRules rules, int maxErrorLength) {
+        this.rules = rules;
+        this.maxErrorLength = maxErrorLength;
+    }
+
+    static AttemptResult of(ConnectionException failure) {
+        return AttemptResult.of(
+                failure.label().equals(BUSY) ? AttemptOutcome.PAUSED : AttemptOutcome.BLOCKED,
+                failure.label(),
+                failure.getMessage());
+    }
+
+    /** Classifies a reply other than the acceptance of a complete mail. */
+    AttemptResult ofFailure(Reply reply) {
+        if (reply.code() < 400) {
+            boolean mayBeAccepted = reply.step() == Step.FINAL_DOT;
+            String message = "the mail server has closed the connection or has not replied in time to "
+                    + reply.step().subject + "; see its log, and "
+                    + (mayBeAccepted ? ServerOptions.FINAL_TIMEOUT : ServerOptions.TIMEOUT);
+            return new AttemptResult(
+                    AttemptOutcome.UNAVAILABLE,
+                    mayBeAccepted,
+                    NO_REPLY,
+                    message,
+                    Optional.empty(),
+                    Optional.empty(),
+                    false,
+                    false);
+        }
+        Optional<ResponseMeaning> rule = rules.meaning(reply.code(), reply.text());
+        if (rule.isPresent()) {
+            return byRule(rule.get(), reply);
+        }
+        // An address in a reply is the record's text, which must not decide anything.
+        String words = Stream.of(reply.text().split(" ", -1))
+                .filter(word -> !word.contains("@"))
+                .collect(Collectors.joining(" "));
+        if (isUnknownRecipient(reply, words)) {
+            return result(AttemptOutcome.INVALID, reply, "the address doesn't exist; correct it");
+        }
+        if (TOO_LARGE.matcher(reply.status()).matches()
+                || (reply.code() == EXCEEDED_STORAGE
+                        && reply.step() != Step.RECIPIENT
+                        && words.toLowerCase(Locale.ROOT).contains("size"))) {
+            return result(
+                    AttemptOutcome.INVALID,
+                    reply,
+                    "the mail is too large; make it smaller, or raise the server's limit");
+        }
+        boolean isFull = reply.step() == Step.RECIPIENT
+                && MAILBOX_FULL.matcher(reply.status()).matches();
+        if (!isFull && (reply.code() == CLOSING || QUOTA_TEXT.matcher(words).find())) {
+            return result(
+                    AttemptOutcome.PAUSED,
+                    BUSY,
+                    reply,
+                    "the server is busy, or a quota is used up; wait, or raise the quota");
+        }
+        if (reply.code() == LOGIN_REQUIRED) {
+            return result(
+                    AttemptOutcome.BLOCKED,
+                    CREDENTIALS,
+                    reply,
+                    "it requires a login or TLS; check " + ServerOptions.USER + " and " + ServerOptions.SECURITY);
+        }
+        if (refusesSenderOrRelay(reply, words)) {
+            return result(
+                    AttemptOutcome.BLOCKED,
+                    RELAY,
+                    reply,
+                    "it doesn't take mail from this sender, or doesn't relay for this login; check " + MailOptions.FROM
+                            + " and " + ServerOptions.USER + ", and see the server's log");
+        }
+        return reply.code() < 500
+                ? result(AttemptOutcome.FAILED, reply, "the refusal is temporary")
+                : result(
+                        AttemptOutcome.MISCONFIGURED,
+                        reply,
+                        "see the server's log. If this reply means that the record is invalid, add reject:"
+                                + reply.code() + ":TEXT to " + DeliveryOptions.RULES
+                                + ", with a text that only those replies contain");
+    }
+
+    private static boolean isUnknownRecipient(Reply reply, String words) {
+        if (reply.step() != Step.RECIPIENT
+                || reply.code() < 500
+                || SENDER_TEXT.matcher(words).find()) {
+            return false;
+        }
+        return reply.status().isEmpty()
+                ? UNKNOWN_RECIPIENT_TEXT.matcher(words).find()
+                : UNKNOWN_RECIPIENT.matcher(reply.status()).matches();
+    }
+
+    /** Mails to the server's own domain succeed meanwhile, so their success doesn't show that this mail is at fault. */
+    private static boolean refusesSenderOrRelay(Reply reply, String words) {
+        boolean isPermanent = reply.code() >= 500;
+        return switch (reply.step()) {
+            case SENDER -> isPermanent;
+            case RECIPIENT ->
+                reply.status().startsWith("5.7.")
+                        || RELAY_TEXT.matcher(words).find()
+                        || (isPermanent && SENDER_TEXT.matcher(words).find());
+            case UPLOAD, FINAL_DOT -> false;
+        };
+    }
+
+    private AttemptResult byRule(ResponseMeaning meaning, Reply reply) {
+        String why = DeliveryOptions.RULES + " has a rule for this reply";
+        return switch (meaning) {
+            case REJECT -> result(AttemptOutcome.INVALID, reply, why);
+            case WAIT -> result(AttemptOutcome.PAUSED, BUSY, reply, why);
+            case DELAY -> result(AttemptOutcome.DELAYED, reply, why);
+            case RETRY, SUCCESS, UNKNOWN -> result(AttemptOutcome.FAILED, reply, why);
+        };
+    }
+
+    private AttemptResult result(AttemptOutcome outcome, Reply reply, String explanation) {
+        return result(outcome, Integer.toString(reply.code()), reply, explanation);
+    }
+
+    private AttemptResult result(AttemptOutcome outcome, String cause, Reply reply, String explanation) {
+        String excerpt = reply.text().substring(0, Math.min(reply.text().length(), maxErrorLength));
+        return new AttemptResult(
+                outcome,
+                false,
+                cause,
+                "the mail server refuses " + reply.step().subject + " with " + reply + ": " + explanation,
+                Optional.empty(),
+                excerpt.isEmpty() ? Optional.empty() : Optional.of(excerpt),
+                false,
+                false);
+    }
+
+    @Override
+    public WaitCause waitCause(String cause) {
+        return switch (cause) {
+            case NO_REPLY -> WaitCause.UNAVAILABLE;
+            case CREDENTIALS -> WaitCause.CREDENTIALS;
+            case RELAY -> WaitCause.RELAY;
+            case BUSY -> WaitCause.THROTTLED;
+            default -> WaitCause.OTHER;
+        };
+    }
+
+    @Override
+    public boolean mayBeNewAddress(String cause) {
+        return false;
+    }
+
+    @Override
+    public boolean isConflict(String cause) {
+        return false;
+    }
+
+    @Override
+    public String contentOption() {
+        return MailOptions.TO;
+    }
+
+    @Override
+    public String repeatedRefusal(String lastMessage) {
+        return "other mails succeed while this one keeps failing (" + lastMessage + ")";
+    }
+}

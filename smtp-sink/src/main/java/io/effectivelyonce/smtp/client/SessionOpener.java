@@ -1,0 +1,161 @@
+package io.effectivelyonce.smtp.client;
+
+import io.effectivelyonce.delivery.config.DeliveryOptions;
+import io.effectivelyonce.delivery.oauth.OAuthOptions;
+import io.effectivelyonce.httpcommon.HttpClientConfig;
+import io.effectivelyonce.httpcommon.TlsContext;
+import io.effectivelyonce.smtp.config.Security;
+import io.effectivelyonce.smtp.config.ServerOptions;
+import io.effectivelyonce.smtp.config.SmtpSinkConfig;
+import jakarta.mail.AuthenticationFailedException;
+import jakarta.mail.MessagingException;
+import jakarta.mail.Session;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketException;
+import java.net.UnknownHostException;
+import java.security.cert.CertificateException;
+import java.util.Objects;
+import java.util.Properties;
+import javax.net.ssl.SSLException;
+import org.eclipse.angus.mail.util.SocketFetcher;
+
+/** Connects a socket to the mail server, changes to TLS and logs in. This class is thread-safe. */
+final class SessionOpener {
+    private static final String PREFIX = "mail.smtp";
+
+    private final String host;
+    private final int port;
+    private final Security security;
+    private final HttpClientConfig tls;
+
+    SessionOpener(SmtpSinkConfig config, HttpClientConfig tls) {
+        this.host = config.host();
+        this.port = config.port();
+        this.security = config.security();
+        this.tls = tls;
+    }
+
+    /** Opens a session on a new socket. This has no time limit: the caller closes the socket when the time is over. */
+    SmtpTransport connect(Socket socket, Login login) throws ConnectionException {
+        try {
+            // The library takes the name for the certificate's check from the address, which must not look it up.
+            InetAddress address =
+                    InetAddress.getByAddress(host, InetAddress.getByName(host).getAddress());
+            socket.connect(new InetSocketAddress(address, port));
+            socket.setTcpNoDelay(true);
+            socket.setKeepAlive(true);
+        } catch (UnknownHostException e) {
+            throw unavailable(
+                    ServerOptions.HOST, "the host in " + ServerOptions.HOST + " can't be resolved; check its name");
+        } catch (IOException e) {
+            throw unavailable(
+                    ServerOptions.HOST,
+                    "the mail server can't be reached at " + host + ":" + port + "; start it, or check "
+                            + ServerOptions.HOST + " and " + ServerOptions.PORT);
+        }
+        Properties settings = settings(login);
+        SmtpTransport transport = new SmtpTransport(Session.getInstance(settings), login);
+        try {
+            transport.connect(
+                    security == Security.TLS ? SocketFetcher.startTLS(socket, host, settings, PREFIX) : socket);
+        } catch (MessagingException | IOException e) {
+            throw explain(e, transport, login);
+        }
+        if (!login.user().isEmpty() && !transport.offersLogin()) {
+            throw new ConnectionException(
+                    ServerOptions.USER,
+                    ReplyClassifier.CREDENTIALS,
+                    "the mail server offers no login; remove " + ServerOptions.USER + ", or check " + ServerOptions.PORT
+                            + " and " + ServerOptions.SECURITY + ", because many servers offer a login only with TLS");
+        }
+        return transport;
+    }
+
+    private Properties settings(Login login) {
+        TlsContext current = tls.tls();
+        Properties settings = new Properties();
+        settings.put(PREFIX + ".quitwait", "false");
+        settings.put(PREFIX + ".starttls.required", Boolean.toString(security == Security.STARTTLS));
+        settings.put(PREFIX + ".auth.mechanisms", login.isToken() ? "XOAUTH2" : "LOGIN PLAIN DIGEST-MD5 NTLM");
+        settings.put(PREFIX + ".ssl.socketFactory", current.context().getSocketFactory());
+        settings.put(
+                PREFIX + ".ssl.protocols", String.join(" ", current.parameters().getProtocols()));
+        settings.put(
+                PREFIX + ".ssl.ciphersuites",
+                String.join(" ", current.parameters().getCipherSuites()));
+        settings.put(
+                PREFIX + ".ssl.checkserveridentity",
+                Boolean.toString(!current.parameters()
+                        .getEndpointIdentificationAlgorithm()
+                        .isEmpty()));
+        return settings;
+    }
+
+    /** The library's messages quote the server's replies, so only their codes are passed on. */
+    private ConnectionException explain(Exception failure, SmtpTransport transport, Login login) {
+        Reply last = Reply.of(
+                Reply.Step.SENDER,
+                transport.getLastReturnCode(),
+                Objects.toString(transport.getLastServerResponse(), ""));
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof SSLException refused && !(cause.getCause() instanceof SocketException)) {
+                return tlsFailure(refused);
+            }
+        }
+        if (last.code() == 0 || last.code() == 220) {
+            return unavailable(
+                    ServerOptions.HOST,
+                    "the mail server closes the connection or doesn't answer in time; check " + ServerOptions.PORT
+                            + " and " + ServerOptions.SECURITY
+                            + ", which is usually tls for port 465 and starttls for 587");
+        }
+        if (failure instanceof AuthenticationFailedException) {
+            return loginFailure(last, login);
+        }
+        if (last.isPositive()) {
+            return unavailable(
+                    ServerOptions.SECURITY,
+                    "the mail server doesn't offer STARTTLS; check " + ServerOptions.PORT + ", or set "
+                            + ServerOptions.SECURITY + "=none to send mails in clear text");
+        }
+        return new ConnectionException(
+                ServerOptions.HOST,
+                last.code() < 500 ? ReplyClassifier.BUSY : ReplyClassifier.RELAY,
+                "the mail server refuses the connection (" + last + "); see its log, and lower "
+                        + DeliveryOptions.IN_FLIGHT + " if it limits connections");
+    }
+
+    private ConnectionException tlsFailure(SSLException failure) {
+        tls.handshakeFailed();
+        if (failure.getCause() instanceof CertificateException) {
+            return unavailable(
+                    tls.trustOption(),
+                    "the mail server's certificate isn't trusted (" + failure.getMessage() + "); set "
+                            + tls.trustOption() + " to its authority, and " + ServerOptions.HOST
+                            + " to a name in the certificate");
+        }
+        return unavailable(
+                ServerOptions.SECURITY,
+                "TLS with the mail server fails (" + failure.getMessage() + "); check " + ServerOptions.PORT + " and "
+                        + ServerOptions.SECURITY + ", and whether the server requires a client certificate");
+    }
+
+    private static ConnectionException loginFailure(Reply last, Login login) {
+        String secret = login.isToken() ? OAuthOptions.SCOPE : ServerOptions.PASSWORD;
+        return new ConnectionException(
+                ServerOptions.USER,
+                ReplyClassifier.CREDENTIALS,
+                last.isPositive()
+                        ? "the mail server offers no login with "
+                                + (login.isToken() ? "OAuth 2; use a password" : "a password; use OAuth 2")
+                        : "the mail server refuses the login (" + last + "); check " + ServerOptions.USER + " and "
+                                + secret);
+    }
+
+    private static ConnectionException unavailable(String option, String message) {
+        return new ConnectionException(option, ReplyClassifier.NO_REPLY, message);
+    }
+}

@@ -1,0 +1,151 @@
+package io.effectivelyonce.smtp.client;
+
+import io.effectivelyonce.smtp.client.Reply.Step;
+import io.effectivelyonce.smtp.mail.Mail;
+import jakarta.mail.MessagingException;
+import java.io.IOException;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * One connection to the mail server, which is opened when a mail needs it and then stays open. One thread at a time
+ * sends over it, and any thread may {@link #close} it.
+ */
+final class SmtpConnection {
+    /** Firewalls forget a connection that is idle for longer, and the next command then waits for its timeout. */
+    private static final Duration LONGEST_IDLE = Duration.ofMinutes(3);
+
+    private final SessionOpener opener;
+    private final ScheduledExecutorService timer;
+    private volatile Socket socket = new Socket();
+    private volatile boolean closed;
+
+    /** Null while there is no session. */
+    private SmtpTransport transport;
+
+    private long usedAt;
+
+    /** @param timer ends steps that take too long, because a socket has no timeout for writing */
+    SmtpConnection(SessionOpener opener, ScheduledExecutorService timer) {
+        this.opener = opener;
+        this.timer = timer;
+    }
+
+    /** Connects and logs in, and sends nothing. */
+    void check(Login login, Duration timeout) throws ConnectionException {
+        Future<?> deadline = newSocket(timeout);
+        try {
+            transport = opener.connect(socket, login);
+        } finally {
+            deadline.cancel(false);
+            quit();
+        }
+    }
+
+    /**
+     * Sends all of a mail except its final dot. Returns the reply that has ended the attempt instead, or empty if
+     * {@link #finish} or {@link #disconnect} must follow.
+     */
+    Optional<Reply> upload(Mail mail, Login login, Duration timeout) throws ConnectionException {
+        if (transport != null && System.nanoTime() - usedAt < LONGEST_IDLE.toNanos()) {
+            Future<?> deadline = closeAfter(timeout);
+            try {
+                Optional<Reply> refusal = upload(mail);
+                // Servers end a session that is idle, has sent many mails or has an expired token. A new one may work.
+                if (refusal.isEmpty() || refusal.get().step() != Step.SENDER || deadline.isDone()) {
+                    return refusal;
+                }
+            } finally {
+                deadline.cancel(false);
+            }
+        }
+        Future<?> deadline = newSocket(timeout);
+        try {
+            transport = opener.connect(socket, login);
+            return upload(mail);
+        } catch (ConnectionException e) {
+            disconnect();
+            throw e;
+        } finally {
+            deadline.cancel(false);
+        }
+    }
+
+    private Optional<Reply> upload(Mail mail) {
+        Optional<Reply> refusal = transport.upload(mail);
+        usedAt = System.nanoTime();
+        if (refusal.isPresent()
+                && (refusal.get().code() < 400
+                        || !transport.command(Step.SENDER, "RSET").isPositive())) {
+            disconnect();
+        }
+        return refusal;
+    }
+
+    /** Returns whether the upload's timeout has left the connection open. */
+    boolean isOpen() {
+        return !socket.isClosed();
+    }
+
+    /** Sends the final dot, after which the server may deliver the mail. */
+    Reply finish(Duration timeout) {
+        Future<?> deadline = closeAfter(timeout);
+        Reply reply = transport.command(Step.FINAL_DOT, ".");
+        deadline.cancel(false);
+        usedAt = System.nanoTime();
+        if (!reply.isPositive() && reply.code() < 400) {
+            disconnect();
+        }
+        return reply;
+    }
+
+    private Future<?> newSocket(Duration timeout) {
+        disconnect();
+        socket = new Socket();
+        if (closed) {
+            closeQuietly(socket);
+        }
+        return closeAfter(timeout);
+    }
+
+    private Future<?> closeAfter(Duration timeout) {
+        Socket current = socket;
+        return timer.schedule(() -> closeQuietly(current), timeout.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** Ends the session without a word, so that the server discards a mail that lacks its final dot. */
+    void disconnect() {
+        closeQuietly(socket);
+        transport = null;
+    }
+
+    /** Ends a session in which no mail is under way, without waiting for the server. */
+    void quit() {
+        try {
+            if (transport != null) {
+                transport.close();
+            }
+        } catch (MessagingException e) {
+            // The server has ended the session already.
+        }
+        disconnect();
+    }
+
+    /** Ends whatever the connection does, and keeps it from connecting again. */
+    void close() {
+        closed = true;
+        closeQuietly(socket);
+    }
+
+    private static void closeQuietly(Socket socket) {
+        try {
+            socket.close();
+        } catch (IOException e) {
+            // Nothing more is sent or read.
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package io.effectivelyonce.smtp.client;
+
+import io.effectivelyonce.smtp.client.Reply.Step;
+import io.effectivelyonce.smtp.mail.Mail;
+import jakarta.mail.MessagingException;
+import jakarta.mail.Session;
+import java.io.IOException;
+import java.util.Optional;
+import org.eclipse.angus.mail.smtp.SMTPOutputStream;
+import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
+import org.eclipse.angus.mail.smtp.SMTPTransport;
+
+/**
+ * Sends a mail in two parts, so that its claim can be committed before the final dot. The library's own
+ * {@code sendMessage} has no such pause, and its exceptions don't say reliably whether a mail may have been accepted.
+ */
+final class SmtpTransport extends SMTPTransport {
+    private final Login login;
+
+    SmtpTransport(Session session, Login login) {
+        super(session, null);
+        this.login = login;
+    }
+
+    /** The library passes no login when it is given a connected socket. */
+    @Override
+    protected synchronized boolean protocolConnect(String host, int port, String user, String password)
+            throws MessagingException {
+        boolean logsIn = !login.user().isEmpty();
+        return super.protocolConnect(host, port, logsIn ? login.user() : null, logsIn ? login.secret() : null);
+    }
+
+    /** Returns whether the server offers a login. If it doesn't, the library goes on without one. */
+    boolean offersLogin() {
+        return supportsExtension("AUTH") || supportsExtension("AUTH=LOGIN");
+    }
+
+    /**
+     * Sends the envelope and all of a mail except its final dot. Returns the reply that has ended the attempt instead,
+     * or empty if the mail only lacks the dot.
+     */
+    synchronized Optional<Reply> upload(Mail mail) {
+        String size = supportsExtension("SIZE") ? " SIZE=" + mail.message().length : "";
+        Reply reply = command(Step.SENDER, "MAIL FROM:<" + mail.sender() + ">" + size);
+        for (int next = 0; reply.isPositive() && next < mail.recipients().size(); next++) {
+            reply = command(Step.RECIPIENT, "RCPT TO:<" + mail.recipients().get(next) + ">");
+        }
+        if (!reply.isPositive()) {
+            return Optional.of(reply);
+        }
+        try {
+            SMTPOutputStream data = (SMTPOutputStream) data();
+            data.write(mail.message());
+            data.ensureAtBOL();
+            return Optional.empty();
+        } catch (SMTPSendFailedException e) {
+            return Optional.of(
+                    e.getReturnCode() >= 400
+                            ? Reply.of(Step.UPLOAD, e.getReturnCode(), e.getMessage())
+                            : Reply.none(Step.UPLOAD));
+        } catch (MessagingException | IOException e) {
+            return Optional.of(Reply.none(Step.UPLOAD));
+        }
+    }
+
+    /** Sends a command, and returns its reply. A failure of the connection gives {@link Reply#none}. */
+    synchronized Reply command(Step step, String command) {
+        try {
+            return Reply.of(step, simpleCommand(command), getLastServerResponse());
+        } catch (MessagingException e) {
+            return Reply.none(step);
+        }
+    }
+}

@@ -1,0 +1,121 @@
+package io.effectivelyonce.smtp.config;
+
+import io.effectivelyonce.core.config.OptionRules;
+import io.effectivelyonce.core.config.OptionValues;
+import io.effectivelyonce.delivery.config.DeliveryOptions;
+import io.effectivelyonce.delivery.config.ResponseMeaning;
+import io.effectivelyonce.delivery.config.ResponseRules;
+import io.effectivelyonce.delivery.oauth.OAuthOptions;
+import io.effectivelyonce.delivery.template.Markup;
+import io.effectivelyonce.delivery.template.MustacheTemplate;
+import io.effectivelyonce.httpcommon.HttpSettings;
+import io.effectivelyonce.httpcommon.HttpSettingsValidator;
+import io.effectivelyonce.sink.selector.RecordTemplate;
+import io.effectivelyonce.smtp.template.AddressTemplate;
+import io.effectivelyonce.smtp.template.HeaderTemplate;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Checks the rules between the sink's options. These checks contact neither the mail server nor the database. */
+final class ConfigValidator {
+    private static final Pattern HOST = Pattern.compile("[\\w.-]+|[0-9A-Fa-f.]*:[0-9A-Fa-f.]*:[0-9A-Fa-f:.]*");
+
+    /** The types multipart and message can't be sent as base64. */
+    private static final Pattern MEDIA_TYPE =
+            Pattern.compile("(?i)(?!multipart/|message/)[\\w.+-]+/[\\w.+-]+(; *[\\w-]+=[\\w.+-]+)*");
+
+    private ConfigValidator() {}
+
+    static void check(OptionValues values, OptionRules rules) {
+        checkServer(values, rules);
+        checkLogin(values, rules);
+        checkMail(values, rules);
+        checkAttachment(values, rules);
+        DeliveryOptions.check(values, rules);
+        if (!values.isSet(DeliveryOptions.ON_UNKNOWN)) {
+            rules.refuse(
+                    DeliveryOptions.ON_UNKNOWN,
+                    "is required, because after a crash it can be unknown whether the server has accepted a mail. Set skip if"
+                            + " a second mail is worse than a missing one, resend if a missing mail is worse, or fail to stop until you decide");
+        }
+        if (rules.areValid(DeliveryOptions.RULES)
+                && ResponseRules.parse(values.text(DeliveryOptions.RULES)).stream()
+                        .map(ResponseRules.Rule::meaning)
+                        .anyMatch(
+                                meaning -> meaning == ResponseMeaning.SUCCESS || meaning == ResponseMeaning.UNKNOWN)) {
+            rules.refuse(
+                    DeliveryOptions.RULES,
+                    "can't have success or unknown, because a refused mail was not sent; use reject, retry, delay or wait");
+        }
+    }
+
+    private static void checkServer(OptionValues values, OptionRules rules) {
+        if (!HOST.matcher(values.text(ServerOptions.HOST)).matches()) {
+            rules.refuse(
+                    ServerOptions.HOST,
+                    "must be only a host, such as smtp.example.com; set the port in " + ServerOptions.PORT);
+        }
+        if (values.is(ServerOptions.SECURITY, "none") && !values.isSet(OAuthOptions.TOKEN_URL)) {
+            ServerOptions.TLS
+                    .values()
+                    .forEach(option -> rules.ifSet(option).hasNoEffectWithout(ServerOptions.SECURITY, "starttls"));
+        } else {
+            HttpSettingsValidator.checkTls(new HttpSettings(ServerOptions.TLS, values.configured()), rules);
+        }
+    }
+
+    private static void checkLogin(OptionValues values, OptionRules rules) {
+        OAuthOptions.check(values, rules);
+        rules.ifSet(ServerOptions.PASSWORD).excludes(OAuthOptions.TOKEN_URL);
+        rules.ifSet(ServerOptions.PASSWORD).requires(ServerOptions.USER);
+        rules.ifSet(OAuthOptions.TOKEN_URL).requires(ServerOptions.USER, "set it to the mailbox that sends");
+        rules.requireTogether(OAuthOptions.TOKEN_URL, OAuthOptions.CLIENT_ID);
+        rules.requireTogether(OAuthOptions.TOKEN_URL, OAuthOptions.CLIENT_SECRET);
+        if (!values.isSet(OAuthOptions.TOKEN_URL)) {
+            rules.ifSet(ServerOptions.USER)
+                    .requires(ServerOptions.PASSWORD, "set it, or set " + OAuthOptions.TOKEN_URL);
+        }
+    }
+
+    private static void checkMail(OptionValues values, OptionRules rules) {
+        MailOptions.ADDRESSES.forEach(option -> rules.parse(option, AddressTemplate::parse));
+        if (rules.areValid(MailOptions.FROM)
+                && AddressTemplate.parse(values.text(MailOptions.FROM)).size() != 1) {
+            rules.refuse(MailOptions.FROM, "must be one address");
+        }
+        rules.parse(MailOptions.SUBJECT, RecordTemplate::parse);
+        rules.parse(
+                MailOptions.HEADERS,
+                headers -> HeaderTemplate.parse(headers, values.text(MailOptions.HEADER_SEPARATOR)));
+        for (Markup markup : List.of(Markup.TEXT, Markup.HTML)) {
+            rules.parse(markup.option(), template -> MustacheTemplate.parse(markup, template));
+        }
+        if (SmtpSinkConfig.BODIES.stream().noneMatch(values::isSet)) {
+            rules.refuse(
+                    Markup.TEXT.option(),
+                    "or " + Markup.HTML.option() + " is required for the mail's body, as in Hello {{name}}");
+        }
+    }
+
+    private static void checkAttachment(OptionValues values, OptionRules rules) {
+        rules.requireTogether(MailOptions.ATTACHMENT, MailOptions.ATTACHMENT_NAME);
+        rules.ifSet(MailOptions.ATTACHMENT_TYPE).hasNoEffectWithout(MailOptions.ATTACHMENT);
+        rules.parse(MailOptions.ATTACHMENT, RecordTemplate::parse);
+        rules.parse(MailOptions.ATTACHMENT_NAME, RecordTemplate::parse);
+        if (values.isSet(MailOptions.ATTACHMENT)
+                && rules.areValid(MailOptions.ATTACHMENT)
+                && RecordTemplate.parse(values.text(MailOptions.ATTACHMENT))
+                        .single()
+                        .isEmpty()) {
+            rules.refuse(
+                    MailOptions.ATTACHMENT,
+                    "must be one placeholder for a field with bytes or base64, as in ${invoicePdf}; the sink reads no file or URL");
+        }
+        if (values.isSet(MailOptions.ATTACHMENT_TYPE)
+                && !MEDIA_TYPE.matcher(values.text(MailOptions.ATTACHMENT_TYPE)).matches()) {
+            rules.refuse(
+                    MailOptions.ATTACHMENT_TYPE,
+                    "must be the media type of a file, without placeholders, as in application/pdf");
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package io.effectivelyonce.smtp.config;
+
+import io.effectivelyonce.core.config.ForeignOptions;
+import io.effectivelyonce.core.config.OptionGroup;
+import io.effectivelyonce.core.config.OptionRules;
+import io.effectivelyonce.core.config.OptionValues;
+import io.effectivelyonce.delivery.config.DeliveryOptions;
+import io.effectivelyonce.delivery.oauth.OAuthOptions;
+import io.effectivelyonce.httpcommon.TlsOptions;
+import io.effectivelyonce.sink.event.EventIdOptions;
+import io.effectivelyonce.sink.selector.ForeignPlaceholders;
+import io.effectivelyonce.sink.task.SinkOptions;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.kafka.common.config.ConfigDef;
+
+/** All options with their defaults, validators and documentation. */
+public final class SmtpSinkOptions extends SinkOptions {
+    public static final SmtpSinkOptions INSTANCE = new SmtpSinkOptions();
+
+    private SmtpSinkOptions() {
+        super(SmtpSinkOptions::define);
+    }
+
+    private static void define(ConfigDef options) {
+        ServerOptions.define(new OptionGroup(options, "Mail server"));
+        MailOptions.define(new OptionGroup(options, "Mails"));
+        OutcomeOptions.defineTable(new OptionGroup(options, "Delivery table"));
+        OutcomeOptions.defineIds(new OptionGroup(options, "Event ids"));
+        OutcomeOptions.defineRetries(new OptionGroup(options, "Retries"));
+        OAuthOptions.define(new OptionGroup(options, "OAuth 2"));
+        TlsOptions.addTo(new OptionGroup(options, "TLS"), ServerOptions.TLS);
+    }
+
+    @Override
+    public ForeignOptions foreign() {
+        return new ForeignOptions(keys())
+                .ignored(DeliveryOptions.MAX_ATTEMPTS + " limits the attempts of a record", "max.retries")
+                .refused("dedupe.consumer", "use " + DeliveryOptions.CONSUMER);
+    }
+
+    @Override
+    protected void checkOwn(OptionValues values, OptionRules rules) {
+        ConfigValidator.check(values, rules);
+    }
+
+    @Override
+    protected List<String> ownWarnings(OptionValues values) {
+        List<String> warnings = new ArrayList<>();
+        for (String option : MailOptions.WITH_PLACEHOLDERS) {
+            ForeignPlaceholders.TEXT
+                    .warningForSecret(option, values.text(option))
+                    .ifPresent(warnings::add);
+        }
+        for (String option : SmtpSinkConfig.BODIES) {
+            ForeignPlaceholders.MUSTACHE.warning(option, values.text(option)).ifPresent(warnings::add);
+        }
+        EventIdOptions.placeholderWarning(values, DeliveryOptions.CONSUMER).ifPresent(warnings::add);
+        if (values.is(ServerOptions.SECURITY, "none") && values.isSet(ServerOptions.USER)) {
+            warnings.add(ServerOptions.SECURITY
+                    + " is none, so the login is sent in clear text; use starttls or tls if the server offers it");
+        }
+        return warnings;
+    }
+}

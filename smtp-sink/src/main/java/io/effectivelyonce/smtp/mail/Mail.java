@@ -1,0 +1,74 @@
+package io.effectivelyonce.smtp.mail;
+
+import io.effectivelyonce.delivery.table.Request;
+import io.effectivelyonce.sink.json.JsonObjects;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+
+/** The encoded mail for a record, with its envelope. */
+public final class Mail implements Request {
+    private final String eventId;
+    private final Optional<Object> recordKey;
+    private final String messageId;
+    private final String sender;
+    private final List<String> recipients;
+    private final byte[] summary;
+    private final byte[] message;
+
+    Mail(String eventId, Optional<Object> recordKey, MailContent content, byte[] message) {
+        this.eventId = eventId;
+        this.recordKey = recordKey;
+        this.messageId = content.messageId();
+        this.sender = content.sender();
+        this.recipients = content.recipients();
+        this.summary = JsonObjects.text(new LinkedHashMap<String, Object>(content.summary()))
+                .getBytes(StandardCharsets.UTF_8);
+        this.message = message;
+    }
+
+    public String messageId() {
+        return messageId;
+    }
+
+    public String sender() {
+        return sender;
+    }
+
+    public List<String> recipients() {
+        return recipients;
+    }
+
+    /** Returns the headers and the body as the server gets them. The bytes are not a copy. */
+    public byte[] message() {
+        return message;
+    }
+
+    @Override
+    public String eventId() {
+        return eventId;
+    }
+
+    /** The delivery table gets only what an operator needs to find the mail: its Message-ID, addresses and subject. */
+    @Override
+    public byte[] body() {
+        return summary;
+    }
+
+    @Override
+    public Optional<Object> recordKey() {
+        return recordKey;
+    }
+
+    @Override
+    public boolean isIdempotent() {
+        return false;
+    }
+
+    /** Shows no value of the record. */
+    @Override
+    public String toString() {
+        return "mail of an event";
+    }
+}

@@ -1,0 +1,94 @@
+package io.effectivelyonce.smtp.mail;
+
+import io.effectivelyonce.core.memory.SizeCounter;
+import io.effectivelyonce.delivery.table.Request;
+import io.effectivelyonce.sink.Coordinates;
+import io.effectivelyonce.sink.RecordConverter;
+import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.RecordException.Reaction;
+import io.effectivelyonce.smtp.config.MailOptions;
+import io.effectivelyonce.smtp.config.SmtpSinkConfig;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Converts a record to its encoded mail, within the limits for size and recipients. */
+public final class MailConverter implements RecordConverter<Mail> {
+    private static final Logger LOG = LoggerFactory.getLogger(MailConverter.class);
+
+    /** The memory of the objects that a mail and its delivery need, without their text. */
+    private static final int OVERHEAD = 640;
+
+    private final MailRenderer renderer;
+    private final MimeEncoder encoder = new MimeEncoder();
+    private final String onNull;
+    private final int maxBytes;
+    private final int maxRecipients;
+    private boolean hasLoggedTombstone;
+
+    public MailConverter(SmtpSinkConfig config) {
+        this.renderer = new MailRenderer(config);
+        this.onNull = config.values().text(MailOptions.ON_NULL);
+        this.maxBytes = config.values().getInt(MailOptions.MAX_BYTES);
+        this.maxRecipients = config.values().getInt(MailOptions.MAX_RECIPIENTS);
+    }
+
+    @Override
+    public Conversion<Mail> convert(SinkRecord record) {
+        if (record.value() == null) {
+            return tombstone(record);
+        }
+        MailContent content = renderer.render(record);
+        checkRecipients(content.recipients().size());
+        // A mail that is too large before its encoding is refused without that work.
+        checkSize((long) content.text().orElse("").length()
+                + content.html().orElse("").length()
+                + content.attachment().map(file -> file.content().length).orElse(0));
+        Mail mail = new Mail(renderer.eventId(record), Request.keyOf(record), content, encoder.encode(content));
+        checkSize(mail.message().length);
+        return new Converted<>(mail, memoryOf(mail), false);
+    }
+
+    private Conversion<Mail> tombstone(SinkRecord record) {
+        if (!onNull.equals("ignore")) {
+            throw new RecordException(
+                    onNull.equals("fail") ? Reaction.FAIL : Reaction.REJECT,
+                    "the value is null; set behavior.on.null.values to choose what happens to such records");
+        }
+        if (!hasLoggedTombstone) {
+            hasLoggedTombstone = true;
+            LOG.warn(
+                    "{}: the record is counted as filtered, because its value is null. Further such records are not logged.",
+                    Coordinates.of(record));
+        }
+        return new Filtered<>();
+    }
+
+    private void checkRecipients(int count) {
+        if (count == 0) {
+            throw new RecordException(
+                    "the mail has no recipient; let the producer write an address for " + MailOptions.TO);
+        }
+        if (count > maxRecipients) {
+            throw new RecordException("the mail has " + count + " recipients, and " + MailOptions.MAX_RECIPIENTS
+                    + " is " + maxRecipients + "; write several events, or raise the option if the server takes more");
+        }
+    }
+
+    private void checkSize(long bytes) {
+        if (bytes > maxBytes) {
+            throw new RecordException("the mail has at least " + bytes + " bytes, and " + MailOptions.MAX_BYTES + " is "
+                    + maxBytes + "; make it smaller, or raise the option if the server takes more");
+        }
+    }
+
+    private static long memoryOf(Mail mail) {
+        return OVERHEAD
+                + SizeCounter.ofArray(mail.message().length)
+                + SizeCounter.ofArray(mail.body().length)
+                + SizeCounter.ofString(mail.eventId())
+                + SizeCounter.ofString(mail.messageId())
+                + SizeCounter.ofString(mail.sender())
+                + mail.recipients().stream().mapToLong(SizeCounter::ofString).sum();
+    }
+}

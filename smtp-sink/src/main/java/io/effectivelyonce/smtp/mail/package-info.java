@@ -1,0 +1,2 @@
+/** Converts records to mails. */
+package io.effectivelyonce.smtp.mail;

@@ -1,0 +1,42 @@
+package io.effectivelyonce.smtp.template;
+
+import io.effectivelyonce.sink.selector.RecordTemplate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** A further header of a mail. Its name comes only from the configuration. */
+public record HeaderTemplate(String name, RecordTemplate value) {
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_.-]{1,76}");
+
+    /** The headers that the sink writes, and those that name recipients. */
+    private static final Pattern RESERVED = Pattern.compile(
+            "(?i)from|to|cc|bcc|reply-to|subject|date|message-id|mime-version|return-path|resent-.*|content-(type|transfer-encoding|disposition|length)");
+
+    /**
+     * Parses headers such as {@code X-Tenant:${tenant}|Auto-Submitted:auto-generated}.
+     *
+     * @throws IllegalArgumentException if they are invalid; the message contains no value, which may be a secret
+     */
+    public static List<HeaderTemplate> parse(String headers, String separator) {
+        List<HeaderTemplate> parsed = new ArrayList<>();
+        for (String header : headers.split(Pattern.quote(separator), -1)) {
+            if (header.isBlank()) {
+                continue;
+            }
+            String[] parts = header.split(":", 2);
+            String name = parts[0].strip();
+            if (parts.length < 2 || !NAME.matcher(name).matches()) {
+                throw new IllegalArgumentException(
+                        "has a header without a valid name before a colon; write it as in Auto-Submitted:auto-generated"
+                                + separator + "X-Order:${orderId}");
+            }
+            if (RESERVED.matcher(name).matches()) {
+                throw new IllegalArgumentException("has the header " + name
+                        + ", which only the sink can set; remove it, or use its own option, such as mail.reply.to");
+            }
+            parsed.add(new HeaderTemplate(name, RecordTemplate.parse(parts[1].strip())));
+        }
+        return parsed;
+    }
+}

@@ -1,0 +1,256 @@
+package io.effectivelyonce.smtp;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import io.effectivelyonce.core.metrics.WaitCause;
+import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.sink.inspect.Evidence;
+import io.effectivelyonce.sink.inspect.Finding;
+import io.effectivelyonce.sink.inspect.SinkInspector;
+import io.effectivelyonce.sink.task.DetachedTask;
+import io.effectivelyonce.sink.task.TaskNote;
+import io.effectivelyonce.sink.testing.LogCapture;
+import io.effectivelyonce.sink.testing.SinkRecords;
+import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import io.effectivelyonce.sink.testing.Waiting;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The server's troubles make records wait, and only a record's own fault or its limit of attempts rejects it. */
+class ServerTroubleIT {
+    @RegisterExtension
+    static final PostgresExtension postgres = new PostgresExtension();
+
+    @AutoClose
+    private final ScriptedServer server = new ScriptedServer();
+
+    private final SinkRecords topic = SinkRecords.topic("mails");
+    private Map<String, String> config;
+
+    @BeforeEach
+    void configure() {
+        config = TestConfigs.of(server.port(), postgres);
+        config.putAll(Map.of(
+                "smtp.user", "shop", "smtp.password", "secret", "retry.backoff.ms", "1", "retry.backoff.max.ms", "5"));
+    }
+
+    private SinkTaskHarness start() {
+        return SinkTaskHarness.start(SmtpSinkTask::new, config);
+    }
+
+    /** Other mails succeed between the attempts of the refused one, which must not count against it. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "RCPT TO:<ann|554 5.7.1 <ann@example.com>: Relay access denied|RELAY",
+                "RCPT TO:<ann|550 relay not permitted|RELAY",
+                "RCPT TO:<ann|550 5.4.5 Daily user sending limit exceeded|THROTTLED"
+            })
+    void waitsAtRefusalWhileOthersSucceed(String command, String reply, WaitCause cause) {
+        config.put("record.retry.timeout.ms", "1");
+        server.reply(command, reply);
+        try (SinkTaskHarness task = start()) {
+            task.write(TestConfigs.mail(topic, "first")).put(TestConfigs.mail(topic, "ann"));
+            for (int round = 1; round <= 12; round++) {
+                long refusals = server.count(command);
+                int sent = round + 1;
+                task.put(TestConfigs.mail(topic, "other" + round));
+                Waiting.await()
+                        .pollInterval(Duration.ofMillis(2))
+                        .until(() -> server.mails().size() == sent && server.count(command) > refusals);
+            }
+            assertThat(task.awaitWaiting().notes()).extracting(TaskNote::cause).containsExactly(cause);
+            server.replyAsUsual();
+            assertThat(task.awaitOutcomes().deadLetters()).isEmpty();
+        }
+        assertThat(server.subjects()).hasSize(14).doesNotHaveDuplicates();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "CONNECT|hang up|UNAVAILABLE",
+                "CONNECT|421 4.7.0 Too many connections|THROTTLED",
+                "CONNECT|554 5.7.1 Access denied|RELAY",
+                "AUTH|535 5.7.8 Wrong password|CREDENTIALS",
+                "EHLO|250 scripted.test|CREDENTIALS",
+                "MAIL|553 5.1.8 Domain not found|RELAY",
+                ".|554 5.2.0 SubmissionQuotaExceededException|THROTTLED",
+                ".|554 5.7.1 Not allowed|OTHER"
+            })
+    void waitsOutTrouble(String command, String reply, WaitCause cause) throws IOException {
+        try (SinkTaskHarness task = start()) {
+            task.write(TestConfigs.mail(topic, "first"));
+            server.reply(command, reply);
+            server.closeConnections();
+            long before = server.count(command);
+            task.put(TestConfigs.mails(topic, 6));
+            Waiting.await().until(() -> server.count(command) > before + 30);
+            assertThat(task.awaitWaiting().notes()).extracting(TaskNote::cause).containsExactly(cause);
+            server.replyAsUsual();
+            assertThat(task.awaitOutcomes().deadLetters()).isEmpty();
+        }
+        assertThat(server.subjects()).hasSize(7).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void rejectsOnlyUnknownRecipient() {
+        config.putAll(Map.of("mail.bcc", "archive@example.com", "response.error.max.length", "100"));
+        server.reply("RCPT TO:<m3@", "550 5.1.1 <m3@example.com>: Recipient address rejected: User unknown");
+        String log = LogCapture.during(() -> {
+            try (SinkTaskHarness task = start()) {
+                assertThat(task.write(TestConfigs.mails(topic, 8)).deadLetters())
+                        .singleElement()
+                        .satisfies(letter -> assertThat(letter.reason())
+                                .contains("550 5.1.1: the address doesn't exist", "User unknown"));
+            }
+        });
+
+        assertThat(server.subjects()).hasSize(7).doesNotContain("m3");
+        assertThat(log).doesNotContain("m3@");
+    }
+
+    @Test
+    void reconnectsWithoutFailure() throws IOException {
+        try (SinkTaskHarness task = start()) {
+            task.write(TestConfigs.mail(topic, "before"));
+            server.closeConnections();
+            assertThat(task.write(TestConfigs.mail(topic, "after")).count("retries-total", "none"))
+                    .isZero();
+        }
+        assertThat(server.subjects()).containsExactly("before", "after");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CONNECT, smtp.timeout.ms, none", "., smtp.final.reply.timeout.ms, skip"})
+    void endsWaitForSilentServer(String step, String option, String tag) {
+        config.put(option, "100");
+        CompletableFuture<String> never = new CompletableFuture<>();
+        server.script(command -> command.equals(step) ? never.join() : ScriptedServer.USUAL);
+        try (SinkTaskHarness task = start()) {
+            task.put(TestConfigs.mail(topic, "ann"));
+            Waiting.await()
+                    .until(() -> task.poll().count(step.equals(".") ? "unknown-total" : "retries-total", tag) > 0);
+            assertThat(task.deadLetters()).isEmpty();
+        } finally {
+            never.complete(ScriptedServer.HANG_UP);
+        }
+    }
+
+    @Test
+    void rejectsAfterLastAttemptAndRedrivesOnce() {
+        config.put("record.max.attempts", "4");
+        List<SinkRecord> mails = TestConfigs.mails(topic, 10);
+        server.reply(ScriptedServer.CONNECT, ScriptedServer.HANG_UP);
+        try (SinkTaskHarness task = start()) {
+            assertThat(task.write(mails).deadLetters())
+                    .hasSize(10)
+                    .allMatch(letter -> letter.reason().contains("record.max.attempts"));
+        }
+        assertThat(server.count(ScriptedServer.CONNECT)).isEqualTo(40);
+
+        server.replyAsUsual();
+        try (SinkInspector<?> inspector = new SmtpInspector.Provider().inspect(config);
+                DetachedTask redrive = inspector.startTask(false)) {
+            assertThat(inspector.lookUp(mails)).extracting(Evidence::finding).containsOnly(Finding.ABSENT);
+            assertThat(redrive.write(mails.get(0), Waiting.LIMIT).outcome()).isEqualTo(Outcome.APPLIED);
+        }
+        try (SinkTaskHarness task = start()) {
+            assertThat(task.write(mails.get(0)).count(Outcome.DUPLICATE)).isOne();
+        }
+        assertThat(server.mails()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1", "4"})
+    void repeatsNoUnknownAttempt(String attempts) {
+        config.put("record.max.attempts", attempts);
+        server.reply(".", ScriptedServer.ACCEPT_SILENTLY);
+        try (SinkTaskHarness task = start()) {
+            assertThat(task.write(TestConfigs.mail(topic, "ann")).count("unknown-total", "skip"))
+                    .isOne();
+        }
+        assertThat(server.mails()).hasSize(1);
+    }
+
+    @Test
+    void usesRotatedPassword() {
+        String current = Base64.getEncoder().encodeToString("shop\0shop\0new".getBytes(StandardCharsets.UTF_8));
+        server.script(command ->
+                command.startsWith("AUTH") && !command.endsWith(current) ? "535 5.7.8 No" : ScriptedServer.USUAL);
+        try (SinkTaskHarness task = start()) {
+            task.put(TestConfigs.mail(topic, "ann")).awaitWaiting();
+            Map<String, String> rotated = new HashMap<>(config);
+            rotated.put("smtp.password", "new");
+            task.context().configure(rotated);
+            assertThat(task.awaitOutcomes().count(Outcome.APPLIED)).isOne();
+        }
+    }
+
+    @Test
+    void replacesRefusedToken() throws IOException {
+        AtomicInteger issued = new AtomicInteger();
+        HttpServer tokens = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        tokens.createContext("/", exchange -> {
+            byte[] body =
+                    ("{\"access_token\": \"t" + issued.incrementAndGet() + "\"}").getBytes(StandardCharsets.UTF_8);
+            exchange.sendResponseHeaders(200, body.length);
+            exchange.getResponseBody().write(body);
+            exchange.close();
+        });
+        tokens.start();
+        config.remove("smtp.password");
+        config.putAll(Map.of(
+                "oauth2.token.url",
+                "http://127.0.0.1:" + tokens.getAddress().getPort(),
+                "oauth2.client.id",
+                "id",
+                "oauth2.client.secret",
+                "secret",
+                "record.max.attempts",
+                "1"));
+        String second = "AUTH XOAUTH2 "
+                + Base64.getEncoder().encodeToString("user=shop\1auth=Bearer t2\1\1".getBytes(StandardCharsets.UTF_8));
+        server.script(
+                command -> command.startsWith("AUTH") && !command.equals(second) ? "334 e30=" : ScriptedServer.USUAL);
+        try (SinkTaskHarness task = start()) {
+            assertThat(task.write(TestConfigs.mail(topic, "ann")).count(Outcome.APPLIED))
+                    .isOne();
+            assertThat(TestConfigs.problems(config)).containsOnlyKeys("smtp.user");
+        } finally {
+            tokens.stop(0);
+        }
+    }
+
+    @Test
+    void validatesWithoutSending() {
+        assertThat(TestConfigs.problems(config)).isEmpty();
+        assertThat(server.count("AUTH")).isOne();
+
+        config.remove("smtp.security");
+        assertThat(TestConfigs.problems(config).get("smtp.security")).contains("doesn't offer STARTTLS");
+        assertThat(server.count("AUTH")).isOne();
+        assertThat(server.count("MAIL")).isZero();
+    }
+}

@@ -1,0 +1,36 @@
+package io.effectivelyonce.smtp;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.effectivelyonce.sink.config.OptionData;
+import io.effectivelyonce.sink.config.OptionPage;
+import io.effectivelyonce.smtp.config.SmtpSinkOptions;
+import java.io.IOException;
+import java.util.Map;
+import org.apache.kafka.common.config.ConfigDef;
+import org.junit.jupiter.api.Test;
+
+/** The reference page matches the definitions of the options. {@code -Ddocs.write} writes it. */
+class SmtpReferencePageTest {
+    private static final String HEAD = """
+        # Options of smtp-sink
+
+        Set `connector.class` to `CLASS`. [The guide](../guides/smtp.md) has a complete configuration.
+        Options, metrics and messages that the sink shares with the HTTP sink call a mail a request, and its server the receiver.
+
+        """.replace("CLASS", SmtpSinkConnector.class.getName());
+
+    private final ConfigDef options = SmtpSinkOptions.INSTANCE.definitions(Map.of());
+
+    @Test
+    void pageMatchesDefinitions() throws IOException {
+        OptionPage page = new OptionPage("smtp-sink", HEAD, options);
+        assertThat(page.written()).as(page.remedy()).isEqualTo(page.text());
+    }
+
+    @Test
+    void dataMatchesDefinitions() throws IOException {
+        OptionData data = new OptionData("smtp-sink", SmtpSinkConnector.class, "", options);
+        assertThat(data.written()).as(data.remedy()).isEqualTo(data.text());
+    }
+}

@@ -1,0 +1,60 @@
+package io.effectivelyonce.smtp;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.effectivelyonce.sink.inspect.TestTarget;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SmtpSinkConnectorTest {
+    private final Map<String, String> config = TestConfigs.offline();
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            value = {
+                "behavior.on.unknown;;behavior.on.unknown;Set skip if",
+                "behavior.on.unknown;reconcile;behavior.on.unknown;skip, resend, fail",
+                "delivery.table;;delivery.table;Missing required",
+                "template.text;;template.text;template.html is required",
+                "smtp.host;smtp.example.com:587;smtp.host;smtp.port",
+                "smtp.user;shop;smtp.password;oauth2.token.url",
+                "smtp.ssl.truststore.location;ca.pem;smtp.ssl.truststore.location;has no effect",
+                "mail.to;Doe, John <john@example.com>;mail.to;quotes around a name",
+                "mail.to;<a@example.com> <b@example.com>;mail.to;not one address",
+                "mail.from;a@example.com, b@example.com;mail.from;one address",
+                "mail.headers;bcc:${to};mail.headers;only the sink",
+                "mail.headers;${name}:x;mail.headers;valid name",
+                "mail.attachment.content;/invoices/${id}.pdf;mail.attachment.content;no file or URL",
+                "response.rules;success:550;response.rules;was not sent",
+                "record.max.attempts;0;record.max.attempts;at least 1",
+                "mail.smtp.auth;true;mail.smtp.auth;unknown"
+            })
+    void refusesMistake(String option, String value, String reported, String words) {
+        config.put("connection.validate", "false");
+        assertThat(TestConfigs.problems(config)).isEmpty();
+
+        config.put(option, value);
+        assertThat(TestConfigs.problems(config).get(reported)).contains(words);
+    }
+
+    @Test
+    void redirectsTestWithoutCredentials() {
+        config.putAll(Map.of("smtp.security", "starttls", "smtp.user", "shop", "smtp.password", "secret"));
+        TestTarget target = new TestTarget(
+                "smtp://localhost:1025",
+                Optional.of("jdbc:postgresql://localhost/test"),
+                Optional.empty(),
+                Optional.empty());
+
+        assertThat(new SmtpInspector.Provider().redirect(config, target))
+                .containsEntry("smtp.host", "localhost")
+                .containsEntry("smtp.port", "1025")
+                .containsEntry("smtp.security", "none")
+                .containsEntry("delivery.connection.url", "jdbc:postgresql://localhost/test")
+                .doesNotContainKeys("smtp.user", "smtp.password");
+    }
+}

@@ -1,0 +1,55 @@
+package io.effectivelyonce.smtp;
+
+import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.sink.testing.AbstractSinkIT;
+import io.effectivelyonce.sink.testing.Waiting;
+import java.util.Collections;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+@Tag("system")
+class SmtpSinkIT extends AbstractSinkIT {
+    @RegisterExtension
+    static final PostgresExtension postgres = new PostgresExtension();
+
+    @AutoClose
+    private final ScriptedServer server = new ScriptedServer();
+
+    SmtpSinkIT() {
+        super(new SmtpSinkConnector(Waiting.LIMIT), SmtpSinkTask::new, "smtp.host", "event.id.from");
+    }
+
+    @Override
+    protected Map<String, String> writingTo(String template) {
+        Map<String, String> config = TestConfigs.of(server.port(), postgres);
+        config.putAll(Map.of(
+                "mail.to",
+                "ann@example.com",
+                "mail.subject",
+                template,
+                "template.text",
+                "{{name?}}",
+                "event.id.type",
+                "text"));
+        config.keySet().removeIf(option -> !option.matches("(smtp|mail|template|delivery|behavior|event)\\..*"));
+        return config;
+    }
+
+    @Override
+    protected long effectsIn(String target) {
+        return Collections.frequency(server.subjects(), target);
+    }
+
+    /** The server still replies to a final dot, so that no mail becomes unknown. */
+    @Override
+    protected void disconnect() {
+        server.script(command -> command.equals(".") ? ScriptedServer.USUAL : ScriptedServer.HANG_UP);
+    }
+
+    @Override
+    protected void reconnect() {
+        server.replyAsUsual();
+    }
+}

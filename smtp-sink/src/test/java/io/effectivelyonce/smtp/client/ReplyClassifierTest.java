@@ -1,0 +1,55 @@
+package io.effectivelyonce.smtp.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.effectivelyonce.delivery.AttemptOutcome;
+import io.effectivelyonce.delivery.AttemptResult;
+import io.effectivelyonce.delivery.config.ResponseRules;
+import io.effectivelyonce.httpcommon.StatusCodes;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class ReplyClassifierTest {
+    private final ReplyClassifier classifier = new ReplyClassifier(
+            new ResponseRules(
+                    ResponseRules.parse("reject:550:Access denied"), StatusCodes.parse(""), StatusCodes.parse("")),
+            0);
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        RECIPIENT | 550 5.1.1 <sender@a.test>: User unknown in relay recipient table | INVALID
+        RECIPIENT | 550 5.1.10 Recipient not found                                   | INVALID
+        RECIPIENT | 550 No such user here                                            | INVALID
+        RECIPIENT | 550 5.4.1 Recipient address rejected: Access denied              | INVALID
+        RECIPIENT | 550 5.1.0 <ann@a.test>: Sender address rejected: User unknown    | BLOCKED
+        RECIPIENT | 454 4.7.1 <ann@a.test>: Relay access denied                      | BLOCKED
+        RECIPIENT | 554 5.7.1 Client host rejected                                   | BLOCKED
+        RECIPIENT | 550 5.1.90 You have reached your daily limit                     | PAUSED
+        RECIPIENT | 450 4.2.0 <quota@a.test>: Greylisted                             | FAILED
+        RECIPIENT | 452 4.2.2 Mailbox is over quota                                  | FAILED
+        RECIPIENT | 550 Administrative prohibition                                   | MISCONFIGURED
+        SENDER    | 552 5.3.4 Message size exceeds fixed limit                       | INVALID
+        SENDER    | 550 5.1.1 User unknown                                           | BLOCKED
+        SENDER    | 530 5.7.0 Authentication required                                | BLOCKED
+        FINAL_DOT | 552 Message size exceeds maximum permitted                       | INVALID
+        FINAL_DOT | 421 4.4.2 Timeout exceeded                                       | PAUSED
+        FINAL_DOT | 554 5.7.1 Message looks like spam                                | MISCONFIGURED
+        """)
+    void classifiesRefusal(Reply.Step step, String text, AttemptOutcome outcome) {
+        AttemptResult result = classifier.ofFailure(Reply.of(step, Integer.parseInt(text.substring(0, 3)), text));
+
+        assertThat(result.outcome()).isEqualTo(outcome);
+        assertThat(result.mayBeDone()).isFalse();
+        assertThat(result.message()).doesNotContain("a.test");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void doubtsOnlyAfterFinalDot(Reply.Step step) {
+        for (int code : new int[] {-1, 354, 999}) {
+            assertThat(classifier.ofFailure(Reply.of(step, code, "")).mayBeDone())
+                    .isEqualTo(step == Reply.Step.FINAL_DOT);
+        }
+    }
+}

@@ -1,0 +1,198 @@
+package io.effectivelyonce.smtp.mail;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.effectivelyonce.sink.RecordConverter;
+import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.testing.SinkRecords;
+import io.effectivelyonce.smtp.TestConfigs;
+import io.effectivelyonce.smtp.config.SmtpSinkConfig;
+import jakarta.mail.MessagingException;
+import jakarta.mail.Multipart;
+import jakarta.mail.Session;
+import jakarta.mail.internet.InternetAddress;
+import jakarta.mail.internet.MimeMessage;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A record's text stays text. */
+class MailConverterTest {
+    private static final UUID ID = UUID.fromString("0197a3f0-7c1e-7d2a-9b44-3f5a6b7c8d90");
+    private static final List<String> FRAGMENTS = List.of(
+            "a",
+            " ",
+            ",",
+            ";",
+            ":",
+            "\"",
+            "\\",
+            "<",
+            ">",
+            "(",
+            ")",
+            "@",
+            "\t",
+            "é",
+            "😀",
+            "=?UTF-8?Q?x?=",
+            "eve@example.org",
+            "Bcc: ",
+            "x".repeat(600));
+
+    private final Map<String, String> config = TestConfigs.offline();
+    private final Map<String, Object> value = new HashMap<>(Map.of("to", "ann@example.com", "subject", "Hello"));
+
+    private Mail convert() {
+        SinkRecord record = SinkRecords.topic("mails").id(ID).value(value);
+        return ((RecordConverter.Converted<Mail>) new MailConverter(new SmtpSinkConfig(config)).convert(record))
+                .event();
+    }
+
+    private static MimeMessage parse(Mail mail) throws MessagingException {
+        return new MimeMessage((Session) null, new ByteArrayInputStream(mail.message()));
+    }
+
+    @Test
+    void keepsRandomNamesAndSubjectsAsText() throws MessagingException {
+        config.put("mail.to", "${subject} <${to}>");
+        SplittableRandom random = new SplittableRandom(Long.getLong("seed", 22));
+        for (int run = 0; run < 200; run++) {
+            String text = random.ints(random.nextInt(8), 0, FRAGMENTS.size())
+                    .mapToObj(FRAGMENTS::get)
+                    .collect(Collectors.joining("", "a", "z"));
+            value.put("subject", text);
+            Mail mail = convert();
+            MimeMessage parsed = parse(mail);
+
+            assertThat(mail.recipients()).containsExactly("ann@example.com");
+            assertThat(parsed.getSubject()).isEqualTo(text);
+            assertThat(parsed.getAllRecipients())
+                    .singleElement()
+                    .satisfies(to -> assertThat(
+                                    ((InternetAddress) to).getPersonal().replaceAll("\r\n", ""))
+                            .isEqualTo(text));
+            assertThat(new String(mail.message(), StandardCharsets.ISO_8859_1).lines())
+                    .allMatch(line -> line.length() <= 998 && line.matches("[\\t -~]*"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "ann",
+                "ann@",
+                "a@example.com, b@example.com",
+                "a@example.com b@example.com",
+                "a@example.com;b@example.com",
+                "g:a@example.com,b@example.com;",
+                "a@example.com>\r\nRCPT TO:<b@example.com",
+                "<a@example.com> <b@example.com>",
+                "a..b@example.com",
+                "ann@straße.example",
+                "Ann <a@example.com> b@example.com"
+            })
+    void rejectsBadAddress(String address) {
+        value.put("to", address);
+        for (String template : List.of("${to}", "Ann <${to}>")) {
+            config.put("mail.to", template);
+            assertThatThrownBy(this::convert)
+                    .isInstanceOf(RecordException.class)
+                    .hasMessageStartingWith("mail.to: ")
+                    .hasMessageNotContaining("b@example.com");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            value = {
+                "mail.subject;${text}",
+                "mail.headers;X-Note:${text}",
+                "mail.cc;${text} <${to}>",
+                "mail.attachment.name;${text}"
+            })
+    void rejectsLineBreakInHeader(String option, String template) {
+        config.putAll(Map.of("mail.attachment.content", "${pdf}", "mail.attachment.name", "a.pdf"));
+        config.put(option, template);
+        value.putAll(Map.of("text", "a\r\nBcc: eve@example.org", "pdf", new byte[1]));
+
+        assertThatThrownBy(this::convert).hasMessageStartingWith(option + ": a value has a line break");
+    }
+
+    @Test
+    void takesRecipientsFromArray() throws MessagingException {
+        config.putAll(Map.of(
+                "mail.to",
+                "\"Doe, J\" <j@example.com>, ${to}",
+                "mail.cc",
+                "${none?}, Copy <${none?}>",
+                "mail.bcc",
+                "archive@example.com, j@example.com",
+                "mail.headers",
+                "X-Subject:${subject}|X-None:${none?}"));
+        value.put("to", List.of("a@example.com", "Bo <b@example.com>"));
+        Mail mail = convert();
+
+        assertThat(mail.recipients())
+                .containsExactly("j@example.com", "a@example.com", "b@example.com", "archive@example.com");
+        assertThat(Collections.list(parse(mail).getAllHeaderLines()))
+                .contains("To: \"Doe, J\" <j@example.com>, a@example.com, \"Bo\" <b@example.com>", "X-Subject: Hello")
+                .noneMatch(line -> line.matches("(Cc|Bcc|X-None):.*"));
+    }
+
+    @Test
+    void rejectsMailAboveLimits() {
+        config.putAll(Map.of("mail.max.recipients", "1", "mail.max.bytes", "1000", "template.text", "{{subject}}"));
+        value.put("subject", "word ".repeat(100));
+        assertThatThrownBy(this::convert).hasMessageContaining("mail.max.bytes is 1000");
+
+        value.put("to", List.of("a@example.com", "b@example.com"));
+        assertThatThrownBy(this::convert).hasMessageContaining("mail.max.recipients is 1");
+
+        value.put("to", List.of());
+        assertThatThrownBy(this::convert).hasMessageContaining("no recipient");
+    }
+
+    @Test
+    void attachesOnlyContentOfRecord() throws MessagingException, IOException {
+        config.putAll(Map.of("mail.attachment.content", "${file?}", "mail.attachment.name", "${subject}.txt"));
+        assertThat(parse(convert()).getContent()).isEqualTo("Hello");
+
+        byte[] bytes = {'a', '\n', 0};
+        value.put("file", ByteBuffer.wrap(bytes));
+        assertThat(((Multipart) parse(convert()).getContent()).getBodyPart(1).getInputStream())
+                .hasBinaryContent(bytes);
+
+        value.put("file", "file:///invoices/1.pdf");
+        assertThatThrownBy(this::convert).hasMessageContaining("neither bytes nor base64");
+    }
+
+    /** The hash is the beginning of {@code printf 'mailer\0%s' ID | sha256sum}. */
+    @Test
+    void derivesMessageIdFromConsumerAndEvent() throws MessagingException {
+        String messageId = "<" + ID + ".c83d044e8727bd3910f177dd@example.com>";
+        assertThat(parse(convert()).getMessageID()).isEqualTo(messageId);
+
+        config.put("delivery.consumer", "other");
+        assertThat(convert().messageId()).isNotEqualTo(messageId);
+
+        config.putAll(Map.of("event.id.from", "value.to", "event.id.type", "text"));
+        assertThat(convert().messageId()).matches("<[0-9a-f]{24}@example\\.com>");
+    }
+}
