@@ -69,6 +69,18 @@
     </dependency>
     <dependency>
       <groupId>io.effectivelyonce</groupId>
+      <artifactId>smtp-sink</artifactId>
+      <version>${project.version}</version>
+      <type>zip</type>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.effectivelyonce</groupId>
       <artifactId>outbox-source</artifactId>
       <version>${project.version}</version>
       <type>zip</type>

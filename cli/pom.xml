@@ -66,6 +66,12 @@
       <version>${project.version}</version>
       <scope>runtime</scope>
     </dependency>
+    <dependency>
+      <groupId>io.effectivelyonce</groupId>
+      <artifactId>smtp-sink</artifactId>
+      <version>${project.version}</version>
+      <scope>runtime</scope>
+    </dependency>
     <!-- Kafka's client brings older versions of these codecs. They are declared here so that Dependabot follows them. -->
     <dependency>
       <groupId>com.github.luben</groupId>

@@ -56,6 +56,12 @@
     </dependency>
     <dependency>
       <groupId>io.effectivelyonce</groupId>
+      <artifactId>smtp-sink</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.effectivelyonce</groupId>
       <artifactId>outbox-source</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>

@@ -91,7 +91,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, connector: c, choice: skip}
             exp_annotations:
-              summary: "c does not know whether requests were done (skip)"
+              summary: "c does not know whether requests or mails were accepted (skip)"
               runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#unknownrequests
       - {eval_time: 20m, alertname: UnknownRequests, exp_alerts: []}
 

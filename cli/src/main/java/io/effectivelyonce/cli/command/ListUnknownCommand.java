@@ -5,6 +5,7 @@ import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.sink.Cluster;
+import io.effectivelyonce.cli.sink.DeliveryKind;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.sink.inspect.RequestsInDoubt;
 import java.util.ArrayList;
@@ -14,7 +15,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "list",
         description =
-                "Lists the requests and mails that a server may or may not have accepted. With --values, shows their bodies as they were sent.",
+                "Lists the requests and mails that a server may or may not have accepted. With --values, shows their bodies or Message-IDs.",
         footer = "  effectively-once unknown list sink-emails --values")
 final class ListUnknownCommand extends AbstractQueryCommand {
 
@@ -37,7 +38,13 @@ final class ListUnknownCommand extends AbstractQueryCommand {
                 .cell("id", request.eventId())
                 .cell("attempt", request.attempt())
                 .cell("since", request.since());
-        return values ? row.below("body", sink.secrets().maskBody(request.body())) : row;
+        if (!values) {
+            return row;
+        }
+        // Of a mail, the delivery table has only some headers, which aren't made from the templates of its body.
+        return sink.deliveryKind() == DeliveryKind.MAIL
+                ? row.below("headers", sink.secrets().mask(request.body()))
+                : row.below("body", sink.secrets().maskBody(request.body()));
     }
 
     static RequestsInDoubt requests(Sink sink) {

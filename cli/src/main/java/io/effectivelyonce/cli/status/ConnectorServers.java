@@ -8,6 +8,7 @@ import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.core.config.RawOptions;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -17,7 +18,9 @@ import java.util.stream.Stream;
  * Names the servers in a connector's configuration by host and port, and tests whether they accept a TCP connection.
  */
 final class ConnectorServers {
-    private static final String[] URL_OPTIONS = {"http.api.url", "connection.url", "delivery.connection.url"};
+    private static final String SMTP_HOST = "smtp.host";
+    private static final String[] URL_OPTIONS = {"http.api.url", SMTP_HOST, "connection.url", "delivery.connection.url"
+    };
     private static final Pattern AUTHORITY =
             Pattern.compile("(?:^|,)\\s*([a-z:-]+)://(?:[^/?#]*@)?((?:[^/?#,]|,(?![^/]*://))+)");
     private static final Pattern HOST = Pattern.compile("([\\w.-]+|\\[[\\w:.%]+])(?::\\d{1,5})?");
@@ -33,6 +36,10 @@ final class ConnectorServers {
         this.worker = worker;
         // Debezium's configuration has a host and a port instead of a URL.
         SourceDatabase.login(connector, worker).ifPresent(login -> config.putIfAbsent("connection.url", login.url()));
+        // So has the SMTP sink's.
+        String smtpPort =
+                Objects.requireNonNullElse(config.get("smtp.port"), "587").strip();
+        config.computeIfPresent(SMTP_HOST, (option, host) -> "smtp://" + host.strip() + ":" + smtpPort);
     }
 
     /** Returns the name of the connector's main server, which is the first one that {@link #URL_OPTIONS} lists. */

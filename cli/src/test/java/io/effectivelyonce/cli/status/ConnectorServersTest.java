@@ -7,6 +7,7 @@ import io.effectivelyonce.cli.connect.WorkerConfig;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -28,5 +29,15 @@ class ConnectorServersTest {
         assertThat(new ConnectorServers(connector, new WorkerConfig(Optional.empty(), Map.of(), List.of()))
                         .targetName())
                 .isEqualTo(names);
+    }
+
+    @Test
+    void namesMailServerBeforeDeliveryTable() {
+        Map<String, String> config =
+                Map.of("smtp.host", "relay", "delivery.connection.url", "jdbc:postgresql://database/shop");
+        WorkerConfig worker = new WorkerConfig(Optional.empty(), Map.of(), List.of());
+
+        assertThat(new ConnectorServers(new Connector(config, Optional.empty()), worker).targetName())
+                .isEqualTo("relay:587");
     }
 }

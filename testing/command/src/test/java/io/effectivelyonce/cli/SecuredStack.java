@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.effectivelyonce.localstack.LocalStack;
+import io.effectivelyonce.localstack.ShippedModules;
 import io.effectivelyonce.localstack.connect.ConnectWorker;
 import io.effectivelyonce.localstack.connect.WorkerSettings;
 import io.effectivelyonce.localstack.database.Database;
@@ -180,8 +181,7 @@ final class SecuredStack implements AutoCloseable {
     }
 
     private static void installPlugins(WorkerSettings settings) {
-        List.of("outbox-smt", "outbox-source", "dedupe-jdbc-sink", "es-versioned-sink", "idempotent-http-sink")
-                .forEach(module -> settings.plugin(archive(module, ".zip")));
+        ShippedModules.plugins().forEach(module -> settings.plugin(archive(module, ".zip")));
     }
 
     private static Path archive(String module, String suffix) {

@@ -76,6 +76,10 @@ class ArchivesIT {
                 "mariadb-java-client", "LGPL-2.1-or-later",
                 "postgresql", "BSD-2-Clause",
                 "jmustache", "BSD-3-Clause",
+                "angus-mail", "EPL-2.0",
+                "jakarta.mail-api", "EPL-2.0",
+                "angus-activation", "BSD-3-Clause",
+                "jakarta.activation-api", "BSD-3-Clause",
                 "reactive-streams", "MIT-0");
         Map<String, byte[]> files = archive.files();
         String folder = archive.name().replace(".zip", "/");

@@ -7,7 +7,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.effectivelyonce.localstack.Prerequisites;
 import io.effectivelyonce.localstack.connect.ConnectRest;
 import io.effectivelyonce.localstack.database.Database;
+import io.effectivelyonce.localstack.mail.Mailpit;
+import io.effectivelyonce.localstack.mail.ReceivedMail;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -21,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -38,7 +42,8 @@ class CompatibilityIT {
             "io.effectivelyonce.source.PollingOutboxSourceConnector",
             "io.effectivelyonce.jdbc.DedupeJdbcSinkConnector",
             "io.effectivelyonce.elasticsearch.VersionedElasticsearchSinkConnector",
-            "io.effectivelyonce.http.IdempotentHttpSinkConnector");
+            "io.effectivelyonce.http.IdempotentHttpSinkConnector",
+            "io.effectivelyonce.smtp.SmtpSinkConnector");
 
     private final Servers servers;
     private final EventFlow flow;
@@ -127,6 +132,33 @@ class CompatibilityIT {
         assertThat(document(products, "last").path("found").asBoolean()).isTrue();
         assertThat(document(products, "lamp").path("_version").asLong()).isEqualTo(3);
         assertMailsSentOnce(line, emails, MailServer.UNKNOWN);
+    }
+
+    /** A worker has its own jars for jakarta.activation, by which the mail library writes the parts of a mail. */
+    @Order(3)
+    @ParameterizedTest
+    @MethodSource("io.effectivelyonce.compatibility.VersionMatrix#workers")
+    void sendsMultipartMailOnce(WorkerVersion line, @TempDir Path folder) throws Exception {
+        Prerequisites.require(Mailpit.isAvailable(), Mailpit.MISSING);
+        String name = "smtp-" + line.suffix();
+        try (Mailpit mailpit = Mailpit.start(folder)) {
+            Map<String, String> config = flow.config("sink-smtp");
+            config.put("smtp.host", mailpit.host());
+            config.put("smtp.port", Integer.toString(mailpit.port()));
+            useDeliveryTable(
+                    config, PostgresVersion.V18, servers.database(PostgresVersion.V18, "smtp_" + line.suffix()));
+            runEmails(line, name, config);
+
+            sendMailsTwice(name, "second");
+
+            awaitOffset(line, name, MAILS_ORDERED);
+            rest(line).delete(name);
+            assertThat(mailpit.mails())
+                    .allSatisfy(mail ->
+                            assertThat(mailpit.raw(mail)).contains("multipart/alternative", "text/plain", "text/html"))
+                    .map(ReceivedMail::subject)
+                    .containsExactlyInAnyOrder("Your order first", "Your order second");
+        }
     }
 
     @Order(4)
@@ -246,11 +278,15 @@ class CompatibilityIT {
         Map<String, String> config = flow.emails(url);
         config.remove("idempotency.key.header");
         config.remove("key.window.ms");
+        useDeliveryTable(config, line, database);
+        return config;
+    }
+
+    private void useDeliveryTable(Map<String, String> config, PostgresVersion line, Database database) {
         config.put("delivery.table", "deliveries");
         config.put("delivery.connection.url", database.jdbcUrl());
         config.put("delivery.connection.user", servers.postgres(line).user());
         config.put("delivery.connection.password", servers.postgres(line).password());
-        return config;
     }
 
     private void sendMailsTwice(String topic, String second) throws Exception {

@@ -12,7 +12,13 @@ public final class ShippedModules {
 
     /** The modules that have an archive. Each folder has the name of its plugin. */
     public static List<String> plugins() {
-        return List.of("outbox-smt", "outbox-source", "dedupe-jdbc-sink", "es-versioned-sink", "idempotent-http-sink");
+        return List.of(
+                "outbox-smt",
+                "outbox-source",
+                "dedupe-jdbc-sink",
+                "es-versioned-sink",
+                "idempotent-http-sink",
+                "smtp-sink");
     }
 
     /** The modules that plugins share. */

@@ -36,7 +36,7 @@ class PackageDependenciesTest {
 
     @Test
     void pluginsDoNotKnowEachOther() {
-        slices().matching("io.effectivelyonce.(outbox|source|jdbc|elasticsearch|http)..")
+        slices().matching("io.effectivelyonce.(outbox|source|jdbc|elasticsearch|http|smtp)..")
                 .should()
                 .notDependOnEachOther()
                 .check(SHIPPED);
