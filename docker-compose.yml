@@ -189,7 +189,7 @@ services:
 
   register-connectors:
     image: curlimages/curl:8.16.0
-    entrypoint: ["sh", "/connect-configs/register.sh", "http://connect:8083"]
+    entrypoint: ["sh", "-c", "sh /connect-configs/register.sh http://connect:8083 && sh /connect-configs/register.sh http://connect:8083 sink-smtp"]
     volumes:
       - ./connect-configs:/connect-configs:ro
     depends_on:

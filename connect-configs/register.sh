@@ -1,6 +1,6 @@
 #!/bin/sh
 # POSTs the connectors of this folder to a worker: register.sh http://localhost:8083
-# All but sink-emails, which needs a mail provider: MAIL_API_URL and MAIL_API_KEY in the worker's environment.
+# All but the two that send mail. In the worker's environment, sink-emails needs MAIL_API_URL and MAIL_API_KEY, and sink-smtp needs SMTP_HOST and SMTP_PORT.
 # Or only those that are named: register.sh http://localhost:8083 sink-emails
 set -eu
 worker=${1:?usage: register.sh URL-OF-THE-WORKER [CONNECTOR ...]}

@@ -50,7 +50,7 @@ groups:
             or sum by (connector, choice) (kafka_connect_plugins_unknown_total unless kafka_connect_plugins_unknown_total offset 10m) > 0
         labels: {severity: warning}
         annotations:
-          summary: '{{ $labels.connector }} does not know whether requests were done ({{ $labels.choice }})'
+          summary: '{{ $labels.connector }} does not know whether requests or mails were accepted ({{ $labels.choice }})'
           runbook_url: https://github.com/effectivelyonce/effectively-once/blob/main/docs/operating/monitoring.md#unknownrequests
 
       - alert: TooOldRecords

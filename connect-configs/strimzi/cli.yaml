@@ -67,6 +67,10 @@ spec:
                 secretKeyRef:
                   name: mail-provider
                   key: api-key
+            - name: SMTP_HOST
+              value: smtp.example.com
+            - name: SMTP_PORT
+              value: "25"
           volumeMounts:
             - name: cli
               mountPath: /cli

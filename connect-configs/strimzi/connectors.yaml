@@ -326,3 +326,46 @@ spec:
     errors.deadletterqueue.topic.name: 'dead-letters.emails'
     errors.deadletterqueue.topic.replication.factor: -1
     errors.deadletterqueue.context.headers.enable: true
+---
+apiVersion: kafka.strimzi.io/v1
+kind: KafkaConnector
+metadata:
+  name: sink-smtp
+  labels:
+    strimzi.io/cluster: effectively-once
+spec:
+  class: io.effectivelyonce.smtp.SmtpSinkConnector
+  tasksMax: 1
+  # This sink sends the same e-mails as sink-emails. Keep one of the two, and remove this line if it is this one.
+  state: stopped
+  listOffsets:
+    toConfigMap:
+      name: sink-smtp-offsets
+  config:
+    topics: outbox.event.email
+    when.in: SendInvoice
+    key.converter: org.apache.kafka.connect.storage.StringConverter
+    value.converter: io.effectivelyonce.sink.json.ExactJsonConverter
+    header.converter: org.apache.kafka.connect.storage.StringConverter
+    smtp.host: '${env:SMTP_HOST}'
+    smtp.port: '${env:SMTP_PORT}'
+    smtp.security: none
+    mail.from: 'Shop <invoices@shop.example>'
+    mail.to: '${value.to}@customers.example'
+    mail.subject: 'Your order ${value.orderId}'
+    template.text: 'Thank you. The invoice for order {{orderId}} comes to {{amountCents}} cents.'
+    template.html: '<p>Hello {{to}},</p><p>thank you for your order {{orderId}}.</p><table>{{#lines?}}<tr><td>{{quantity}}</td><td>{{sku}}</td><td>{{#priceCents?}}{{#format.cents}}{{priceCents}}{{/format.cents}} EUR each{{/priceCents?}}</td></tr>{{/lines?}}</table><p>Total: {{#format.cents}}{{amountCents}}{{/format.cents}} EUR</p>'
+    event.id.from: header.id
+    record.retry.timeout.ms: 3600000
+    response.error.max.length: 1000
+    delivery.table: deliveries
+    delivery.consumer: sink-smtp
+    delivery.connection.url: 'jdbc:postgresql://${env:POSTGRES_HOST}:${env:POSTGRES_PORT}/business'
+    delivery.connection.user: '${env:POSTGRES_USER}'
+    delivery.connection.password: '${env:POSTGRES_PASSWORD}'
+    behavior.on.unknown: skip
+    behavior.on.too.old: fail
+    errors.tolerance: all
+    errors.deadletterqueue.topic.name: dead-letters.smtp
+    errors.deadletterqueue.topic.replication.factor: -1
+    errors.deadletterqueue.context.headers.enable: true

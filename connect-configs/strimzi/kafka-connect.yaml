@@ -91,6 +91,11 @@ spec:
           - type: zip
             url: https://archives.example.com/effectivelyonce-idempotent-http-sink-0.7.0.zip
             sha512sum: filled in by checksums.sh
+      - name: smtp-sink
+        artifacts:
+          - type: zip
+            url: https://archives.example.com/effectivelyonce-smtp-sink-0.7.0.zip
+            sha512sum: filled in by checksums.sh
       # For cli.yaml. It stays packed, because the workers would otherwise find a second copy of each plugin in it.
       - name: cli
         artifacts:
@@ -125,3 +130,7 @@ spec:
             secretKeyRef:
               name: mail-provider
               key: api-key
+        - name: SMTP_HOST
+          value: smtp.example.com
+        - name: SMTP_PORT
+          value: "25"

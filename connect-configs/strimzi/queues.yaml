@@ -60,3 +60,15 @@ spec:
   config:
     retention.ms: -1
     retention.bytes: -1
+---
+apiVersion: kafka.strimzi.io/v1
+kind: KafkaTopic
+metadata:
+  name: dead-letters.smtp
+  labels:
+    strimzi.io/cluster: my-cluster
+spec:
+  partitions: 1
+  config:
+    retention.ms: -1
+    retention.bytes: -1

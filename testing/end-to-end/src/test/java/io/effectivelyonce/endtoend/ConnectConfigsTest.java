@@ -37,7 +37,7 @@ class ConnectConfigsTest {
     }
 
     @Test
-    void everyFileInTheFolderIsRegisteredByTheDemo() throws IOException {
+    void knowsEveryFileOfTheFolder() throws IOException {
         try (Stream<Path> files = Files.list(checkout.configs())) {
             assertThat(files.map(file -> file.getFileName().toString()).filter(name -> name.endsWith(".json")))
                     .containsExactlyInAnyOrderElementsOf(Connector.SHIPPED.stream()

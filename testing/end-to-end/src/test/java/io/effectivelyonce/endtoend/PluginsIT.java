@@ -27,6 +27,8 @@ class PluginsIT {
             "io.effectivelyonce.elasticsearch.VersionedElasticsearchSinkConnector",
             "sink",
             "io.effectivelyonce.http.IdempotentHttpSinkConnector",
+            "sink",
+            "io.effectivelyonce.smtp.SmtpSinkConnector",
             "sink");
 
     @Test

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.effectivelyonce.endtoend.environment.Connector;
 import io.effectivelyonce.endtoend.environment.Pipeline;
+import io.effectivelyonce.localstack.Prerequisites;
 import io.effectivelyonce.localstack.connect.RestFailedException;
+import io.effectivelyonce.localstack.mail.Mailpit;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -26,6 +28,8 @@ class RefusalIT {
     @ParameterizedTest
     @FieldSource("io.effectivelyonce.endtoend.environment.Connector#SHIPPED")
     void everySampleIsValid(Connector connector, Pipeline pipeline) throws IOException {
+        Prerequisites.require(connector != Connector.SINK_SMTP || Mailpit.isAvailable(), Mailpit.MISSING);
+
         assertThat(problems(pipeline, config(connector))).isEmpty();
     }
 

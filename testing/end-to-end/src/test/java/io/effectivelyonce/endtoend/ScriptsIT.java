@@ -96,7 +96,7 @@ class ScriptsIT {
 
     private static List<String> oneLineEach(String how) {
         return Connector.SHIPPED.stream()
-                .filter(connector -> connector != Connector.SINK_EMAILS)
+                .filter(connector -> connector != Connector.SINK_EMAILS && connector != Connector.SINK_SMTP)
                 .map(connector -> connector.title() + ": " + how)
                 .toList();
     }

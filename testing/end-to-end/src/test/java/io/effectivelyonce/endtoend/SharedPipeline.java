@@ -5,11 +5,13 @@ import io.effectivelyonce.endtoend.environment.MailProvider;
 import io.effectivelyonce.endtoend.environment.Pipeline;
 import io.effectivelyonce.localstack.connect.ConnectWorker;
 import io.effectivelyonce.localstack.connect.WorkerSettings;
+import io.effectivelyonce.localstack.mail.Mailpit;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
@@ -54,6 +56,7 @@ final class SharedPipeline implements ParameterResolver {
         private final SpareCluster spare;
         private final KillableWorker killable;
         private final StockWorker stock;
+        private final Optional<Mailpit> mailpit;
 
         Started() {
             Checkout checkout = Checkout.find();
@@ -65,10 +68,11 @@ final class SharedPipeline implements ParameterResolver {
                 SecuredWorker.Setup setup = SecuredWorker.setUp(checkout, Folder.emptied(tests.resolve("secured")));
                 SpareCluster.Setup spares = SpareCluster.setUp(checkout, Folder.emptied(tests.resolve("spare")));
                 MailProvider mail = MailProvider.withKeys();
+                mailpit = Mailpit.startIfAvailable(folder);
                 pipeline = Pipeline.start(
                         checkout,
                         folder,
-                        worker -> forLongRun(worker)
+                        worker -> withSmtpServer(forLongRun(worker))
                                 .log4j()
                                 .plugin(avro)
                                 .plugin(brokenSinks)
@@ -91,6 +95,11 @@ final class SharedPipeline implements ParameterResolver {
             }
         }
 
+        private WorkerSettings withSmtpServer(WorkerSettings worker) {
+            mailpit.ifPresent(server -> server.variables().forEach(worker::env));
+            return worker;
+        }
+
         /** The JVM's optimizing compiler pays off only if {@link CopiedSchemaIT} is given many rows. */
         private static WorkerSettings forLongRun(WorkerSettings worker) {
             return System.getProperty("copy.rows") == null
@@ -102,6 +111,8 @@ final class SharedPipeline implements ParameterResolver {
         public void close() {
             try (MailProvider mail = killable.mail()) {
                 pipeline.close();
+            } finally {
+                mailpit.ifPresent(Mailpit::close);
             }
         }
     }

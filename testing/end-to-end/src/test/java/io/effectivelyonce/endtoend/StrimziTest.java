@@ -55,7 +55,7 @@ class StrimziTest {
         List<JsonNode> resources = new ArrayList<>(connectors());
         resources.add(cluster());
 
-        assertThat(resources).hasSize(9).allSatisfy(resource -> {
+        assertThat(resources).hasSize(10).allSatisfy(resource -> {
             assertThat(resource.path("apiVersion").asText()).isEqualTo("kafka.strimzi.io/v1");
             assertThat(Strimzi.complaints(resource)).isEmpty();
         });

@@ -58,7 +58,9 @@ public final class Audit {
             add(
                     AuditSection.MAILS,
                     MailAudit.audit(
-                            "mails accepted", shop, environment.pipeline().mail()));
+                            "mails accepted",
+                            shop,
+                            environment.pipeline().mail().accepted()));
             add(AuditSection.DOCUMENTS, ProductIndexAudit.audit(shop, search, ProductIndex.ALIAS));
             if (environment.sink(Connector.SINK_TABLES) != null) {
                 FollowedOrders.audit(shop, business, search).forEach(result -> add(AuditSection.COPIES, result));
@@ -69,10 +71,13 @@ public final class Audit {
             auditRecords(environment.sink(Connector.SINK_BUSINESS), ClaimedEvents.of(business, "business"));
             auditRecords(
                     environment.sink(Connector.SINK_EMAILS),
-                    MailAudit.sent(environment.pipeline().mail()));
+                    MailAudit.sent(environment.pipeline().mail().accepted()));
             auditRecords(
                     environment.sink(Connector.SINK_EMAILS_WITHOUT_KEYS),
-                    MailAudit.sent(environment.mailWithoutKeys()));
+                    MailAudit.sent(environment.mailWithoutKeys().accepted()));
+            if (environment.sink(Connector.SINK_SMTP) != null) {
+                auditSmtp(shop, business, environment.sink(Connector.SINK_SMTP));
+            }
             Sink products = environment.sink(Connector.SINK_PRODUCTS);
             auditRecords(products, IndexedEvents.of(search, ProductIndex.ALIAS, watch.records(products.topic())));
             return new AuditReport(
@@ -94,7 +99,18 @@ public final class Audit {
             add(AuditSection.MAILS, MailAudit.auditNoted("mails without keys", shop, business, provider));
             return Optional.empty();
         }
-        return Optional.of(MailAudit.audit("mails without keys (control)", shop, provider));
+        return Optional.of(MailAudit.audit("mails without keys (control)", shop, provider.accepted()));
+    }
+
+    private void auditSmtp(Connection shop, Connection business, Sink sink) throws SQLException {
+        List<String> unknown = environment
+                .command("unknown list " + sink.name() + " --json")
+                .json()
+                .findValuesAsText("id");
+        SmtpAudit mails =
+                SmtpAudit.of(business, environment.faultPoints().smtp().accepted(), unknown);
+        add(AuditSection.MAILS, mails.audit(shop));
+        auditRecords(sink, mails.acceptedOrUnknown());
     }
 
     private void auditEffects(Connection shop, Connection business) throws SQLException, IOException {

@@ -34,17 +34,17 @@ final class MailAudit {
 
     private MailAudit() {}
 
-    /** Whether the provider has accepted the e-mail of a command. */
-    static Predicate<ConsumerRecord<String, String>> sent(MailProvider provider) {
-        Set<String> subjects = provider.accepted().stream().map(Mail::subject).collect(Collectors.toSet());
+    /** Whether the e-mail of a command is among the accepted ones. */
+    static Predicate<ConsumerRecord<String, String>> sent(List<Mail> accepted) {
+        Set<String> subjects = accepted.stream().map(Mail::subject).collect(Collectors.toSet());
         return command -> subjects.contains("Your order " + command.key());
     }
 
-    static AuditResult audit(String where, Connection shop, MailProvider provider) throws SQLException {
+    static AuditResult audit(String where, Connection shop, List<Mail> accepted) throws SQLException {
         return new FactComparison(where)
                 .compare(
                         Fact.query(shop, EXPECTED),
-                        provider.accepted().stream()
+                        accepted.stream()
                                 .map(mail -> new Fact(mail.subject(), mail.to() + ": " + mail.text() + lineItems(mail)))
                                 .toList());
     }
@@ -57,7 +57,7 @@ final class MailAudit {
             throws SQLException {
         List<String> unknown = new ArrayList<>();
         Fact.query(business, UNKNOWN).forEach(request -> unknown.add(request.key()));
-        return forgive(audit(where, shop, provider), unknown);
+        return forgive(audit(where, shop, provider.accepted()), unknown);
     }
 
     /** Removes one violation {@code DOUBLED} for each occurrence of its subject in {@code unknown}. */

@@ -48,6 +48,9 @@ import io.effectivelyonce.endtoend.fault.servers.StopReading;
 import io.effectivelyonce.endtoend.fault.servers.StopServer;
 import io.effectivelyonce.endtoend.fault.servers.TooManyRequests;
 import io.effectivelyonce.endtoend.fault.servers.TroubleMailProviders;
+import io.effectivelyonce.endtoend.fault.smtp.KillSmtpServer;
+import io.effectivelyonce.endtoend.fault.smtp.KillWorkerDuringMails;
+import io.effectivelyonce.endtoend.fault.smtp.LoseSmtpReplies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -113,6 +116,9 @@ public final class FaultCatalog {
         for (MailTrouble trouble : MailTrouble.values()) {
             kinds.add(random -> new TroubleMailProviders(trouble, RandomParameters.seconds(random, 1, 4)));
         }
+        kinds.add(random -> new KillSmtpServer(RandomParameters.moment(random)));
+        kinds.add(random -> new LoseSmtpReplies(1 + random.nextInt(5)));
+        kinds.add(random -> new KillWorkerDuringMails());
         return List.copyOf(kinds);
     }
 

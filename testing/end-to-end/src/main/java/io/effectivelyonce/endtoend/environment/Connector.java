@@ -1,5 +1,7 @@
 package io.effectivelyonce.endtoend.environment;
 
+import io.effectivelyonce.localstack.mail.Mailpit;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
@@ -23,6 +25,8 @@ public enum Connector {
     SINK_INDICES("sink-indices", TopicWatch.CHANGED_ORDERS),
     /** Sends the e-mails through a provider that supports idempotency keys. */
     SINK_EMAILS("sink-emails", Topic.EMAILS.title()),
+    /** Sends them to an SMTP server. The demo leaves it out. */
+    SINK_SMTP("sink-smtp", Topic.EMAILS.title()),
     /**
      * Sends them through a provider without idempotency keys. In the demo it is a control, and must send some e-mails
      * twice.
@@ -35,7 +39,7 @@ public enum Connector {
     public static final Set<Connector> SHIPPED =
             Collections.unmodifiableSet(EnumSet.complementOf(EnumSet.of(SINK_EMAILS_WITHOUT_KEYS)));
 
-    /** The sink connectors. */
+    /** The sinks of the demo. */
     public static final Set<Connector> SINKS = Collections.unmodifiableSet(EnumSet.of(
             SINK_BUSINESS,
             SINK_NAIVE,
@@ -44,10 +48,6 @@ public enum Connector {
             SINK_INDICES,
             SINK_EMAILS,
             SINK_EMAILS_WITHOUT_KEYS));
-
-    /** The sinks of a fault run. They read the events of the outboxes. */
-    public static final List<Connector> EVENT_SINKS =
-            List.of(SINK_BUSINESS, SINK_PRODUCTS, SINK_NAIVE, SINK_EMAILS, SINK_EMAILS_WITHOUT_KEYS);
 
     private final String title;
     private final String topic;
@@ -59,6 +59,23 @@ public enum Connector {
     Connector(String title, String topic) {
         this.title = title;
         this.topic = topic;
+    }
+
+    /**
+     * The sinks of a fault run, which read the events of the outboxes. The SMTP sink is one if Mailpit is available.
+     */
+    public static List<Connector> eventSinks() {
+        List<Connector> sinks = new ArrayList<>(
+                List.of(SINK_BUSINESS, SINK_PRODUCTS, SINK_NAIVE, SINK_EMAILS, SINK_EMAILS_WITHOUT_KEYS));
+        if (Mailpit.isAvailable()) {
+            sinks.add(SINK_SMTP);
+        }
+        return sinks;
+    }
+
+    /** Whether the connector is a sink. */
+    boolean isSink() {
+        return title.startsWith(SINK);
     }
 
     /** The name of the connector and of its file. */

@@ -56,17 +56,19 @@ public final class Environment implements AutoCloseable {
     }
 
     /**
-     * Registers all connectors of connect-configs, unchanged, on a pipeline that was just started. The caller closes
-     * the pipeline.
+     * Registers the connectors of connect-configs except for the SMTP sink, unchanged, on a pipeline that was just
+     * started. The caller closes the pipeline.
      */
     public static Environment ofDemo(Pipeline pipeline, OutboxSource source) throws SQLException, IOException {
         source.prepare(pipeline);
         Environment environment =
                 new Environment(pipeline, pipeline.stack().kafka().admin(), Optional.empty(), Set.of());
         for (Connector connector : Connector.SHIPPED) {
-            environment.register(
-                    connector,
-                    source.config(pipeline, connector, pipeline.checkout().config(connector)));
+            if (connector != Connector.SINK_SMTP) {
+                environment.register(
+                        connector,
+                        source.config(pipeline, connector, pipeline.checkout().config(connector)));
+            }
         }
         environment.register(
                 Connector.SINK_EMAILS_WITHOUT_KEYS,
@@ -102,7 +104,7 @@ public final class Environment implements AutoCloseable {
     }
 
     private void register(Connector connector, Map<String, String> config) {
-        if (Connector.SINKS.contains(connector)) {
+        if (connector.isSink()) {
             sinks.put(connector, new Sink(workers::rest, connector, config));
             sinks.get(connector).register();
         } else {

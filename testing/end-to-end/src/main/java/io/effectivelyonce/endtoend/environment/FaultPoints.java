@@ -4,10 +4,12 @@ import io.effectivelyonce.endtoend.proxy.DatabaseProxy;
 import io.effectivelyonce.endtoend.proxy.HttpProxy;
 import io.effectivelyonce.localstack.database.Database;
 import io.effectivelyonce.localstack.database.Standby;
+import io.effectivelyonce.localstack.mail.Mailpit;
 import io.effectivelyonce.localstack.postgres.PostgresServer;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
 
 /**
@@ -24,6 +26,7 @@ public final class FaultPoints implements AutoCloseable {
     private final SinkLogin sinkLogin;
     private final ProductIndex index;
     private final HangingTransactions transactions;
+    private final Optional<SmtpServer> smtp;
     private volatile boolean businessFailsOver;
 
     FaultPoints(Pipeline pipeline, Admin admin) throws SQLException, IOException {
@@ -37,6 +40,14 @@ public final class FaultPoints implements AutoCloseable {
         databaseProxy = new DatabaseProxy(businessServer.port());
         searchProxy = HttpProxy.ofElasticsearch(pipeline.stack().elasticsearch().url());
         transactions = new HangingTransactions(admin, FaultRunServers.HANGING).watched(BETWEEN_LOOKS);
+        smtp = Mailpit.isAvailable()
+                ? Optional.of(new SmtpServer(pipeline.stack().folder(), business))
+                : Optional.empty();
+    }
+
+    /** The server of the SMTP sink, which only a machine that can get Mailpit has. */
+    public SmtpServer smtp() {
+        return smtp.orElseThrow(() -> new IllegalStateException(Mailpit.MISSING));
     }
 
     /** The proxy between the JDBC sinks and the business database. */
@@ -101,5 +112,6 @@ public final class FaultPoints implements AutoCloseable {
         transactions.close();
         databaseProxy.close();
         searchProxy.close();
+        smtp.ifPresent(SmtpServer::close);
     }
 }

@@ -31,7 +31,19 @@ final class FaultRunConnectors {
         all.put(Connector.SINK_PRODUCTS, products());
         all.put(Connector.SINK_EMAILS, emails(pipeline.checkout().config(Connector.SINK_EMAILS)));
         all.put(Connector.SINK_EMAILS_WITHOUT_KEYS, emailsWithoutKeys());
+        if (Connector.eventSinks().contains(Connector.SINK_SMTP)) {
+            all.put(Connector.SINK_SMTP, smtp());
+        }
         return all;
+    }
+
+    private Map<String, String> smtp() {
+        Map<String, String> config = sink(Connector.SINK_SMTP);
+        config.put("smtp.host", points.smtp().mailpit().host());
+        config.put("smtp.port", Integer.toString(points.smtp().proxy().port()));
+        config.putAll(UnknownRequests.table(pipeline.businessServer(), pipeline.business()));
+        config.put("delivery.consumer", SmtpServer.CONSUMER);
+        return config;
     }
 
     private Map<String, String> business() {

@@ -66,7 +66,7 @@ final class FaultRunServers {
         for (Topic topic : Topic.values()) {
             kafka.createTopic(topic.title(), Environment.PARTITIONS, LARGE_RECORDS);
         }
-        for (Connector sink : Connector.EVENT_SINKS) {
+        for (Connector sink : Connector.eventSinks()) {
             kafka.createTopic(sink.deadLetters(), 1, LARGE_RECORDS);
         }
     }

@@ -30,6 +30,11 @@ public final class Workers {
         return get(number).url().replace("http://", "");
     }
 
+    /** The number of the worker that has the first task of a sink. */
+    public int ofFirstTask(Sink sink) {
+        return rest().status(sink.name()).at("/tasks/0/worker_id").asText().equals(id(0)) ? 0 : 1;
+    }
+
     /**
      * Runs an action during which this worker is down or frozen, and returns its result. Requests go to another worker
      * meanwhile.

@@ -3,6 +3,7 @@ package io.effectivelyonce.endtoend.fault;
 import io.effectivelyonce.endtoend.environment.Connector;
 import io.effectivelyonce.endtoend.environment.Environment;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 
@@ -28,7 +29,8 @@ public final class RandomParameters {
     }
 
     public static Connector sink(Random random) {
-        return Connector.EVENT_SINKS.get(random.nextInt(Connector.EVENT_SINKS.size()));
+        List<Connector> sinks = Connector.eventSinks();
+        return sinks.get(random.nextInt(sinks.size()));
     }
 
     public static String text(Duration duration) {

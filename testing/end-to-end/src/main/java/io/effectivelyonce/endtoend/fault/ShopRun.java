@@ -46,6 +46,7 @@ public final class ShopRun implements AutoCloseable {
     private final InterimProductAudit products;
     private final VersionWatch versions;
     private final Set<String> rejectedOrders = new HashSet<>();
+    private final List<AuditResult> auditsOfFaults = new ArrayList<>();
 
     private ShopRun(Environment environment, WorkloadGenerator workload, Duration pause, long limit) {
         this.environment = environment;
@@ -108,6 +109,11 @@ public final class ShopRun implements AutoCloseable {
         rejectedOrders.add(key);
     }
 
+    /** Adds what a fault has checked to the audit at the end. */
+    public void add(AuditResult result) {
+        auditsOfFaults.add(result);
+    }
+
     /** Compares the events of products with the index during the run. */
     public InterimProductAudit products() {
         return products;
@@ -127,6 +133,7 @@ public final class ShopRun implements AutoCloseable {
     public AuditReport audit() throws SQLException, IOException {
         List<AuditResult> interim = new ArrayList<>(products.results());
         interim.add(versions.result());
+        interim.addAll(auditsOfFaults);
         return new Audit(environment, poison.keys(), rejectedOrders, interim).report();
     }
 

@@ -6,6 +6,8 @@ import io.effectivelyonce.endtoend.Checkout;
 import io.effectivelyonce.endtoend.Folder;
 import io.effectivelyonce.endtoend.audit.ViolationKind;
 import io.effectivelyonce.endtoend.environment.OutboxSource;
+import io.effectivelyonce.localstack.Prerequisites;
+import io.effectivelyonce.localstack.mail.Mailpit;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -35,7 +37,7 @@ class ChaosIT {
     /** Offsets are committed once a second, so each kill still happens while several events are uncommitted. */
     private static final Duration LIGHT_LOAD = Duration.ofMillis(125);
 
-    /** With the polled outbox, so that all five plugins take part. */
+    /** With the polled outbox, so that all plugins take part. */
     @Test
     void whenAWorkerAndTheBrokerAreKilledNothingIsLostDoubledOrWrong() throws SQLException, IOException {
         assertHolds(OutboxSource.POLLING, LIGHT_LOAD, "worker killed", "broker killed", "operator replays");
@@ -45,6 +47,20 @@ class ChaosIT {
     @Tag("slow")
     void whenTheShopsDatabaseFailsOverNewRowsUnderOldKeysArePublished() throws SQLException, IOException {
         assertHolds(OutboxSource.POLLING, Round.FULL_LOAD, "shop database fails over and gives out keys again");
+    }
+
+    @Test
+    @Tag("slow")
+    void sendsEachMailOnceOrListsIt() throws SQLException, IOException {
+        Prerequisites.require(Mailpit.isAvailable(), Mailpit.MISSING);
+        assertHolds(
+                OutboxSource.POLLING,
+                Round.FULL_LOAD,
+                "worker killed while e-mails await their replies",
+                "reply to an e-mail lost",
+                "SMTP server killed",
+                "business database killed",
+                "business database fails over and loses commits");
     }
 
     @Test

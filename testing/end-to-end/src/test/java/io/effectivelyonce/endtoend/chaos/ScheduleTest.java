@@ -79,7 +79,10 @@ class ScheduleTest {
                         "mail provider answers 500",
                         "mail provider closes connections",
                         "mail provider answers 429",
-                        "mail provider refuses the credentials");
+                        "mail provider refuses the credentials",
+                        "SMTP server killed",
+                        "reply to an e-mail lost",
+                        "worker killed while e-mails await their replies");
     }
 
     @Test

@@ -14,7 +14,7 @@ public record Reconfigure(Connector connector, int batchSize) implements Fault {
 
     @Override
     public String description() {
-        return kind() + ": " + connector + " writes batches of " + batchSize;
+        return kind() + ": " + connector + " writes batches of " + size();
     }
 
     @Override
@@ -22,7 +22,12 @@ public record Reconfigure(Connector connector, int batchSize) implements Fault {
         boolean sendsRequests = connector.topic().equals(Topic.EMAILS.title());
         run.environment()
                 .sink(connector)
-                .set(sendsRequests ? "max.in.flight.requests" : "batch.size", Integer.toString(batchSize));
+                .set(sendsRequests ? "max.in.flight.requests" : "batch.size", Integer.toString(size()));
         return true;
+    }
+
+    /** The SMTP sink opens a connection for each mail in flight. */
+    private int size() {
+        return connector == Connector.SINK_SMTP ? 1 + batchSize % 4 : batchSize;
     }
 }

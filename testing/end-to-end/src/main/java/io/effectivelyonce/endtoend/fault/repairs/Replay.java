@@ -32,7 +32,7 @@ public record Replay(Connector first, int seconds) implements Fault {
         if (!plan.objects()) {
             throw new IllegalStateException("The replay of a sink without claims was not refused:\n" + plan);
         }
-        return Stream.concat(Stream.of(first), Connector.EVENT_SINKS.stream())
+        return Stream.concat(Stream.of(first), Connector.eventSinks().stream())
                 .distinct()
                 .filter(connector -> connector != Connector.SINK_NAIVE)
                 .anyMatch(connector -> replays(environment, environment.sink(connector)));

@@ -9,7 +9,9 @@ import io.effectivelyonce.endtoend.fault.ShopRun;
 import io.effectivelyonce.localstack.database.Standby;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** A standby replaces the business database. It lacks the last invoices, although their e-mails have been sent. */
 public record FailOverBusinessDatabase(int lostMails) implements Fault {
@@ -34,9 +36,12 @@ public record FailOverBusinessDatabase(int lostMails) implements Fault {
     @Override
     public boolean strike(ShopRun run) {
         Environment environment = run.environment();
-        // without keys, only synchronous replication protects its delivery table
-        Sink withoutKeys = environment.sink(Connector.SINK_EMAILS_WITHOUT_KEYS);
-        withoutKeys.stop();
+        // without keys, only synchronous replication protects their delivery table
+        List<Sink> withoutKeys = Stream.of(Connector.SINK_EMAILS_WITHOUT_KEYS, Connector.SINK_SMTP)
+                .filter(Connector.eventSinks()::contains)
+                .map(environment::sink)
+                .toList();
+        withoutKeys.forEach(Sink::stop);
         try (Standby standby = run.faultPoints().startBusinessStandby()) {
             standby.fallBehind();
             awaitMailsOfLaterCommits(environment);
@@ -45,7 +50,7 @@ public record FailOverBusinessDatabase(int lostMails) implements Fault {
             throw new IllegalStateException("The standby could not replace the business database", e);
         }
         environment.replaceLostSlot(Connector.SOURCE_EMAIL_OUTBOX);
-        withoutKeys.resume();
+        withoutKeys.forEach(Sink::resume);
         return true;
     }
 
