@@ -6,6 +6,7 @@ import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.localstack.proxy.TcpProxy;
 import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.sink.inspect.RequestsInDoubt;
 import io.effectivelyonce.sink.inspect.SinkInspector;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import io.effectivelyonce.sink.testing.Waiting;
@@ -14,6 +15,7 @@ import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Tag;
@@ -22,6 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class PostgresDeliveryIT extends AbstractDeliveryIT {
+    private static final UUID EARLIER_CLAIM = new UUID(0, 1);
+
     PostgresDeliveryIT() {
         super(new PostgresExtension());
     }
@@ -30,6 +34,7 @@ class PostgresDeliveryIT extends AbstractDeliveryIT {
     private SinkTaskHarness startBehind(TcpProxy proxy) {
         Map<String, String> proxied = new HashMap<>(config);
         proxied.put("delivery.connection.url", "jdbc:postgresql://127.0.0.1:" + proxy.port() + "/" + database.name());
+        proxied.remove("retry.backoff.max.ms"); // the task keeps trying to record its results after the test
         return SinkTaskHarness.start(SmtpSinkTask::new, proxied);
     }
 
@@ -150,10 +155,7 @@ class PostgresDeliveryIT extends AbstractDeliveryIT {
         SinkRecord mail = TestConfigs.mail(topic, "ann");
         server.script(command -> {
             if (command.equals("DATA")) {
-                database.run(
-                        "INSERT INTO deliveries (consumer, event_id, status, attempt, claim, lease_until) VALUES ('mailer', '"
-                                + mail.headers().lastWithName("id").value()
-                                + "', 'sending', 1, gen_random_uuid(), now())");
+                abandonClaim(mail);
             }
             return ScriptedServer.USUAL;
         });
@@ -161,6 +163,28 @@ class PostgresDeliveryIT extends AbstractDeliveryIT {
         assertThat(write(List.of(mail)).count("unknown-total", "skip")).isOne();
         assertThat(server.subjects()).containsExactly("first");
         assertThat(unknownMails()).hasSize(1);
+    }
+
+    /** A task that has outlived its lease records its attempt as not done if the row still has its claim. */
+    @Test
+    void takesSkippedMailFromEarlierTask() {
+        write(List.of(TestConfigs.mail(topic, "first")));
+        SinkRecord mail = TestConfigs.mail(topic, "ann");
+        abandonClaim(mail);
+        write(List.of(mail));
+        database.run("UPDATE deliveries SET status = 'not_done' WHERE claim = '" + EARLIER_CLAIM + "'");
+
+        assertThat(unknownMails())
+                .singleElement()
+                .extracting(RequestsInDoubt.Request::attempt)
+                .isEqualTo(1);
+    }
+
+    private void abandonClaim(SinkRecord mail) {
+        database.run(
+                "INSERT INTO deliveries (consumer, event_id, status, attempt, claim, lease_until) VALUES ('mailer', '"
+                        + mail.headers().lastWithName("id").value() + "', 'sending', 1, '" + EARLIER_CLAIM
+                        + "', now())");
     }
 
     @Test
@@ -201,7 +225,7 @@ class PostgresDeliveryIT extends AbstractDeliveryIT {
             task.put(TestConfigs.mail(topic, "ann"));
             Waiting.await().until(() -> server.count("DATA") == 2 && server.openConnections() == 0);
             blocker.rollback();
-            assertThat(task.awaitOutcomes().count(Outcome.APPLIED)).isOne();
+            assertThat(task.awaitOutcomes().count("retries-total", "table")).isOne();
         }
         assertThat(server.subjects()).containsExactly("first", "ann");
     }

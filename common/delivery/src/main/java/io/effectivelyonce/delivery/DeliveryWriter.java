@@ -25,7 +25,7 @@ import java.util.function.BiFunction;
  */
 public final class DeliveryWriter<R extends Request> extends QueuedSinkWriter<R> {
     private final String name;
-    private final Duration requestTimeout;
+    private final Duration longestAttempt;
 
     /** Whether there is a delivery table. */
     private final boolean recorded;
@@ -51,7 +51,7 @@ public final class DeliveryWriter<R extends Request> extends QueuedSinkWriter<R>
             DeliveryMetrics metrics) {
         super(scheduler);
         this.name = config.name();
-        this.requestTimeout = config.requestTimeout();
+        this.longestAttempt = config.longestAttempt();
         this.recorded = database.isPresent();
         this.thread = new DeliveryThread<>(scheduler);
 
@@ -108,8 +108,8 @@ public final class DeliveryWriter<R extends Request> extends QueuedSinkWriter<R>
                 .start(
                         name + "-ending",
                         () -> {
-                            stopSending(requestTimeout);
-                            end(requestTimeout);
+                            stopSending(longestAttempt);
+                            end(longestAttempt);
                         },
                         results::fail);
     }

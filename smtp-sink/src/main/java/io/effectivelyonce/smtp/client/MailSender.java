@@ -51,8 +51,14 @@ public final class MailSender implements Sender<Mail> {
     private static final int MAX_REPLY_LENGTH = 1_024;
 
     private static final AttemptResult NOT_CLAIMED = AttemptResult.of(
-                    AttemptOutcome.DELAYED, ReplyClassifier.NO_REPLY, "its claim was refused or took too long")
+                    AttemptOutcome.DELAYED, ReplyClassifier.NO_REPLY, "its claim was refused")
             .atOnceIf(true);
+
+    private static final AttemptResult CLAIMED_TOO_LATE = AttemptResult.of(
+            AttemptOutcome.BLOCKED,
+            ReplyClassifier.SLOW_CLAIM,
+            "the delivery table has taken more than " + CLAIM_TIME.toSeconds()
+                    + " s to record the mail, so the mail was not completed; check the table's database");
 
     private final MailServer server;
     private final Executor thread;
@@ -137,9 +143,12 @@ public final class MailSender implements Sender<Mail> {
         } catch (ConnectionException e) {
             return ReplyClassifier.of(e);
         }
-        if (!awaitClaim(connection, delivery, claim)) {
+        long asked = System.nanoTime();
+        boolean claimed = awaitClaim(connection, delivery, claim);
+        boolean late = System.nanoTime() - asked >= CLAIM_TIME.toNanos();
+        if (!claimed || late || !connection.isOpen()) {
             connection.disconnect();
-            return NOT_CLAIMED;
+            return claimed && late ? CLAIMED_TOO_LATE : NOT_CLAIMED;
         }
         Future<?> renewal = server.timer()
                 .scheduleWithFixedDelay(
@@ -152,9 +161,8 @@ public final class MailSender implements Sender<Mail> {
         return reply.isPositive() ? accepted(delivery.request(), reply) : classifier.ofFailure(reply);
     }
 
-    /** Has the claim committed, and returns whether the final dot may follow. */
+    /** Has the claim committed, and returns whether it was granted. */
     private boolean awaitClaim(SmtpConnection connection, Delivery<Mail> delivery, Claim claim) {
-        long asked = System.nanoTime();
         CompletableFuture<Boolean> confirmed = new CompletableFuture<>();
         thread.execute(() -> {
             if (delivery.isActive()) {
@@ -165,16 +173,13 @@ public final class MailSender implements Sender<Mail> {
         });
         try {
             try {
-                return confirmed.get(CLAIM_TIME.toMillis(), TimeUnit.MILLISECONDS)
-                        && System.nanoTime() - asked < CLAIM_TIME.toNanos()
-                        && connection.isOpen();
+                return confirmed.get(CLAIM_TIME.toMillis(), TimeUnit.MILLISECONDS);
             } catch (TimeoutException e) {
                 // A server that gives up first would make the mail look unknown. The attempt still lasts until the
                 // table
                 // has answered, so that no more claims are open than there are connections.
                 connection.disconnect();
-                confirmed.get();
-                return false;
+                return confirmed.get();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

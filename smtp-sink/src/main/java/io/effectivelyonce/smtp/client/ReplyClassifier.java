@@ -25,11 +25,12 @@ final class ReplyClassifier implements Statuses {
     static final String CREDENTIALS = "credentials";
     static final String RELAY = "relay";
     static final String BUSY = "busy";
+    static final String SLOW_CLAIM = "table";
 
     /** The statuses for a recipient that doesn't exist (RFC 3463, RFC 7505) or is disabled. */
     private static final Pattern UNKNOWN_RECIPIENT = Pattern.compile("5\\.1\\.([0-46]|10)|5\\.2\\.1");
 
-    /** The same in the words of servers that send no status. */
+    /** The same in the words of servers that send no status, or another one. */
     private static final Pattern UNKNOWN_RECIPIENT_TEXT = Pattern.compile(
             "(?i)(user|recipient|mailbox) (unknown|not found)|(unknown|invalid|no such) (user|recipient|mailbox)|unrouteable address");
 
@@ -38,8 +39,9 @@ final class ReplyClassifier implements Statuses {
 
     private static final Pattern TOO_LARGE = Pattern.compile("5\\.3\\.4|5\\.2\\.3");
     private static final Pattern MAILBOX_FULL = Pattern.compile("[45]\\.2\\.2");
-    private static final Pattern QUOTA_TEXT = Pattern.compile("(?i)quota|\\blimit|throttl|too (many|much)");
-    private static final Pattern RELAY_TEXT = Pattern.compile("(?i)relay|authenticat");
+    private static final Pattern QUOTA_TEXT =
+            Pattern.compile("(?i)quota|\\blimit|throttl|too (many (?!recipients|hops)|much)");
+    private static final Pattern RELAY_TEXT = Pattern.compile("(?i)relay|authenticat|rcpthosts|remote domains");
 
     private static final int CLOSING = 421;
     private static final int LOGIN_REQUIRED = 530;
@@ -98,7 +100,8 @@ final class ReplyClassifier implements Statuses {
                     "the mail is too large; make it smaller, or raise the server's limit");
         }
         boolean isFull = reply.step() == Step.RECIPIENT
-                && MAILBOX_FULL.matcher(reply.status()).matches();
+                && (MAILBOX_FULL.matcher(reply.status()).matches()
+                        || words.toLowerCase(Locale.ROOT).contains("mailbox"));
         if (!isFull && (reply.code() == CLOSING || QUOTA_TEXT.matcher(words).find())) {
             return result(
                     AttemptOutcome.PAUSED,
@@ -122,7 +125,11 @@ final class ReplyClassifier implements Statuses {
                             + " and " + ServerOptions.USER + ", and see the server's log");
         }
         return reply.code() < 500
-                ? result(AttemptOutcome.FAILED, reply, "the refusal is temporary")
+                ? result(
+                        AttemptOutcome.FAILED,
+                        reply,
+                        "the refusal is temporary; set " + DeliveryOptions.RECORD_TIMEOUT
+                                + " to reject a mail that keeps getting it")
                 : result(
                         AttemptOutcome.MISCONFIGURED,
                         reply,
@@ -137,9 +144,10 @@ final class ReplyClassifier implements Statuses {
                 || SENDER_TEXT.matcher(words).find()) {
             return false;
         }
-        return reply.status().isEmpty()
-                ? UNKNOWN_RECIPIENT_TEXT.matcher(words).find()
-                : UNKNOWN_RECIPIENT.matcher(reply.status()).matches();
+        // Exchange Online denies access to a recipient that its directory lacks.
+        return UNKNOWN_RECIPIENT.matcher(reply.status()).matches()
+                || UNKNOWN_RECIPIENT_TEXT.matcher(words).find()
+                || words.contains("5.4.1 Recipient address rejected");
     }
 
     /** Mails to the server's own domain succeed meanwhile, so their success doesn't show that this mail is at fault. */
@@ -189,6 +197,7 @@ final class ReplyClassifier implements Statuses {
             case CREDENTIALS -> WaitCause.CREDENTIALS;
             case RELAY -> WaitCause.RELAY;
             case BUSY -> WaitCause.THROTTLED;
+            case SLOW_CLAIM -> WaitCause.LOCK;
             default -> WaitCause.OTHER;
         };
     }

@@ -81,7 +81,7 @@ final class OutcomeOptions {
                         "",
                         ResponseRules.VALIDATOR,
                         Importance.LOW,
-                        "Rules for refusals that your server words in its own way, such as reject:550:Access denied|wait:554:5.2.0."
+                        "Rules for refusals that your server words in its own way, such as reject:554:looks like spam|wait:554:5.2.0."
                                 + " Each rule has a meaning, reply codes, and optionally text that the reply contains; the first match"
                                 + " counts. reject: the record is invalid. retry: the mail is tried again. delay: the same, and"
                                 + " record.retry.timeout.ms doesn't count the time. wait: all records wait.")

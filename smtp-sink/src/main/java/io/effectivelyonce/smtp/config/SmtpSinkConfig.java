@@ -95,6 +95,11 @@ public final class SmtpSinkConfig extends DeliveryConfig {
     }
 
     @Override
+    public Duration longestAttempt() {
+        return requestTimeout().plus(SEND_WITHIN).plus(finalReplyTimeout());
+    }
+
+    @Override
     public boolean claimsLate() {
         return true;
     }

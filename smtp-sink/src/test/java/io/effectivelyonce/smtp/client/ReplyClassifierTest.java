@@ -12,8 +12,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class ReplyClassifierTest {
     private final ReplyClassifier classifier = new ReplyClassifier(
-            new ResponseRules(
-                    ResponseRules.parse("reject:550:Access denied"), StatusCodes.parse(""), StatusCodes.parse("")),
+            new ResponseRules(ResponseRules.parse("reject:554:virus"), StatusCodes.parse(""), StatusCodes.parse("")),
             0);
 
     @ParameterizedTest
@@ -29,6 +28,13 @@ class ReplyClassifierTest {
         RECIPIENT | 450 4.2.0 <quota@a.test>: Greylisted                             | FAILED
         RECIPIENT | 452 4.2.2 Mailbox is over quota                                  | FAILED
         RECIPIENT | 550 Administrative prohibition                                   | MISCONFIGURED
+        RECIPIENT | 550 5.7.1 No such user!                                          | INVALID
+        RECIPIENT | 550 5.1.8 Access denied, bad outbound sender                     | BLOCKED
+        RECIPIENT | 550 Mailing to remote domains not supported                      | BLOCKED
+        RECIPIENT | 452 4.5.3 Error: too many recipients                             | FAILED
+        RECIPIENT | 552 Mailbox quota exceeded                                       | MISCONFIGURED
+        FINAL_DOT | 554 5.4.0 Error: too many hops                                   | MISCONFIGURED
+        FINAL_DOT | 554 5.7.0 Found a virus                                          | INVALID
         SENDER    | 552 5.3.4 Message size exceeds fixed limit                       | INVALID
         SENDER    | 550 5.1.1 User unknown                                           | BLOCKED
         SENDER    | 530 5.7.0 Authentication required                                | BLOCKED

@@ -54,6 +54,11 @@ public abstract class DeliveryConfig {
         return false;
     }
 
+    /** How long an attempt may take with all its steps. */
+    public Duration longestAttempt() {
+        return requestTimeout();
+    }
+
     /** How long no other task can claim a request. */
     public abstract Duration lease();
 

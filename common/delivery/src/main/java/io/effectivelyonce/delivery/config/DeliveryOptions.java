@@ -107,8 +107,8 @@ public final class DeliveryOptions {
                 "How often a record is tried before it is rejected; -1 sets no limit. With 4 and retry.backoff.ms=1000, the"
                         + " pauses are 1, 2 and 4 seconds. Attempts during an outage count too, so a long outage rejects every"
                         + " record that arrives meanwhile. Each record then has its own pauses, and all records wait only if the"
-                        + " receiver names a time. The count begins again when the task restarts. If the result of an"
-                        + " attempt is unknown, behavior.on.unknown decides first.");
+                        + " receiver names a time. The count begins again when the task restarts. An attempt with an"
+                        + " unknown result is repeated only if behavior.on.unknown allows that.");
     }
 
     private static void requireAttempt(String key, Object value) {

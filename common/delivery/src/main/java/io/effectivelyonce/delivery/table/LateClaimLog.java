@@ -92,7 +92,7 @@ public final class LateClaimLog implements RequestLog {
         Open state = open.remove(claim.id());
         Runnable write = () -> {
             if (state.written == null) {
-                settleUnclaimed(claim, state.read, status, then);
+                settleUnclaimed(claim, state, status, then);
             } else if (state.isConfirmed()) {
                 table.settle(claim, status, response, then);
             } else {
@@ -107,12 +107,30 @@ public final class LateClaimLog implements RequestLog {
     }
 
     /** The attempt has ended before its last step, so the row is still true unless it lacks a rejection or a doubt. */
-    private void settleUnclaimed(Claim claim, ClaimResponse.Given read, RequestStatus status, Consumer<Boolean> then) {
-        if (status == RequestStatus.NOT_DONE || read.doubt().isPresent()) {
+    private void settleUnclaimed(Claim claim, Open state, RequestStatus status, Consumer<Boolean> then) {
+        boolean wasInDoubt = state.read.doubt().isPresent();
+        if (wasInDoubt && status == RequestStatus.UNKNOWN) {
+            takeOverDoubt(claim, state, then);
+        } else if (wasInDoubt || status == RequestStatus.NOT_DONE) {
             then.accept(true);
         } else {
             table.settle(claim.unused(), status, Optional.empty(), recorded -> then.accept(true));
         }
+    }
+
+    /**
+     * Replaces the earlier claim. Its task may be alive, and could otherwise record a skipped request as not done,
+     * which would take it off the list of unknown ones.
+     */
+    private void takeOverDoubt(Claim claim, Open state, Consumer<Boolean> then) {
+        table.claim(claim, answer -> {
+            state.written = answer;
+            if (state.isConfirmed()) {
+                table.settle(claim.unused(), RequestStatus.UNKNOWN, Optional.empty(), then);
+            } else {
+                withdraw(claim, answer, then);
+            }
+        });
     }
 
     /** Gives up a claim that has found another row than was read, and keeps the doubt that the row had. */
