@@ -4,11 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.effectivelyonce.endtoend.environment.CommandRun;
 import io.effectivelyonce.endtoend.environment.Connector;
 import io.effectivelyonce.endtoend.environment.Environment;
+import io.effectivelyonce.endtoend.environment.EventHeaders;
 import io.effectivelyonce.endtoend.environment.Sink;
 import io.effectivelyonce.endtoend.fault.Fault;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -36,7 +38,10 @@ final class VerifyAlarms {
         mayStillRewind |= fault.losesCommits();
     }
 
-    /** While faults go on it may fail to know. Afterwards it must know what became of every record. */
+    /**
+     * While faults go on it may fail to know. Afterwards it must know what became of every record, except for unknown
+     * e-mails.
+     */
     void ask(boolean atRest) {
         if (mayStillRewind && !atRest) {
             mayStillRewind = false;
@@ -57,10 +62,7 @@ final class VerifyAlarms {
                     .filter(sink -> sink.name().equals(name))
                     .mapToLong(this::lettersOfFormerNames)
                     .sum();
-            boolean unfinished = account.path("waiting").asLong() > 0
-                    || account.path("cannot-know").asLong() > 0
-                    || account.path("note").asText().contains("cannot know");
-            if (account.path("missing").asLong() > excused || (atRest && unfinished)) {
+            if (account.path("missing").asLong() > excused || (atRest && isUnfinished(account))) {
                 alarms.add(name + ": " + run);
             }
             checked += account.path("total").asLong();
@@ -69,6 +71,26 @@ final class VerifyAlarms {
             alarms.add("nothing was checked: " + run);
         }
         log.tell("         verify has looked at " + checked + " rows and records; " + alarms.size() + " alarms so far");
+    }
+
+    private boolean isUnfinished(JsonNode account) {
+        return account.path("waiting").asLong() > 0
+                || account.path("cannot-know").asLong()
+                        > recordsOfUnknownMails(account.path("connector").asText())
+                || account.path("note").asText().contains("cannot know");
+    }
+
+    /** The SMTP sink skips an unknown e-mail, and nobody decides it in a fault run. */
+    private long recordsOfUnknownMails(String name) {
+        Sink smtp = environment.sink(Connector.SINK_SMTP);
+        if (smtp == null || !smtp.name().equals(name)) {
+            return 0;
+        }
+        Set<String> unknown = environment.faultPoints().smtp().eventsWithoutResult();
+        return environment.watch().records(smtp.topic()).stream()
+                .filter(record ->
+                        unknown.contains(EventHeaders.find(record, "id").orElse("")))
+                .count();
     }
 
     /** The command finds only the dead letters of a connector's present name. */
