@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.function.BiFunction;
 
 /**
- * Sorts rows in the order in which applications lock them: numbers by value, and composite keys column by column.
+ * Sorts rows by their keys, so that all tasks lock them in one order: numbers by value, and composite keys column by
+ * column.
  *
  * @param columns the columns of the key, in the order of its index
  */
@@ -40,11 +41,6 @@ public record KeySort(List<Column> columns) {
                         .sorted(Keyed::compare)
                         .map(Keyed::row)
                         .toList();
-    }
-
-    /** Returns whether the sink knows the order of all the key's types. */
-    public boolean knowsOrder() {
-        return columns.stream().noneMatch(column -> column.type() == KeyType.OTHER);
     }
 
     private <R> Keyed<R> keyed(R row, BiFunction<R, Integer, String> value) {

@@ -16,8 +16,7 @@ public interface RowStore {
     List<RowState> read(List<EncodedChange> rows, boolean lock) throws SQLException;
 
     /**
-     * Prepares a batch of several changes so that it doesn't deadlock with sessions that lock rows in the order of
-     * their keys.
+     * Prepares a batch of several changes so that it avoids deadlocks with other sessions.
      *
      * @param groups the changes of each table
      * @param readsFirst whether {@link #read} will lock the rows before they are written

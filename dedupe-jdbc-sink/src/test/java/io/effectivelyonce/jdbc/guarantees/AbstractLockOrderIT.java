@@ -18,8 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The order in which a batch locks rows. Another session holds the second of three rows, and the events come in
- * reverse. While the batch waits, it must hold the first row and not the third.
+ * The order in which a batch locks rows. Another session holds the second of three rows, which the first event changes.
+ * Before the batch waits for that row, it must have locked the first row and not the third.
  */
 abstract class AbstractLockOrderIT extends TableModePart {
     AbstractLockOrderIT(ServerUnderTest server) {
@@ -63,13 +63,13 @@ abstract class AbstractLockOrderIT extends TableModePart {
         return server.statement("UPDATE orders SET n = n + :n WHERE bin = :bin AND id = :id");
     }
 
-    /** Returns the numbers of the rows that nobody has locked while the batch waits for the second row. */
+    /** Returns the numbers of the rows that nobody has locked until the batch waits for the second row. */
     private List<String> freeRowsWhileWaiting(JdbcSinkProperties sink, String type, String keys, boolean deletes)
             throws SQLException {
         db.run("CREATE TABLE orders (id " + type + ", bin int, n int, version bigint, PRIMARY KEY (id, bin))");
         String[] ids = keys.split(" ", -1);
         List<SinkRecord> records = new ArrayList<>();
-        for (int row = ids.length; row > 0; row--) {
+        for (int row : List.of(2, 3, 1)) {
             String id = ids[row - 1];
             db.run("INSERT INTO orders VALUES ('" + id + "', " + -row + ", 0, 0)");
             Map<String, Object> value = deletes ? null : Map.of("id", id, "bin", -row, "n", 1);
@@ -81,7 +81,9 @@ abstract class AbstractLockOrderIT extends TableModePart {
             Sql.run(application, "SELECT 1 FROM orders WHERE id = '" + ids[1] + "' AND bin = -2 FOR UPDATE");
             task.put(records);
             db.awaitBlockedBackend();
-            List<String> free = db.rows("SELECT -bin FROM orders FOR UPDATE SKIP LOCKED");
+            // On PostgreSQL the batch may have given way by now, but its locks have left a trace in xmax.
+            List<String> free =
+                    db.rows("SELECT -bin FROM orders " + server.pick("WHERE xmax = '0'", "FOR UPDATE SKIP LOCKED"));
             application.commit();
 
             assertThat(task.awaitOutcomes().deadLetters()).isEmpty();

@@ -185,27 +185,32 @@ class HotKeysIT {
         assertThat(postgres.count("stock WHERE quantity = -4")).isEqualTo(2);
     }
 
-    /** A task of version 0.5.0 locks row 10 before row 2. Another session holds the batch up until that task waits. */
+    /**
+     * A batch with a trigger waits for locks, so it can lose a deadlock. Another session holds the batch up until the
+     * application waits.
+     */
     @Test
-    void finishesBesideTaskThatSortsKeysAsText() throws Exception {
+    void repeatsBatchAfterDeadlock() throws Exception {
+        postgres.run(JdbcSinkProperties.triggerOn("stock"));
         List<SinkRecord> records = IntStream.of(2, 3, 10)
                 .mapToObj(sku ->
                         SinkRecords.row(sku, null, Map.of("lines", List.of(Map.of("sku", sku, "quantity", 1)))))
                 .toList();
 
-        try (SinkTaskHarness task = stock().start();
-                Connection oldTask = postgres.connection();
+        try (SinkTaskHarness task =
+                        stock().set("transaction.per.event", "never").start();
+                Connection application = postgres.connection();
                 Connection other = postgres.connection()) {
-            Sql.run(oldTask, "BEGIN; SET deadlock_timeout = '5min'; SELECT FROM stock WHERE sku = 10 FOR UPDATE");
+            Sql.run(application, "BEGIN; SET deadlock_timeout = '5min'; SELECT FROM stock WHERE sku = 10 FOR UPDATE");
             Sql.run(other, "BEGIN; SELECT FROM stock WHERE sku = 3 FOR UPDATE");
             task.put(records);
             postgres.awaitBlockedBackend();
-            FutureTask<Integer> oldBatch =
-                    new FutureTask<>(() -> Sql.execute(oldTask, "SELECT FROM stock WHERE sku = 2 FOR UPDATE; COMMIT"));
-            new Thread(oldBatch).start();
+            FutureTask<Integer> request = new FutureTask<>(
+                    () -> Sql.execute(application, "SELECT FROM stock WHERE sku = 2 FOR UPDATE; COMMIT"));
+            new Thread(request).start();
             await().until(() -> postgres.blockedBackends().size() == 2);
             Sql.run(other, "COMMIT");
-            oldBatch.get();
+            request.get();
 
             assertThat(task.awaitOutcomes().metric("deadlocks-total")).isEqualTo(1L);
             assertThat(task.metric("batches-given-way-total")).isEqualTo(1L);

@@ -45,9 +45,9 @@ public final class PostgresTransactionStarter implements TransactionStarter {
     private static final String CONSTRAINTS_IMMEDIATE = "; SET CONSTRAINTS ALL IMMEDIATE";
 
     /**
-     * Tasks that lock the same rows out of order would give way to each other again and again, and even their single
-     * events can deadlock if each changes several rows. After a batch has given way, its connection therefore takes
-     * this lock before any other, so that the affected tasks take turns. The placeholder stands for the consumer.
+     * Tasks that lock the same rows could give way to each other again and again, and even their single events can
+     * deadlock if each changes several rows. After a batch has given way, its connection therefore takes this lock
+     * before any other, so that the affected tasks take turns. The placeholder stands for the consumer.
      *
      * <p>Only the statement timeout limits the wait for a turn. The batches of the other tasks may take longer than
      * {@code lock_timeout}, and that is no outage.

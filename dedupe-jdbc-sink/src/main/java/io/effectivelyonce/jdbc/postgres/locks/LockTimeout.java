@@ -6,9 +6,13 @@ import java.sql.SQLException;
 import java.util.Optional;
 
 /**
- * Shortens {@code lock_timeout} while a batch locks rows out of the order of their keys. Such a batch can deadlock with
- * the application, and the server ends whichever session first waits for {@code deadlock_timeout}. With the short
- * timeout, the batch fails before that. Each connection has one instance.
+ * Shortens {@code lock_timeout} while a batch locks rows. A batch holds many locks, so it can deadlock with an
+ * application that single events would not disturb, and the server ends whichever session first waits for
+ * {@code deadlock_timeout}. With the short timeout, the batch fails before that. Each connection has one instance.
+ *
+ * <p>The timeout may be short only while the transaction runs forms that are proved harmless. A user's trigger or
+ * function could catch the timeout's error and skip its work. If a migration adds such code, the comparison of the
+ * catalog before the commit rolls the batch back.
  */
 public final class LockTimeout {
     /** Returns the current timeout, and sets it to at most 100 ms for the rest of the transaction. */

@@ -34,7 +34,9 @@ public record CatalogVersion(Map<String, String> digests, List<String> functions
                 SELECT id, unnest(ARRAY(
                     SELECT xmin FROM pg_class WHERE oid = id
                     UNION ALL SELECT xmin FROM pg_attribute WHERE id = named AND attrelid = id AND attnum > 0
-                    UNION ALL SELECT xmin FROM pg_attrdef WHERE id = named AND adrelid = id
+                    UNION ALL SELECT xmin FROM pg_attrdef WHERE adrelid = id
+                        AND (id = named OR (SELECT NOT relispartition FROM pg_class WHERE oid = id))
+                    UNION ALL SELECT xmin FROM pg_rewrite WHERE ev_class = id
                     UNION ALL SELECT xmin FROM pg_constraint WHERE conrelid = id
                     UNION ALL SELECT xmin FROM pg_index WHERE indrelid = id
                     UNION ALL SELECT xmin FROM pg_trigger WHERE tgrelid = id

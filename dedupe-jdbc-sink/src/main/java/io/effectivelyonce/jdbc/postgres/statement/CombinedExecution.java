@@ -4,7 +4,6 @@ import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.SqlStateClassifier;
-import io.effectivelyonce.jdbc.postgres.locks.LockTimeout;
 import io.effectivelyonce.jdbc.repeat.RepeatException;
 import io.effectivelyonce.jdbc.repeat.RepeatReason;
 import io.effectivelyonce.jdbc.sql.TableStatement;
@@ -28,7 +27,7 @@ final class CombinedExecution {
     private static final Logger LOG = LoggerFactory.getLogger(CombinedExecution.class);
 
     private final Connection connection;
-    private final LockTimeout lockTimeout;
+
     private final StatementExecutor executor;
     private final StatementPlan plan;
     private final OptimisticWrites optimistic = new OptimisticWrites();
@@ -39,9 +38,9 @@ final class CombinedExecution {
      */
     private boolean ambiguousKeys;
 
-    CombinedExecution(Connection connection, StatementExecutor executor, StatementPlan plan, LockTimeout lockTimeout) {
+    CombinedExecution(Connection connection, StatementExecutor executor, StatementPlan plan) {
         this.connection = connection;
-        this.lockTimeout = lockTimeout;
+
         this.executor = executor;
         this.plan = plan;
     }
@@ -75,9 +74,6 @@ final class CombinedExecution {
         if (key.isPresent() && plan.maySort()) {
             // Tasks that lock rows in the same order don't deadlock, and adjacent keys share pages of the index.
             executions = key.get().order(plan.footprint().orElseThrow()).sorted(executions, List::get);
-        } else if (plan.sortsRows()) {
-            // The keys of this batch prevent the planned sort.
-            lockTimeout.shorten();
         }
         Optional<UnnestInsert> arrays =
                 summed.isPresent() ? plan.sums().orElseThrow().arrays() : plan.arrays();

@@ -85,6 +85,9 @@ public final class PostgresStatements implements Statements {
      */
     private final boolean checksSingleEvents;
 
+    /** Is true if {@link SharedTransactionProof} has accepted all statements. */
+    private final boolean allPlain;
+
     private final Optional<BatchRestriction> shared;
     private Optional<ServerLoop> loop = Optional.empty();
     private Optional<String> withoutLoop = Optional.empty();
@@ -99,7 +102,7 @@ public final class PostgresStatements implements Statements {
             this.version = readVersion(config.statements());
             for (StatementConfig statement : config.statements()) {
                 doing = "statement '" + statement + "'";
-                byPosition.add(new StatementExecutor(connection, statement, lockTimeout));
+                byPosition.add(new StatementExecutor(connection, statement));
             }
             doing = "looking at the tables of the statements";
             this.checksSingleEvents = !byPosition.stream()
@@ -111,6 +114,7 @@ public final class PostgresStatements implements Statements {
                                     connection, NAMES_ROUTINE, Catalog.array(connection, version.functions())));
             Optional<String> obstacle = SharedTransactionProof.obstacle(
                     connection, byPosition.stream().map(StatementExecutor::plan).toList());
+            this.allPlain = obstacle.isEmpty();
             doing = "preparing the loop of statements";
             prepareLoop(obstacle.isPresent());
             this.shared = config.transactionPerEvent().forStatements(needs(obstacle, config));
@@ -259,6 +263,15 @@ public final class PostgresStatements implements Statements {
 
     List<StatementRun> arranged(BatchOrder order, List<StatementRun> runs) {
         return RunOrder.arranged(order, runs, statement -> executor(statement).sortTypes());
+    }
+
+    /**
+     * Returns whether a statement and its tables are proved to run only harmless code. The proofs for sharing a
+     * transaction and for combining executions each show that for the statement's own SQL.
+     */
+    boolean runsOnlyHarmlessCode(StatementPlan plan) {
+        return (allPlain || plan.footprint().isPresent())
+                && plan.target().orElseThrow().reached().runsOnlyHarmlessCode();
     }
 
     Optional<ServerLoop> loop() {

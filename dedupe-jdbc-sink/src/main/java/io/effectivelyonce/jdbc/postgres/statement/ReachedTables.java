@@ -47,6 +47,7 @@ public final class ReachedTables {
      * @param keyed whether a unique or exclusion constraint reads the column
      * @param partitions whether the column decides the partition, and therefore has to be part of each key
      * @param referenced whether a foreign key refers to the column
+     * @param castByUser whether a user's function converts a text to the column's type
      * @param types the OIDs of the column's type, and of its base and element types
      */
     record Column(
@@ -59,6 +60,7 @@ public final class ReachedTables {
             boolean keyed,
             boolean partitions,
             boolean referenced,
+            boolean castByUser,
             List<String> types)
             implements Finding {}
 
@@ -136,6 +138,7 @@ public final class ReachedTables {
                 row.getBoolean("keyed"),
                 row.getBoolean("partitions"),
                 row.getBoolean("referenced"),
+                row.getBoolean("cast_by_user"),
                 Catalog.texts(row, row.findColumn("types")));
     }
 
@@ -182,6 +185,14 @@ public final class ReachedTables {
                 .filter(Obstacle::seesRows)
                 .map(Obstacle::reason)
                 .findFirst();
+    }
+
+    /**
+     * Returns whether everything that the write can run in these tables is one of the harmless forms. None of those can
+     * catch an error.
+     */
+    public boolean runsOnlyHarmlessCode() {
+        return obstacleToCombining().isEmpty() && columns().stream().noneMatch(Column::castByUser);
     }
 
     /** Returns the columns of the table, of its partitions, and of the tables that inherit from it. */

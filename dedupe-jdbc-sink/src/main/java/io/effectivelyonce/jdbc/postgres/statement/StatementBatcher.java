@@ -11,9 +11,7 @@ import io.effectivelyonce.jdbc.statement.StatementRun;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Runs the executions of one transaction with as few round trips as possible. Executions of the same statement are made
@@ -36,9 +34,6 @@ final class StatementBatcher {
     private final boolean alone;
     private final List<Execution> pending = new ArrayList<>();
 
-    /** Holds the OIDs of the tables in which the transaction may have locked rows. */
-    private final Set<Long> lockedTables = new HashSet<>();
-
     /** Names the statement that is running, for error messages. */
     private Object running = "no statement";
 
@@ -60,6 +55,9 @@ final class StatementBatcher {
      */
     void run(List<StatementRun> inEventOrder) throws DatabaseException {
         try {
+            if (!alone) {
+                chooseLockTimeout(inEventOrder);
+            }
             if (!alone && statements.batchRestriction().isPresent()) {
                 runGroup(RunOrder.adjacent(statements.arranged(order, inEventOrder)));
                 return;
@@ -82,9 +80,7 @@ final class StatementBatcher {
     }
 
     private void runGroup(List<List<StatementRun>> parts) throws SQLException, DatabaseException {
-        if (!alone) {
-            chooseLockTimeout(parts);
-        }
+
         for (List<StatementRun> same : parts) {
             StatementExecutor executor = statements.executor(same.get(0).statement());
             // A single event runs exactly as configured, so that a failure can't come from combining executions.
@@ -100,33 +96,17 @@ final class StatementBatcher {
         flush();
     }
 
-    /** A group waits as long as usual only if it is one sorted pass over a table where the batch has no locks yet. */
-    private void chooseLockTimeout(List<List<StatementRun>> parts) throws SQLException {
-        List<StatementExecutor> locking = parts.stream()
-                .map(same -> statements.executor(same.get(0).statement()))
-                .filter(executor -> executor.plan().locksRows())
+    /** Shortens the lock timeout if the batch can meet a row lock, and runs no code of the user's. */
+    private void chooseLockTimeout(List<StatementRun> runs) throws SQLException {
+        List<StatementPlan> plans = runs.stream()
+                .map(run -> statements.executor(run.statement()))
+                .distinct()
+                .map(StatementExecutor::plan)
                 .toList();
-        if (locking.size() == 1 && locksInOrder(locking.get(0), parts.size() == 1)) {
-            lockTimeout.restore();
-        } else if (!locking.isEmpty()) {
+        if (plans.stream().anyMatch(StatementPlan::locksRows)
+                && plans.stream().allMatch(statements::runsOnlyHarmlessCode)) {
             lockTimeout.shorten();
         }
-        locking.stream().distinct().forEach(executor -> executor.plan().target().ifPresent(this::noteLocks));
-    }
-
-    private boolean locksInOrder(StatementExecutor executor, boolean wholeGroup) {
-        boolean sorted = executor.plan().config().sorts()
-                || (wholeGroup && statements.batchRestriction().isEmpty() && executor.sortsRows());
-        return sorted
-                && executor.plan()
-                        .target()
-                        .filter(table -> lockedTables.contains(table.root()))
-                        .isEmpty();
-    }
-
-    private void noteLocks(TargetTable table) {
-        lockedTables.add(table.root());
-        table.foreignKeys().forEach(key -> lockedTables.add(key.parent()));
     }
 
     private void add(StatementExecutor executor, List<List<String>> executions) {

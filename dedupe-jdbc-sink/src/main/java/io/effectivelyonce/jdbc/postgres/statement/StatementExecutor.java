@@ -6,7 +6,6 @@ import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.encoding.KeyType;
 import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
-import io.effectivelyonce.jdbc.postgres.locks.LockTimeout;
 import io.effectivelyonce.jdbc.statement.AffectedRows;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import java.sql.Connection;
@@ -39,7 +38,7 @@ public final class StatementExecutor {
     private final CombinedExecution combined;
 
     /** Describes and plans the statement. It must be called outside of transactions. */
-    StatementExecutor(Connection connection, StatementConfig statement, LockTimeout lockTimeout) throws SQLException {
+    StatementExecutor(Connection connection, StatementConfig statement) throws SQLException {
         this.statement = statement;
         this.sql = statement.sql().bareDriverText();
         this.prepared = connection.prepareStatement(sql);
@@ -54,7 +53,7 @@ public final class StatementExecutor {
         this.returnsRows = returnsRows(connection, sql);
         this.inLoop = LoopStatement.of(statement, types, returnsRows);
         this.plan = new StatementPlan(connection, statement, types);
-        this.combined = new CombinedExecution(connection, this, plan, lockTimeout);
+        this.combined = new CombinedExecution(connection, this, plan);
     }
 
     /**
@@ -136,11 +135,6 @@ public final class StatementExecutor {
 
     boolean returnsRows() {
         return returnsRows;
-    }
-
-    /** Returns whether {@link #runCombined} sorts the executions by their rows, if their keys are canonical. */
-    boolean sortsRows() {
-        return !returnsRows && plan.sortsRows();
     }
 
     boolean isCall() {

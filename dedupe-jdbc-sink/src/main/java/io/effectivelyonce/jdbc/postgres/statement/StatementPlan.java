@@ -154,17 +154,6 @@ final class StatementPlan {
         return !config.sorts() && footprint.filter(known -> !known.showsOrder()).isPresent();
     }
 
-    /** Returns whether the executions change existing rows, and are sorted by a key that names one row each. */
-    boolean sortsRows() {
-        if (!maySort() || independentKey.isEmpty() || onlyInserts()) {
-            return false;
-        }
-        StatementFootprint known = footprint.orElseThrow();
-        RowKey key = independentKey.get();
-        boolean namesOneRow = known.inserts() || known.table().keys().stream().anyMatch(key.columns()::containsAll);
-        return namesOneRow && key.order(known).knowsOrder();
-    }
-
     /** Returns whether the statement may lock rows that exist. A new row locks the rows to which it refers. */
     boolean locksRows() {
         return !onlyInserts() || !target.orElseThrow().foreignKeys().isEmpty();

@@ -25,17 +25,17 @@ final class OptimisticBatchWriter {
 
     private final TableConfig config;
     private final RowWriter writer;
-    private final LockOrderCheck lockOrder;
+    private final LockTimeoutChoice timeout;
     private final Optional<DeletedRowsTable> deletedRows;
     private final OptimisticWrites newRows = new OptimisticWrites();
     private final OptimisticWrites higherVersions = new OptimisticWrites();
 
     OptimisticBatchWriter(
-            TableConfig config, RowWriter writer, LockOrderCheck lockOrder, Optional<DeletedRowsTable> deletedRows) {
+            TableConfig config, RowWriter writer, LockTimeoutChoice timeout, Optional<DeletedRowsTable> deletedRows) {
 
         this.config = config;
         this.writer = writer;
-        this.lockOrder = lockOrder;
+        this.timeout = timeout;
         this.deletedRows = deletedRows;
     }
 
@@ -92,7 +92,7 @@ final class OptimisticBatchWriter {
         if (deletedRows.isPresent()) {
             deletedRows.get().lock(rows.get(0).definition(), false);
         }
-        lockOrder.chooseTimeout(List.of(rows), false);
+        timeout.choose(List.of(rows.get(0).definition()));
         write.run();
         if (deletedRows.isPresent() && deletedRows.get().hasNewerDelete(rows)) {
             throw new RepeatException(RepeatReason.NEWER_DELETE);

@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.postgres.table;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.postgres.locks.LockTimeout;
 import io.effectivelyonce.jdbc.postgres.statement.SqlFragments;
 import io.effectivelyonce.jdbc.table.DeletedRowsTable;
 import io.effectivelyonce.jdbc.table.EncodedChange;
@@ -33,10 +34,12 @@ final class PostgresDeletedRowsTable extends DeletedRowsTable {
             "bpchar", key -> "rtrim(" + key + "::text)");
 
     private final Connection connection;
+    private final LockTimeout lockTimeout;
 
-    PostgresDeletedRowsTable(Connection connection, TableConfig.Guard guard) {
+    PostgresDeletedRowsTable(Connection connection, TableConfig.Guard guard, LockTimeout lockTimeout) {
         super(new PostgresDatabase(), guard);
         this.connection = connection;
+        this.lockTimeout = lockTimeout;
     }
 
     @Override
@@ -80,6 +83,8 @@ final class PostgresDeletedRowsTable extends DeletedRowsTable {
 
     @Override
     public void saveVersions(List<EncodedChange> deleted) throws SQLException {
+        // The user may have given this table a trigger too.
+        lockTimeout.restore();
         int size = deleted.get(0).key().size();
         String rows = "own.name, " + key(deleted.get(0)) + ", s.c" + size + "::bigint FROM "
                 + SqlFragments.rows(size + 1, "s") + ", (SELECT ?::text) AS own (name)";

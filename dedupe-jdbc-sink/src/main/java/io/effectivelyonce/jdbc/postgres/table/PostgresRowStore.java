@@ -25,7 +25,7 @@ final class PostgresRowStore implements RowStore {
 
     private final RowSqlBuilder sql;
     private final RowWriter writer;
-    private final LockOrderCheck lockOrder;
+    private final LockTimeoutChoice timeout;
     private final OptimisticBatchWriter backlog;
 
     PostgresRowStore(
@@ -38,8 +38,8 @@ final class PostgresRowStore implements RowStore {
 
         this.sql = new RowSqlBuilder(config.guard().map(TableConfig.Guard::column));
         this.writer = new RowWriter(connection, catalog::batching, sql);
-        this.lockOrder = new LockOrderCheck(config, catalog::batching, lockTimeout);
-        this.backlog = new OptimisticBatchWriter(config, writer, lockOrder, deletedRows);
+        this.timeout = new LockTimeoutChoice(config, catalog::batching, lockTimeout);
+        this.backlog = new OptimisticBatchWriter(config, writer, timeout, deletedRows);
     }
 
     @Override
@@ -49,7 +49,7 @@ final class PostgresRowStore implements RowStore {
 
     @Override
     public void avoidDeadlocks(Collection<List<EncodedChange>> groups, boolean readsFirst) throws SQLException {
-        lockOrder.chooseTimeout(groups, readsFirst);
+        timeout.choose(groups.stream().map(rows -> rows.get(0).definition()).toList());
     }
 
     @Override

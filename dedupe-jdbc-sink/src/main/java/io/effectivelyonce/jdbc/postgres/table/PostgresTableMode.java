@@ -34,7 +34,7 @@ public final class PostgresTableMode {
         ColumnTypeRules columns = new PostgresColumnTypeRules();
         Optional<DeletedRowsTable> deletedRows = config.guard()
                 .filter(guard -> config.remembersDeleted())
-                .map(guard -> new PostgresDeletedRowsTable(connection, guard));
+                .map(guard -> new PostgresDeletedRowsTable(connection, guard, lockTimeout));
         return new TableModeContext(
                 DatabaseKind.POSTGRES,
                 connection,

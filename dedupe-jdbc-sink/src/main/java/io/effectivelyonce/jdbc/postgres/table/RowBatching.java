@@ -20,13 +20,13 @@ import java.util.Set;
  * <p>The server inserts the rows of a statement one after the other, and checks a unique key that isn't deferrable for
  * each row. So with further unique keys, an upsert of many rows in the order of their events equals single upserts.
  *
+ * @param runsOnlyHarmlessCode see {@link ReachedTables#runsOnlyHarmlessCode}
  * @param keepsOrder whether even different rows have to be written in the order of their events
  * @param rowByRow a clause that says why each row needs a statement of its own; empty if rows may share a statement
  * @param sources the sequences and the clock from which the defaults of new rows take values
  */
-record RowBatching(boolean keepsOrder, Optional<String> rowByRow, Set<String> sources) {
-
-    static final RowBatching UNKNOWN = rowByRow("nothing is known about it");
+record RowBatching(boolean runsOnlyHarmlessCode, boolean keepsOrder, Optional<String> rowByRow, Set<String> sources) {
+    static final RowBatching UNKNOWN = new RowBatching(false, true, Optional.of("nothing is known about it"), Set.of());
 
     private static final String KEYS = "SELECT NOT " + RowOrder.ONE_KEY + " AS further_keys, "
             + RowOrder.IMMEDIATE_KEYS + " AS immediate, " + RowOrder.OTHER_COLLATION + " AS other_collation,"
@@ -35,7 +35,7 @@ record RowBatching(boolean keepsOrder, Optional<String> rowByRow, Set<String> so
 
     static RowBatching read(Connection connection, TableWrite write, ReachedTables reached) throws SQLException {
         if (reached.obstacleToCombining().isPresent()) {
-            return rowByRow(reached.obstacleToCombining().get());
+            return rowByRow(reached, reached.obstacleToCombining().get());
         }
         Set<String> sources = new HashSet<>();
         for (PostgresTableDescription.Column column :
@@ -56,27 +56,29 @@ record RowBatching(boolean keepsOrder, Optional<String> rowByRow, Set<String> so
         boolean furtherKeys = keys.getBoolean("further_keys") && (write.inserts() || reached.changesKey());
         if (keys.getBoolean("refers_to_itself")) {
             // The server checks a foreign key only at the end of a statement.
-            return rowByRow("it has a foreign key to itself");
+            return rowByRow(reached, "it has a foreign key to itself");
         }
         if (furtherKeys && reached.changesReferencedKey()) {
-            return rowByRow("the records may change a unique key to which a foreign key refers");
+            return rowByRow(reached, "the records may change a unique key to which a foreign key refers");
         }
         if (furtherKeys && !keys.getBoolean("immediate")) {
-            return rowByRow("it has a deferrable unique key or an exclusion constraint");
+            return rowByRow(reached, "it has a deferrable unique key or an exclusion constraint");
         }
         if (keys.getBoolean("other_collation")) {
-            return rowByRow("a unique index has another collation than its column");
+            return rowByRow(reached, "a unique index has another collation than its column");
         }
         boolean keepsOrder = furtherKeys || reached.triggerReadsClock();
         if (keepsOrder && !write.inserts()) {
-            return rowByRow((furtherKeys ? "the records may change a unique key" : "a trigger stores clock_timestamp()")
-                    + ", and an UPDATE of many rows keeps no order");
+            return rowByRow(
+                    reached,
+                    (furtherKeys ? "the records may change a unique key" : "a trigger stores clock_timestamp()")
+                            + ", and an UPDATE of many rows keeps no order");
         }
-        return new RowBatching(keepsOrder, Optional.empty(), sources);
+        return new RowBatching(reached.runsOnlyHarmlessCode(), keepsOrder, Optional.empty(), sources);
     }
 
-    private static RowBatching rowByRow(String reason) {
-        return new RowBatching(true, Optional.of(reason), Set.of());
+    private static RowBatching rowByRow(ReachedTables reached, String reason) {
+        return new RowBatching(reached.runsOnlyHarmlessCode(), true, Optional.of(reason), Set.of());
     }
 
     /** Returns whether the rows of these tables have to keep the order of their events, also from table to table. */

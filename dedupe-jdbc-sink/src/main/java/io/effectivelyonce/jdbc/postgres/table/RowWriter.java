@@ -206,7 +206,7 @@ final class RowWriter {
         checkAffected(locked, first, writes.size(), affected);
     }
 
-    /** Sorts writes of one form by their keys, so that they don't deadlock with other tasks or with the application. */
+    /** Sorts writes of one form by their keys, so that tasks on the same rows don't block each other in a circle. */
     private static List<RowWrite> sorted(List<RowWrite> writes) {
         RowWrite first = writes.get(0);
         return first.definition()

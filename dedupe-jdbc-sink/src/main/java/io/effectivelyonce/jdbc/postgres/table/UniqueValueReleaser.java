@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.postgres.table;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.config.TableConfig;
+import io.effectivelyonce.jdbc.postgres.locks.LockTimeout;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.table.DeletedRowsTable;
 import io.effectivelyonce.jdbc.table.EncodedChange;
@@ -51,7 +52,7 @@ final class UniqueValueReleaser {
         if (found.isEmpty() || deleteHasEffects(table)) {
             return List.of();
         }
-        DeletedRowsTable deletedRows = new PostgresDeletedRowsTable(connection, guard);
+        DeletedRowsTable deletedRows = new PostgresDeletedRowsTable(connection, guard, new LockTimeout(connection));
         deletedRows.lock(table, false);
         List<String> stored = storedColumns(table);
         List<RowChange> outdated = found.stream()

@@ -154,6 +154,11 @@ column_rows AS (
                         AND (a.attnum = ANY (partattrs)
                              OR partexprs::text ~ concat(':varattno (0|', a.attnum, ') '))) AS partitions,
         (id, attnum) IN (SELECT confrelid, unnest(confkey) FROM pg_constraint WHERE contype = 'f') AS referenced,
+        -- A cast with a compiled function belongs to the server or to an extension.
+        EXISTS (SELECT FROM types, pg_cast, pg_proc p, pg_language l
+                WHERE declared = atttypid AND casttarget = type AND castsource = 'text'::regtype
+                    AND p.oid = castfunc AND p.oid >= 16384 AND l.oid = prolang
+                    AND lanname NOT IN ('internal', 'c')) AS cast_by_user,
         ARRAY(SELECT type::text FROM types WHERE declared = atttypid) AS types
     FROM columns, concat(':varattno (0|', attnum, ') ') AS mention),
 
