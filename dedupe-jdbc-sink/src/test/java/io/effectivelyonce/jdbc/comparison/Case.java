@@ -20,6 +20,8 @@ import java.util.stream.Stream;
  *   <li>{@code table}: table mode writes {@code stock}, with this field of the events as the key.
  *   <li>{@code set}: an option. {@code batch}: the number of events in a batch. {@code keys}: one of
  *       {@link Events.Keys}.
+ *   <li>{@code odd}: the value of the field {@code extra} in a few events in the middle of a batch; see
+ *       {@link Events#withOddValues}.
  *   <li>{@code ways}: a pattern for the names of the {@link Way}s with which {@link RandomCases} may combine the case.
  *   <li>{@code listen}: a channel whose notifications are compared.
  *   <li>{@code read}: a query whose rows are compared, in place of those of the usual tables.

@@ -101,6 +101,9 @@ public final class Comparison {
         boolean deletes = given.values("set").contains("delete.enabled=true");
         List<SinkRecord> events = given.value("table")
                 .map(key -> Events.forTable(count, keys, key, deletes, batch > BATCH))
+                .map(rows -> given.value("odd")
+                        .map(odd -> Events.withOddValues(rows, odd, batch))
+                        .orElse(rows))
                 .orElseGet(() -> Events.forStatements(count, keys));
         List<String> result = new ArrayList<>();
         try (SinkTaskHarness task = start(given, batchSize);

@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc.comparison;
 
 import io.effectivelyonce.sink.testing.SinkRecords;
+import java.math.BigInteger;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -64,6 +65,32 @@ public final class Events {
                     (int) value.get("version"),
                     value.get(key),
                     deletes && value.get("kind").equals("B") ? null : row));
+        }
+        return events;
+    }
+
+    /**
+     * Gives the rows a field {@code extra}, which is 1, except in a few rows in the middle of each batch. Besides a
+     * text, the odd value can be {@code $null}, {@code $long} for a text that fits into no index, or {@code $only} if
+     * no other row is to have the field.
+     */
+    static List<SinkRecord> withOddValues(List<SinkRecord> rows, String odd, int batch) {
+        String value = switch (odd) {
+            case "$null" -> null;
+            case "$long" -> new BigInteger(40_000, new Random(SEED)).toString(Character.MAX_RADIX);
+            default -> odd;
+        };
+        List<SinkRecord> events = new ArrayList<>();
+        for (SinkRecord event : rows) {
+            boolean isOdd = Math.abs(events.size() % batch - batch / 3) <= 2;
+            if (event.value() instanceof Map<?, ?> fields && (isOdd || !odd.equals("$only"))) {
+                Map<Object, Object> row = new HashMap<>(fields);
+                row.put("extra", isOdd ? value : "1");
+                events.add(event.newRecord(
+                        event.topic(), event.kafkaPartition(), null, event.key(), null, row, event.timestamp()));
+            } else {
+                events.add(event);
+            }
         }
         return events;
     }

@@ -82,6 +82,7 @@ public final class RandomCases {
         if (postgres) {
             random.addCommonTriggers();
             random.addForms();
+            random.addBusyRows();
         }
         return random.cases.stream();
     }
@@ -99,7 +100,7 @@ public final class RandomCases {
     }
 
     private void addKeys() {
-        Supplier<Way> ways = inTurn(List.of(Way.values()).subList(1, Way.values().length));
+        Supplier<Way> ways = inTurn(Way.USUAL.subList(1, Way.USUAL.size()));
         for (Key key : allKeys) {
             add(key, Way.ROWS_AND_DELETES, NOBODY);
             add(key, ways.get(), watchers.get());
@@ -119,7 +120,7 @@ public final class RandomCases {
     private void addTriggers() {
         Supplier<Place> places = inTurn(List.of(Place.BEFORE_ROW, Place.AFTER_ROW));
         Way.STATEMENTS.forEach(way -> add(keys.get(), way, NOBODY));
-        for (Way way : Way.values()) {
+        for (Way way : Way.USUAL) {
             add(keys.get(), way, watchersOrNobody.get(), placed(allEffects.get(0), places.get(), way));
         }
     }
@@ -151,6 +152,20 @@ public final class RandomCases {
                     add(keys.get(), ways.get(random.nextInt(ways.size())), new Case(lines));
                 }
             }
+        }
+    }
+
+    /** Each way in which a change in the middle of a batch can matter, without versions and in one further way. */
+    private void addBusyRows() {
+        Supplier<Way> ways =
+                inTurn(List.of(Way.VERSIONS, Way.SOFT_DELETES, Way.ROWS_AND_DELETES, Way.VERSIONS_AND_DELETES));
+        for (Case form : Case.in("/busy-rows-postgres.txt").toList()) {
+            Case named = new Case(Stream.concat(
+                            Stream.of("busy rows: " + form),
+                            form.lines().stream().skip(1))
+                    .toList());
+            add(keys.get(), Way.ROWS, named);
+            add(keys.get(), ways.get(), named);
         }
     }
 

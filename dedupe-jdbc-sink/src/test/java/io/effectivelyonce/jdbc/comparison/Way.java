@@ -11,10 +11,13 @@ enum Way {
     SUMS_AND_DELETES,
     GUARDED_UPSERT,
     GUARDED_UPDATE,
-    INSERT_AND_UPDATE;
+    INSERT_AND_UPDATE,
+    /** Has neither deletes nor versions, so that each change of a row is applied. Only the cases of busy rows use it. */
+    ROWS;
 
+    static final List<Way> USUAL = List.of(values()).subList(0, 8);
     static final List<Way> TABLE_MODE = List.of(values()).subList(0, 4);
-    static final List<Way> STATEMENTS = List.of(values()).subList(4, values().length);
+    static final List<Way> STATEMENTS = List.of(values()).subList(4, 8);
 
     private static final String DELETES = "\nset: delete.enabled=true";
     private static final String VERSIONED = "\nset: version.from=header.version\nset: version.column=moves";
@@ -29,6 +32,7 @@ enum Way {
     List<String> lines(String type, String field, boolean postgres) {
         String table = "table: " + field;
         String lines = switch (this) {
+            case ROWS -> table;
             case ROWS_AND_DELETES -> table + DELETES;
             case SOFT_DELETES -> table + DELETES + SOFT;
             // the versions of deleted rows can't be kept for such a collation

@@ -24,9 +24,16 @@ import java.util.Set;
  * @param keepsOrder whether even different rows have to be written in the order of their events
  * @param rowByRow a clause that says why each row needs a statement of its own; empty if rows may share a statement
  * @param sources the sequences and the clock from which the defaults of new rows take values
+ * @param skipsOverwritten whether {@link OverwrittenUpserts} need not be written, provided that rows may be reordered
  */
-record RowBatching(boolean runsOnlyHarmlessCode, boolean keepsOrder, Optional<String> rowByRow, Set<String> sources) {
-    static final RowBatching UNKNOWN = new RowBatching(false, true, Optional.of("nothing is known about it"), Set.of());
+record RowBatching(
+        boolean runsOnlyHarmlessCode,
+        boolean keepsOrder,
+        Optional<String> rowByRow,
+        Set<String> sources,
+        boolean skipsOverwritten) {
+    static final RowBatching UNKNOWN =
+            new RowBatching(false, true, Optional.of("nothing is known about it"), Set.of(), false);
 
     private static final String KEYS = "SELECT NOT " + RowOrder.ONE_KEY + " AS further_keys, "
             + RowOrder.IMMEDIATE_KEYS + " AS immediate, " + RowOrder.OTHER_COLLATION + " AS other_collation,"
@@ -46,12 +53,16 @@ record RowBatching(boolean runsOnlyHarmlessCode, boolean keepsOrder, Optional<St
                 sources.addAll(CalledFunctions.sources(column.effectiveDefault()));
             }
         }
-        return Sql.query(connection, KEYS, keys -> of(keys, write, reached, sources), write.table()).stream()
+        boolean skipsOverwritten =
+                write.inserts() && write.updates() && OverwrittenUpserts.areSafeFor(connection, write);
+        return Sql.query(connection, KEYS, keys -> of(keys, write, reached, sources, skipsOverwritten), write.table())
+                .stream()
                 .findFirst()
                 .orElse(UNKNOWN);
     }
 
-    private static RowBatching of(ResultSet keys, TableWrite write, ReachedTables reached, Set<String> sources)
+    private static RowBatching of(
+            ResultSet keys, TableWrite write, ReachedTables reached, Set<String> sources, boolean skipsOverwritten)
             throws SQLException {
         boolean furtherKeys = keys.getBoolean("further_keys") && (write.inserts() || reached.changesKey());
         if (keys.getBoolean("refers_to_itself")) {
@@ -74,11 +85,11 @@ record RowBatching(boolean runsOnlyHarmlessCode, boolean keepsOrder, Optional<St
                     (furtherKeys ? "the records may change a unique key" : "a trigger stores clock_timestamp()")
                             + ", and an UPDATE of many rows keeps no order");
         }
-        return new RowBatching(reached.runsOnlyHarmlessCode(), keepsOrder, Optional.empty(), sources);
+        return new RowBatching(reached.runsOnlyHarmlessCode(), keepsOrder, Optional.empty(), sources, skipsOverwritten);
     }
 
     private static RowBatching rowByRow(ReachedTables reached, String reason) {
-        return new RowBatching(reached.runsOnlyHarmlessCode(), true, Optional.of(reason), Set.of());
+        return new RowBatching(reached.runsOnlyHarmlessCode(), true, Optional.of(reason), Set.of(), false);
     }
 
     /** Returns whether the rows of these tables have to keep the order of their events, also from table to table. */

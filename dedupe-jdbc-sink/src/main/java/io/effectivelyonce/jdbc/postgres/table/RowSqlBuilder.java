@@ -47,6 +47,11 @@ final class RowSqlBuilder {
         return cached.computeIfAbsent(write.form(), first -> statement(write));
     }
 
+    /** Returns a statement that checks the values of this upsert as those of a new row, and changes no existing row. */
+    String insertIfMissing(RowWrite upsert) {
+        return insert(upsert) + conflictTarget(upsert) + " DO NOTHING";
+    }
+
     /** Returns whether any statement that was built for this table contains the column. */
     boolean hasNamed(String table, String column) {
         return cached.keySet().stream()
@@ -79,12 +84,16 @@ final class RowSqlBuilder {
                 set.add(name + " = EXCLUDED." + name);
             }
         }
-        String key = " ON CONFLICT (" + names(form.columns().subList(0, form.keyColumns())) + ")";
+        String key = conflictTarget(form);
         return set.isEmpty()
                 ? key + " DO NOTHING"
                 : key + " DO UPDATE SET " + String.join(", ", set)
                         + guard.map(column -> " WHERE " + higher(column, "EXCLUDED." + POSTGRES.quoted(column)))
                                 .orElse("");
+    }
+
+    private static String conflictTarget(RowWrite form) {
+        return " ON CONFLICT (" + names(form.columns().subList(0, form.keyColumns())) + ")";
     }
 
     private String update(RowWrite form) {

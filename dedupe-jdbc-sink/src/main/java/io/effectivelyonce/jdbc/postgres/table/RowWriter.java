@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Writes many rows with one statement where that has the same result, and otherwise writes them one by one in the order
@@ -107,8 +108,35 @@ final class RowWriter {
             writeInOrder(steps, locked);
             return;
         }
-        List<List<WritePlanner.Step>> batches = DistinctKeyBatches.of(
-                locked ? steps : KeyComparison.withRowIdentities(connection, steps), RowWriter::key);
+        List<WritePlanner.Step> identified = locked ? steps : KeyComparison.withRowIdentities(connection, steps);
+        if (batching.apply(table).skipsOverwritten()) {
+            OverwrittenUpserts upserts = OverwrittenUpserts.among(identified);
+            writeInAnyOrder(upserts.written(), counts, locked);
+            check(upserts.overwritten());
+        } else {
+            writeInAnyOrder(identified, counts, locked);
+        }
+    }
+
+    /** Lets the server check upserts of rows that exist, without changing those rows. */
+    private void check(List<RowWrite> upserts) throws SQLException, DatabaseException {
+        Map<Form, List<RowWrite>> byForm = upserts.stream().collect(Collectors.groupingBy(RowWrite::form));
+        for (List<RowWrite> writes : byForm.values()) {
+            Object[] arguments = SqlFragments.arguments(connection, writes, RowWrite::textValues);
+            if (Sql.execute(connection, sql.insertIfMissing(writes.get(0)), arguments) > 0) {
+                throw new RepeatException(RepeatReason.ROW_CHANGED, target);
+            }
+        }
+    }
+
+    /**
+     * Keeps only the order of each row's own writes.
+     *
+     * @param counts whether new rows take numbers from a sequence
+     */
+    private void writeInAnyOrder(List<WritePlanner.Step> steps, boolean counts, boolean locked)
+            throws SQLException, DatabaseException {
+        List<List<WritePlanner.Step>> batches = DistinctKeyBatches.of(steps, RowWriter::key);
         int batch = 0;
         if (counts) {
             // Only the first write of each key has to keep its order, because only a new row takes a number from a
