@@ -6,16 +6,16 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
+import org.postgresql.PGConnection;
 
-/**
- * A shop whose transactions each update two articles. They lock the lower id first, so they deadlock neither with each
- * other nor with a transaction that changes one row.
- */
+/** A shop whose transactions each update two articles. */
 final class Application implements AutoCloseable {
     static final String TABLE = "articles";
 
@@ -28,11 +28,28 @@ final class Application implements AutoCloseable {
     private final AtomicLong commits = new AtomicLong();
     private final AtomicLong deadlocks = new AtomicLong();
 
-    private Application() {}
+    private final Set<Integer> sessions = ConcurrentHashMap.newKeySet();
+    private final Kind kind;
 
-    static Application start(BenchmarkEnvironment environment) {
-        Application application = new Application();
-        for (int client = 0; client < CLIENTS; client++) {
+    /** How the application locks its two rows. */
+    enum Kind {
+        /** No application runs. */
+        NONE,
+        /** It locks the lower id first, so its transactions don't deadlock with each other. */
+        SORTED,
+        /**
+         * It locks them in the order of its request, as most applications do, and now and then deadlocks with itself.
+         */
+        ANY_ORDER
+    }
+
+    private Application(Kind kind) {
+        this.kind = kind;
+    }
+
+    static Application start(BenchmarkEnvironment environment, Kind kind) {
+        Application application = new Application(kind);
+        for (int client = 0; kind != Kind.NONE && client < CLIENTS; client++) {
             Random random = new Random(client);
             application.clients.add(application.threads.submit(() -> {
                 application.runClient(environment, random);
@@ -51,10 +68,16 @@ final class Application implements AutoCloseable {
         return deadlocks.get();
     }
 
+    /** The process ids of the application's sessions on the server. */
+    Set<Integer> sessions() {
+        return sessions;
+    }
+
     private void runClient(BenchmarkEnvironment environment, Random random) throws SQLException, InterruptedException {
         try (Connection connection = environment.connection();
                 PreparedStatement update =
                         connection.prepareStatement("update " + TABLE + " set sold = sold + 1 where id = ?")) {
+            sessions.add(connection.unwrap(PGConnection.class).getBackendPID());
             connection.setAutoCommit(false);
             while (!threads.isShutdown()) {
                 sell(connection, update, random.nextInt(StockEvents.ARTICLES), random.nextInt(StockEvents.ARTICLES));
@@ -65,10 +88,10 @@ final class Application implements AutoCloseable {
     private void sell(Connection connection, PreparedStatement update, int one, int other)
             throws SQLException, InterruptedException {
         try {
-            update.setInt(1, Math.min(one, other));
+            update.setInt(1, kind == Kind.SORTED ? Math.min(one, other) : one);
             update.executeUpdate();
             Thread.sleep(MILLIS_BETWEEN_UPDATES);
-            update.setInt(1, Math.max(one, other));
+            update.setInt(1, kind == Kind.SORTED ? Math.max(one, other) : other);
             update.executeUpdate();
             connection.commit();
             commits.incrementAndGet();

@@ -11,7 +11,7 @@ import java.util.Optional;
  * A sink that catches up on {@link StockEvents} while the {@link Application} runs. The rates count from the sink's
  * first commit, so that the application gains nothing from the connector's start. Deadlocks count from the beginning.
  */
-record BesideApplication(SinkConnector sink) implements Candidate {
+record BesideApplication(SinkConnector sink, Application.Kind kind) implements Candidate {
     /** A sink that writes this table takes processor time from the application, but none of its locks. */
     static final String OTHER_TABLE = "other_articles";
 
@@ -52,13 +52,18 @@ record BesideApplication(SinkConnector sink) implements Candidate {
     public Measurement measure(BenchmarkEnvironment environment, int round) throws Exception {
         ConnectRest rest = environment.workers().of(sink.config()).rest();
         String connector = name() + "-" + round;
-        try (Application application = Application.start(environment)) {
+        DeadlockLog deadlocks = new DeadlockLog(environment.server().log());
+        try (Application application = Application.start(environment, kind)) {
             rest.put(connector, sink.whole(environment));
             Sample start = sample(environment, application);
             long deadline = start.nanos() + LIMIT.toNanos();
             Sample first = awaitEvents(1, deadline, environment, application);
             Sample last = awaitEvents(sink.events(), deadline, environment, application);
-            return between(first.events() == last.events() ? start : first, last, application.deadlocks());
+            return between(
+                    first.events() == last.events() ? start : first,
+                    last,
+                    application.deadlocks(),
+                    deadlocks.countWithOthersThan(application.sessions()));
         } finally {
             rest.delete(connector);
             awaitDisconnect(environment);
@@ -76,7 +81,7 @@ record BesideApplication(SinkConnector sink) implements Candidate {
         }
     }
 
-    private Measurement between(Sample first, Sample last, long deadlocks) {
+    private Measurement between(Sample first, Sample last, long deadlocks, long deadlocksWithSink) {
         double seconds = (last.nanos() - first.nanos()) / 1e9;
         return new Measurement(
                 (last.events() - first.events()) / seconds,
@@ -85,6 +90,8 @@ record BesideApplication(SinkConnector sink) implements Candidate {
                         (last.commits() - first.commits()) / seconds,
                         "applicationDeadlocks",
                         (double) deadlocks,
+                        "deadlocksWithSink",
+                        (double) deadlocksWithSink,
                         "percentWritten",
                         Math.floor(100.0 * last.events() / sink.events())));
     }

@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * All candidates. Those of one comparison are next to each other, because the speed of the machine changes over time.
@@ -57,40 +56,50 @@ final class Candidates {
         List<Candidate> all = new ArrayList<>(alone());
         for (int tasks : List.of(1, 4)) {
             String ending = tasks == 1 ? "" : "-" + tasks + "-tasks";
-            all.addAll(besideApplication(Application.TABLE, tasks, ending));
-            all.addAll(besideApplication(BesideApplication.OTHER_TABLE, tasks, ending + "-apart"));
+            for (SinkConnector sink : onArticles("application", Application.TABLE, tasks, ending)) {
+                all.add(new BesideApplication(sink, Application.Kind.SORTED));
+            }
+            for (SinkConnector sink : onArticles("application", Application.TABLE, tasks, ending + "-any-order")) {
+                all.add(new BesideApplication(sink, Application.Kind.ANY_ORDER));
+            }
+            for (SinkConnector sink :
+                    onArticles("application", BesideApplication.OTHER_TABLE, tasks, ending + "-apart")) {
+                all.add(new BesideApplication(sink, Application.Kind.SORTED));
+            }
+            for (SinkConnector sink : onArticles("busy-rows", Application.TABLE, tasks, ending)) {
+                all.add(new BesideApplication(sink, Application.Kind.NONE));
+            }
         }
         return all;
     }
 
-    private List<BesideApplication> besideApplication(String table, int tasks, String ending) {
+    /** The sinks that change the same 200 articles again and again. */
+    private List<SinkConnector> onArticles(String beginning, String table, int tasks, String ending) {
         String update = "update " + table + " set reserved = reserved + :reserved where id = :id";
-        SinkConnector summed = ours("application-summed" + ending, StockEvents.RESERVATIONS, tasks, update);
+        SinkConnector summed = ours(beginning + "-summed" + ending, StockEvents.RESERVATIONS, tasks, update);
         SinkConnector guarded = ours(
-                "application-guarded" + ending,
+                beginning + "-guarded" + ending,
                 StockEvents.RESERVATIONS,
                 tasks,
                 update + " and reserved + :reserved <= on_hand");
-        // The sink doesn't recognise the key in this form, so it can't sort the batch, and has to give way.
+        // The sink doesn't recognise the key in this form, so it can't sort the batch.
         SinkConnector unsorted = ours(
-                "application-unsorted" + ending, StockEvents.RESERVATIONS, tasks, update.replace("= :id", "in (:id)"));
+                beginning + "-unsorted" + ending, StockEvents.RESERVATIONS, tasks, update.replace("= :id", "in (:id)"));
 
         Topic totals = topic(StockEvents.TOTALS, tasks);
         Map<String, String> upsert = base(OURS, StockEvents.TOTALS, tasks);
         upsert.putAll(Map.of(
                 "table.name.format", table, "insert.mode", "upsert", "pk.mode", "record_value", "pk.fields", "id"));
-        SinkConnector peer = into(table, peer("application-debezium" + ending, tasks, tuned(UNNEST)));
+        SinkConnector peer = into(table, peer(beginning + "-debezium" + ending, tasks, tuned(UNNEST)));
         // One statement can't change a row twice, so the peer has to keep only the last event of each key.
         peer.config().putAll(Map.of("insert.mode", "upsert", "use.reduction.buffer", "true"));
 
-        return Stream.of(
-                        counting(table, summed),
-                        counting(table, guarded),
-                        fewer(3, counting(table, unsorted)),
-                        new SinkConnector("application-upsert" + ending, table, totals, 0, upsert),
-                        new SinkConnector(peer.name(), table, totals, 0, peer.config()))
-                .map(BesideApplication::new)
-                .toList();
+        return List.of(
+                counting(table, summed),
+                counting(table, guarded),
+                fewer(3, counting(table, unsorted)),
+                new SinkConnector(beginning + "-upsert" + ending, table, totals, 0, upsert),
+                new SinkConnector(peer.name(), table, totals, 0, peer.config()));
     }
 
     private List<Candidate> alone() throws IOException {
