@@ -12,7 +12,9 @@ enum Way {
     GUARDED_UPSERT,
     GUARDED_UPDATE,
     INSERT_AND_UPDATE,
-    /** Has neither deletes nor versions, so that each change of a row is applied. Only the cases of busy rows use it. */
+    /**
+     * Has neither deletes nor versions, so that each change of a row is applied. Only the cases of busy rows use it.
+     */
     ROWS;
 
     static final List<Way> USUAL = List.of(values()).subList(0, 8);

@@ -54,6 +54,13 @@ abstract class AbstractMySqlGuaranteesIT extends AbstractGuaranteesIT {
     }
 
     @Nested
+    class MySqlLocks extends AbstractMySqlLocksIT {
+        MySqlLocks() {
+            super(server());
+        }
+    }
+
+    @Nested
     class MySqlValues extends AbstractMySqlValuesIT {
         MySqlValues() {
             super(server());

@@ -25,8 +25,13 @@ final class BoundSql {
     }
 
     BoundSql bind(Object value) {
+        return bind("?", value);
+    }
+
+    /** Adds SQL that has one parameter. */
+    BoundSql bind(String sql, Object value) {
         values.add(value);
-        return add("?");
+        return add(sql);
     }
 
     /** Calls {@code item} for each index below {@code count}, and adds the separator between the calls. */

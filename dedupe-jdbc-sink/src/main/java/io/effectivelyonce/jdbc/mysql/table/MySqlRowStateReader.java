@@ -1,8 +1,12 @@
 package io.effectivelyonce.jdbc.mysql.table;
 
-import io.effectivelyonce.jdbc.statement.KeySort;
+import io.effectivelyonce.database.Sql;
+import io.effectivelyonce.jdbc.mysql.value.JsonTable;
+import io.effectivelyonce.jdbc.mysql.value.MySqlType;
+import io.effectivelyonce.jdbc.mysql.value.MySqlValues;
 import io.effectivelyonce.jdbc.table.EncodedChange;
 import io.effectivelyonce.jdbc.table.RowState;
+import io.effectivelyonce.jdbc.table.TableDefinition;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
@@ -13,17 +17,25 @@ import java.util.OptionalLong;
 /**
  * Reads whether rows exist and which versions they have, and locks them if asked to. The rows have one table and the
  * same key columns.
+ *
+ * <p>The server locks each row that it reads, also one that it then discards. For a list of keys after IN it may choose
+ * to scan the table, and would then wait for other sessions' rows. So the query joins the keys to the table, and
+ * dictates the order of the join and the index.
  */
 final class MySqlRowStateReader {
-    /** MariaDB turns a list of 1,000 values into a join, which would lock the rows in another order. */
-    private static final int MOST_LISTED_VALUES = 999;
+    private static final int NO_SUCH_INDEX = 1176;
+
+    /** MySQL has to be told that only the table is locked. MariaDB skips the comment, whose words it doesn't know. */
+    private static final String FOR_UPDATE = " FOR UPDATE /*!80000 OF t */";
 
     private final SqlRunner runner;
+    private final IndexHints hints;
     private final String version;
 
-    MySqlRowStateReader(SqlRunner runner, Optional<String> versionColumn) {
+    MySqlRowStateReader(SqlRunner runner, IndexHints hints, Optional<String> versionColumn) {
         this.runner = runner;
-        this.version = versionColumn.map(BoundSql::quoted).orElse("NULL");
+        this.hints = hints;
+        this.version = versionColumn.map(name -> "t." + BoundSql.quoted(name)).orElse("NULL");
     }
 
     /**
@@ -41,35 +53,57 @@ final class MySqlRowStateReader {
             parameters.put(keys.get(i), statements.row(rows.get(i).key()));
             states.put(keys.get(i), new RowState(i, false, OptionalLong.empty(), OptionalLong.empty()));
         }
-        KeySort order = first.definition().orderOf(first.keyNames());
-        List<List<String>> sorted = order.sorted(List.copyOf(states.keySet()), List::get);
-        for (List<List<String>> part : runner.split(
-                sorted, RowStatementBuilder.MOST_KEYS, key -> statements.sizeWithKeys(parameters.get(key)))) {
-            BoundSql sql = statements.select(part.stream().map(parameters::get).toList(), version);
-            runner.query(lock ? statements.locking(sql, order) : sql, row -> {
-                List<String> key = part.get(row.getInt(1));
-                long stored = row.getLong(2);
-                states.put(
-                        key, states.get(key).written(row.wasNull() ? OptionalLong.empty() : OptionalLong.of(stored)));
-            });
-        }
+        List<List<String>> sorted =
+                first.definition().orderOf(first.keyNames()).sorted(List.copyOf(states.keySet()), List::get);
+        find(
+                        first.definition(),
+                        first.keyNames(),
+                        sorted.stream().map(parameters::get).toList(),
+                        lock)
+                .forEach((position, stored) ->
+                        states.compute(sorted.get(position), (key, state) -> state.written(stored)));
         return keys.stream().map(states::get).toList();
     }
 
-    /** Locks the rows that exist in the order of their keys, which costs the server less than {@link #read}. */
-    void lock(List<EncodedChange> rows) throws SQLException {
-        EncodedChange first = rows.get(0);
-        RowStatementBuilder statements = new RowStatementBuilder(
-                first.definition(), first.keyNames(), first.key().size());
-        KeySort order = first.definition().orderOf(first.keyNames());
-        List<List<String>> distinct =
-                rows.stream().map(EncodedChange::key).distinct().toList();
-        // The server sorts the keys of one query by their collation. This sort only divides them among the queries.
-        List<List<Object>> keys =
-                order.sorted(distinct, List::get).stream().map(statements::row).toList();
-        for (List<List<Object>> part :
-                runner.split(keys, MOST_LISTED_VALUES / first.key().size(), statements::sizeWithKeys)) {
-            runner.query(statements.locking(statements.find(part), order), row -> {});
+    /** Looks the keys up in their order, and returns the version of each row that exists by the position of its key. */
+    Map<Integer, OptionalLong> find(TableDefinition table, List<String> keyNames, List<List<Object>> keys, boolean lock)
+            throws SQLException {
+        Map<Integer, OptionalLong> versions = new HashMap<>();
+        int done = 0;
+        for (List<String> part :
+                runner.split(keys.stream().map(JsonTable::row).toList(), Integer.MAX_VALUE, MySqlValues::size)) {
+            int first = done;
+            Sql.RowUser found = row -> {
+                long stored = row.getLong(2);
+                OptionalLong ofRow = row.wasNull() ? OptionalLong.empty() : OptionalLong.of(stored);
+                versions.put(first + row.getInt(1) - 1, ofRow);
+            };
+            try {
+                runner.query(query(table, keyNames, part, lock), found);
+            } catch (SQLException e) {
+                if (e.getErrorCode() != NO_SUCH_INDEX) {
+                    throw e;
+                }
+                // A migration has renamed the index. The error has left the transaction intact.
+                hints.forget();
+                runner.query(query(table, keyNames, part, lock), found);
+            }
+            done += part.size();
         }
+        return versions;
+    }
+
+    private BoundSql query(TableDefinition table, List<String> keyNames, List<String> keys, boolean lock)
+            throws SQLException {
+        BoundSql sql = new BoundSql("SELECT k.n, " + version + " FROM ")
+                .bind(JsonTable.sql(keyNames.size()), JsonTable.document(keys))
+                .add(" STRAIGHT_JOIN " + table.sql() + " AS t" + hints.of(table, keyNames) + " ON ");
+        return sql.list(
+                        keyNames.size(),
+                        " AND ",
+                        i -> sql.add("t." + BoundSql.quoted(keyNames.get(i)) + " = "
+                                + JsonTable.value(i, (MySqlType)
+                                        table.column(keyNames.get(i)).type())))
+                .add(lock ? FOR_UPDATE : "");
     }
 }

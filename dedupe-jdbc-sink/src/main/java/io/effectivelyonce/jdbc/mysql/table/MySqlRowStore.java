@@ -38,6 +38,7 @@ final class MySqlRowStore implements RowStore {
 
     private final SqlRunner runner;
     private final MySqlTableCatalog catalog;
+    private final IndexHints hints;
     private final TableConfig config;
     private final Optional<String> versionColumn;
     private final MySqlRowStateReader states;
@@ -47,12 +48,13 @@ final class MySqlRowStore implements RowStore {
 
     private String target = "no table";
 
-    MySqlRowStore(SqlRunner runner, MySqlTableCatalog catalog, TableConfig config) {
+    MySqlRowStore(SqlRunner runner, MySqlTableCatalog catalog, IndexHints hints, TableConfig config) {
         this.runner = runner;
         this.catalog = catalog;
+        this.hints = hints;
         this.config = config;
         this.versionColumn = config.guard().map(TableConfig.Guard::column);
-        this.states = new MySqlRowStateReader(runner, versionColumn);
+        this.states = new MySqlRowStateReader(runner, hints, versionColumn);
     }
 
     @Override
@@ -66,8 +68,7 @@ final class MySqlRowStore implements RowStore {
     public void avoidDeadlocks(Collection<List<EncodedChange>> groups, boolean readsFirst) throws SQLException {
         if (config.keyed() && !readsFirst) {
             for (List<EncodedChange> rows : groups) {
-                target = "table " + rows.get(0).definition().sql();
-                states.lock(rows);
+                read(rows, true);
             }
         }
     }
@@ -113,13 +114,14 @@ final class MySqlRowStore implements RowStore {
                 && writes.stream().noneMatch(LockedRowBatching::hasNullNumber)) {
             rows = rows.subList(updateByUpsert(statements, rows), rows.size());
         }
+        String hint = form.kind() == RowWrite.Kind.UPDATE ? hints.of(form.definition(), keyNames(form)) : "";
         List<List<List<Object>>> parts = switch (form.kind()) {
             case INSERT, UPSERT -> runner.split(rows, MOST_INSERTS, RowStatementBuilder::size);
             case UPDATE, DELETE -> runner.split(rows, RowStatementBuilder.MOST_KEYS, statements::sizeWithKeys);
         };
         for (List<List<Object>> part : parts) {
             try {
-                if (runner.update(statement(form, statements, part)) != part.size()
+                if (runner.update(statement(form, statements, part, hint)) != part.size()
                         && form.kind() == RowWrite.Kind.UPDATE) {
                     throw conflict();
                 }
@@ -162,12 +164,17 @@ final class MySqlRowStore implements RowStore {
         return new RowStatementBuilder(form.definition(), form.columns(), form.keyColumns());
     }
 
-    private BoundSql statement(RowWrite form, RowStatementBuilder statements, List<List<Object>> rows) {
+    private static List<String> keyNames(RowWrite form) {
+        return form.columns().subList(0, form.keyColumns());
+    }
+
+    private BoundSql statement(RowWrite form, RowStatementBuilder statements, List<List<Object>> rows, String hint) {
         return switch (form.kind()) {
             case INSERT -> statements.insert(rows);
             case UPSERT -> statements.upsert(rows, versionColumn);
-            case UPDATE -> statements.update(rows);
-            case DELETE -> statements.delete(rows);
+            case UPDATE -> statements.update(rows, hint);
+            case DELETE ->
+                statements.delete(rows, catalog.batching(form.definition()).plain());
         };
     }
 
@@ -195,16 +202,9 @@ final class MySqlRowStore implements RowStore {
                 || SqlStateClassifier.causeOf(DatabaseKind.MYSQL, error) != FailureCause.DUPLICATE_KEY) {
             return false;
         }
-        RowStatementBuilder statements = statementsFor(form);
-        for (List<List<Object>> part : runner.split(
-                rows,
-                RowStatementBuilder.MOST_KEYS,
-                row -> statements.sizeWithKeys(row.subList(0, form.keyColumns())))) {
-            if (runner.query(statements.select(part, "NULL"), row -> {}) > 0) {
-                return true;
-            }
-        }
-        return false;
+        List<List<Object>> keys =
+                rows.stream().map(row -> row.subList(0, form.keyColumns())).toList();
+        return !states.find(form.definition(), keyNames(form), keys, false).isEmpty();
     }
 
     /**
@@ -240,6 +240,11 @@ final class MySqlRowStore implements RowStore {
     }
 
     @Override
+    public void forgetTables() {
+        hints.forget();
+    }
+
+    @Override
     public boolean hasNamed(TableDefinition table, String column) {
         return named.getOrDefault(table.sql(), Set.of()).contains(column);
     }
@@ -258,7 +263,8 @@ final class MySqlRowStore implements RowStore {
         BoundSql sql = statement(
                 write,
                 statements,
-                List.of(List.copyOf(IntStream.range(0, row.size()).boxed().toList())));
+                List.of(List.copyOf(IntStream.range(0, row.size()).boxed().toList())),
+                "");
         Map<String, String> values = new LinkedHashMap<>();
         for (Object index : sql.values()) {
             int column = (Integer) index;

@@ -39,6 +39,7 @@ final class MySqlTableCatalog implements TableCatalog {
 
     private final Connection connection;
     private final HiddenTriggerWarning hiddenTriggers;
+    private final Map<String, TableName> names = new HashMap<>();
     private final Map<String, Boolean> sharing = new HashMap<>();
     private final Map<String, LockedRowBatching> batching = new HashMap<>();
 
@@ -60,6 +61,7 @@ final class MySqlTableCatalog implements TableCatalog {
     }
 
     private TableDefinition read(TableName table, Entry entry) throws SQLException {
+        names.put(entry.name().sql(), entry.name());
         boolean view = entry.type().equals("VIEW");
         Optional<String> problem = view
                 ? Optional.of(
@@ -172,6 +174,11 @@ final class MySqlTableCatalog implements TableCatalog {
             found.forEach(entry -> batching.put(definition.sql(), LockedRowBatching.of(entry)));
         });
         return shared;
+    }
+
+    /** Returns the name of a table that this catalog has read. */
+    TableName nameOf(TableDefinition table) {
+        return names.get(table.sql());
     }
 
     /** Returns how locked rows of the table may be written, according to the last call of {@link #batchRestriction}. */

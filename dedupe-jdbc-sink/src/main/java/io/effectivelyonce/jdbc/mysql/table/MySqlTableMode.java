@@ -38,7 +38,7 @@ public final class MySqlTableMode {
                 catalog,
                 columns,
                 new MySqlSchemaEvolver(others, config, columns),
-                new MySqlRowStore(runner, catalog, config),
+                new MySqlRowStore(runner, catalog, new IndexHints(connection, catalog), config),
                 deletedRows);
     }
 }

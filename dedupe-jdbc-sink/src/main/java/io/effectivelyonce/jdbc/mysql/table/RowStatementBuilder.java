@@ -5,7 +5,6 @@ import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.mysql.value.MySqlType;
 import io.effectivelyonce.jdbc.mysql.value.MySqlValues;
-import io.effectivelyonce.jdbc.statement.KeySort;
 import io.effectivelyonce.jdbc.table.TableDefinition;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -13,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.function.IntConsumer;
-import java.util.stream.Collectors;
 
 /**
  * Builds MySQL statements for any number of rows with the same columns. The server handles the rows in the given order,
@@ -69,9 +67,7 @@ final class RowStatementBuilder {
         return size;
     }
 
-    /**
-     * Returns an upper bound for the bytes that a row adds to an UPDATE, DELETE or SELECT, which repeat the row's key.
-     */
+    /** Returns an upper bound for the bytes that a row adds to an UPDATE or DELETE, which repeat the row's key. */
     long sizeWithKeys(List<Object> row) {
         return size(row) + (row.size() + 1) * (size(row.subList(0, keyColumns)) + (long) COMPARISON * keyColumns);
     }
@@ -130,9 +126,13 @@ final class RowStatementBuilder {
                 && String.valueOf(error.getMessage()).contains(LARGEST);
     }
 
-    /** Builds one UPDATE for several rows. No key may occur twice among the rows. */
-    BoundSql update(List<List<Object>> rows) {
-        BoundSql sql = new BoundSql("UPDATE " + table + " SET ");
+    /**
+     * Builds one UPDATE for several rows. No key may occur twice among the rows.
+     *
+     * @param hint see {@link IndexHints}
+     */
+    BoundSql update(List<List<Object>> rows, String hint) {
+        BoundSql sql = new BoundSql("UPDATE " + table + hint + " SET ");
         sql.list(
                 columns.size() - keyColumns,
                 ", ",
@@ -143,35 +143,20 @@ final class RowStatementBuilder {
         return inOrder(where(sql, rows), rows);
     }
 
-    BoundSql delete(List<List<Object>> rows) {
-        return inOrder(where(new BoundSql("DELETE FROM " + table), rows), rows);
-    }
-
     /**
-     * Builds a query that returns, for each row that exists, the position of its key in the list and the value of an
-     * expression.
+     * Builds one DELETE for several rows. In a small table the server would prefer a scan, which waits for rows that
+     * other sessions have locked, and a DELETE takes no FORCE INDEX. So MySQL gets an optimizer hint. MariaDB avoids a
+     * scan in its mode for safe updates, and without that mode the limit at least makes a scan look more expensive.
+     *
+     * @param withoutTriggers whether the table certainly has no trigger, whose statements could fail in that mode
      */
-    BoundSql select(List<List<Object>> rows, String expression) {
-        return where(index(new BoundSql("SELECT "), rows).add(", " + expression + " FROM " + table), rows);
-    }
-
-    /** Builds a query that only finds the rows. The server searches a list after IN, and doesn't try each key. */
-    BoundSql find(List<List<Object>> keys) {
-        BoundSql sql = new BoundSql(
-                "SELECT 1 FROM " + table + " WHERE (" + String.join(", ", columns.subList(0, keyColumns)) + ") IN ((");
-        return sql.list(
-                        keys.size(),
-                        "),(",
-                        key -> sql.list(
-                                keyColumns, ",", i -> sql.bind(keys.get(key).get(i))))
-                .add("))");
-    }
-
-    /** Makes a query lock its rows. The server locks rows as it reads them, and ORDER BY chooses the key's index. */
-    BoundSql locking(BoundSql query, KeySort order) {
-        return query.add(order.columns().stream()
-                .map(key -> columns.get(key.position()))
-                .collect(Collectors.joining(", ", " ORDER BY ", " FOR UPDATE")));
+    BoundSql delete(List<List<Object>> rows, boolean withoutTriggers) {
+        if (rows.size() == 1) {
+            return where(new BoundSql("DELETE FROM " + table), rows);
+        }
+        BoundSql sql = new BoundSql((withoutTriggers ? "/*M! SET STATEMENT sql_safe_updates = 1 FOR */ " : "")
+                + "DELETE /*+ INDEX(t) */ FROM " + table + " /*!80016 AS t */");
+        return inOrder(where(sql, rows), rows).add(" LIMIT " + rows.size());
     }
 
     private BoundSql inOrder(BoundSql sql, List<List<Object>> rows) {

@@ -11,11 +11,6 @@ import java.util.Map;
 
 /** Asks the server which texts are equal in a column's collation. By default, {@code Abc} and {@code abc} are. */
 public record Collations(Connection connection, PacketLimit packets) {
-    private static final int MAX_VALUES = 500;
-
-    /** This many bytes are reserved for the function calls around each value in the query. */
-    private static final int EXPRESSION = 300;
-
     /**
      * Returns whether two different texts are always different values in the column, which is not so if it ignores case
      * or trailing spaces.
@@ -39,23 +34,26 @@ public record Collations(Connection connection, PacketLimit packets) {
         if (type.collation().endsWith("_bin")) {
             return forms;
         }
-        String weight = "WEIGHT_STRING(CONVERT(%s USING " + type.charset() + ") COLLATE " + type.collation() + ")";
+        String weight = "WEIGHT_STRING(" + JsonTable.value(0, type) + ")";
         // The padding is trimmed from the weights, because other characters may have the same weight as a space.
-        String trim = pads(type) ? "TRIM(TRAILING " + weight.formatted("' '") + " FROM " : "(";
-        String item = trim + weight.formatted("?") + ") AS w";
-        for (List<String> part :
-                packets.split(List.copyOf(forms.keySet()), MAX_VALUES, text -> EXPRESSION + MySqlValues.size(text))) {
-            Sql.RowUser weights = row -> {
-                for (int i = 0; i < part.size(); i++) {
-                    forms.put(
-                            part.get(i), type.collation() + ":" + HexFormat.of().formatHex(row.getBytes(i + 1)));
-                }
-            };
+        String trimmed = pads(type)
+                ? "TRIM(TRAILING WEIGHT_STRING(" + JsonTable.inCollation("' '", type) + ") FROM " + weight + ")"
+                : weight;
+        List<String> distinct = List.copyOf(forms.keySet());
+        List<String> rows = distinct.stream()
+                .map(text -> JsonTable.row(List.of(forms.get(text))))
+                .toList();
+        int done = 0;
+        for (List<String> part : packets.split(rows, Integer.MAX_VALUE, MySqlValues::size)) {
+            List<String> ofPart = distinct.subList(done, done + part.size());
             Sql.forEach(
                     connection,
-                    "SELECT " + Sql.repeated(part.size(), item),
-                    weights,
-                    part.stream().map(forms::get).toArray());
+                    "SELECT k.n, " + trimmed + " FROM " + JsonTable.sql(1),
+                    row -> forms.put(
+                            ofPart.get(row.getInt(1) - 1),
+                            type.collation() + ":" + HexFormat.of().formatHex(row.getBytes(2))),
+                    JsonTable.document(part));
+            done += part.size();
         }
         return forms;
     }
