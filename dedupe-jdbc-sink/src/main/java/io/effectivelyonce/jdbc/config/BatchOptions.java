@@ -54,7 +54,8 @@ public final class BatchOptions {
                         + " loop on the server commits each event separately and flushes many commits to disk at once, so other"
                         + " connections can see an event a moment before it is durable. The log says which of the two the sink has"
                         + " chosen, and why. always: each event gets a transaction and waits for its flush, which is many times"
-                        + " slower. never: events share a transaction even if a trigger or function could notice that.");
+                        + " slower. never: events share a transaction even if a trigger or function could notice that. Such a batch"
+                        + " waits for locks instead of giving way, so it can deadlock with your application.");
         group.add(
                 WRITERS,
                 ConfigDef.Type.INT,

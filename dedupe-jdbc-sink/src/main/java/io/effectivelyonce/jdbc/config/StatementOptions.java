@@ -128,7 +128,7 @@ public final class StatementOptions {
                 "One or more selectors, such as item.sku, that identify the rows that an execution of the statement"
                         + " changes. Adjacent executions of this statement in a transaction are sorted by them (numbers by value,"
                         + " also if they arrive as text for a numeric parameter with the same selector), so that"
-                        + " tasks and the application lock rows in the same order and don't deadlock. Executions"
+                        + " all tasks lock rows in the same order and don't deadlock. Executions"
                         + " with equal values stay in event order. Use this option only if executions with different values don't"
                         + " depend on each other. Executions of other statements in between keep their position, unless "
                         + BatchOptions.BATCH_ORDER

@@ -115,6 +115,7 @@ final class BatchWriter {
             }
         } finally {
             parts.clear();
+            loop.forgetRecords();
             sessions.drop();
         }
     }

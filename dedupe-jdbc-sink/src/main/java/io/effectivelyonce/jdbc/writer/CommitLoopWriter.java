@@ -63,6 +63,12 @@ final class CommitLoopWriter {
                 : Optional.of(new CommitLoopProgress(writer, task.scheduler().random()));
     }
 
+    /** Drops the records of a failed message, because a worker keeps a stopped task that has failed. */
+    void forgetRecords() {
+        unconfirmed.clear();
+        alone = null;
+    }
+
     /** Returns whether the record has to be written alone in an ordinary transaction. */
     boolean needsOrdinaryTransaction(PendingRecord<JdbcEvent> record) {
         return record == alone;
