@@ -22,6 +22,7 @@ import org.apache.kafka.connect.components.Versioned;
 /**
  * Loads converters, transforms and config providers. Kafka's own transforms come from the worker's jars if those were
  * found. Other plugins are sought among the CLI's jars first, and then in the worker's {@code plugin.path}.
+ * Thread-safe.
  */
 public final class Plugins {
 
@@ -152,19 +153,20 @@ public final class Plugins {
      * Returns a class loader for each folder in an entry of the plugin path, and one for the entry's own jars, in case
      * the entry is itself a plugin.
      */
-    private List<ClassLoader> installed() {
+    private synchronized List<ClassLoader> installed() {
         if (installed == null) {
-            installed = new ArrayList<>();
+            List<ClassLoader> loaders = new ArrayList<>();
             for (Path entry : path) {
                 for (Path folder : files(entry, 1, child -> Files.isDirectory(child) && !child.equals(entry))) {
-                    installed.add(new PluginLoader(files(folder, Integer.MAX_VALUE, Plugins::isJar)));
+                    loaders.add(new PluginLoader(files(folder, Integer.MAX_VALUE, Plugins::isJar)));
                 }
                 List<Path> jars = new ArrayList<>(files(entry, 1, Plugins::isJar));
                 if (!jars.isEmpty()) {
                     jars.addAll(files(entry.resolve("lib"), 1, Plugins::isJar));
-                    installed.add(new PluginLoader(jars));
+                    loaders.add(new PluginLoader(jars));
                 }
             }
+            installed = List.copyOf(loaders);
         }
         return installed;
     }

@@ -70,7 +70,7 @@ public final class Cluster implements AutoCloseable {
         return report;
     }
 
-    public ConnectClient connect() {
+    public synchronized ConnectClient connect() {
         if (connect == null) {
             String address = options.connect.orElseThrow(() -> CommandException.usage(
                     "Connect's address is missing; give --connect, or set EFFECTIVELY_ONCE_CONNECT"));
