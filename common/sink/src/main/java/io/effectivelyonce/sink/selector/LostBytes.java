@@ -21,6 +21,14 @@ public final class LostBytes {
     private static final Pattern OBJECT_NAME =
             Pattern.compile("java\\.nio\\.\\w*ByteBufferR?\\[pos=.*]|\\[B@\\p{XDigit}{1,8}");
 
+    /** Text has at most one U+FFFD in this many characters, whereas nearly half of random bytes become one. */
+    private static final int CHARACTERS_PER_REPLACEMENT = 9;
+
+    private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}&&[^\\t\\r\\n]]");
+    private static final Pattern FILE_EXTENSION = Pattern.compile("\\.[A-Za-z][A-Za-z0-9]{1,4}\\z");
+    private static final Pattern BETWEEN_WORDS = Pattern.compile("[ ,.'_-]");
+    private static final Pattern WORD = Pattern.compile("[A-Z]?[a-z" + REPLACEMENT + "]*|\\d+");
+
     private LostBytes() {}
 
     /** Throws a {@link RecordException} if the value is text that has lost bytes, or a binary number read as text. */
@@ -57,13 +65,20 @@ public final class LostBytes {
     }
 
     /**
-     * Returns whether the value is text with U+FFFD, but without the control characters of binary data. Such text, as a
-     * file name may be, is written wherever it identifies nothing.
+     * Returns whether the value has U+FFFD but is recognisably text: it has no control characters, and it has few
+     * U+FFFD, is a file name, or consists of words. Such text is written wherever it identifies nothing. Of random
+     * UUIDs in binary form, fewer than one in a thousand look like that.
      */
     public static boolean isDamagedText(SelectedValue found) {
-        return found.value() instanceof String text
-                && text.indexOf(REPLACEMENT) >= 0
-                && text.chars().noneMatch(c -> c < ' ' && !Character.isWhitespace(c));
+        if (!(found.value() instanceof String text)
+                || text.indexOf(REPLACEMENT) < 0
+                || CONTROL.matcher(text).find()) {
+            return false;
+        }
+        long replaced = text.chars().filter(c -> c == REPLACEMENT).count();
+        return replaced <= Math.max(1, text.length() / CHARACTERS_PER_REPLACEMENT)
+                || FILE_EXTENSION.matcher(text).find()
+                || BETWEEN_WORDS.splitAsStream(text).allMatch(WORD.asMatchPredicate());
     }
 
     /** StringConverter returns this constant, whereas the converters that parse a format build schemas of their own. */
