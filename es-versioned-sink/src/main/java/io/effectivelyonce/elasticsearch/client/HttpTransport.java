@@ -11,11 +11,11 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,6 +28,9 @@ public final class HttpTransport implements ClusterClient {
 
     /** Much larger than a normal response; a larger one isn't read into memory. */
     private static final long MAX_RESPONSE_BYTES = 16L * 1024 * 1024;
+
+    /** The statuses of a node that has lost its cluster, and of a proxy that has lost its node. */
+    private static final Set<Integer> NODE_UNAVAILABLE = Set.of(502, 503, 504);
 
     private final NodeSelector nodes;
     private final ConnectionConfig connection;
@@ -51,12 +54,12 @@ public final class HttpTransport implements ClusterClient {
 
     /** Sends a bulk request to the first node that accepts a connection. */
     public NodeResponse post(String pathAndQuery, RequestBody ndjson) throws InterruptedException {
-        return send(nodes.inOrder(), EnumSet.of(Failure.NOT_CONNECTED), pathAndQuery, posting(ndjson), atMost(ndjson));
+        return send(nodes.inOrder(), HttpTransport::isNotConnected, pathAndQuery, posting(ndjson), atMost(ndjson));
     }
 
     /** Sends a bulk request to this node only. */
     public NodeResponse postTo(URI node, String pathAndQuery, RequestBody ndjson) throws InterruptedException {
-        return send(List.of(node), Set.of(), pathAndQuery, posting(ndjson), atMost(ndjson));
+        return send(List.of(node), failed -> false, pathAndQuery, posting(ndjson), atMost(ndjson));
     }
 
     /** The method, headers and body of a request; the body also as bytes, for the signature. */
@@ -74,7 +77,7 @@ public final class HttpTransport implements ClusterClient {
         return MAX_RESPONSE_BYTES + 8L * sent.plainLength();
     }
 
-    /** Sends a GET request to the first node that answers. */
+    /** Sends a GET request to the first node that is available. */
     public NodeResponse get(String pathAndQuery) throws InterruptedException {
         return ask("GET", pathAndQuery, "");
     }
@@ -87,17 +90,17 @@ public final class HttpTransport implements ClusterClient {
                 request.setHeader("Content-Type", "application/json");
             }
         });
-        return send(nodes.inOrder(), EnumSet.allOf(Failure.class), pathAndQuery, content, MAX_RESPONSE_BYTES);
+        return send(nodes.inOrder(), failed -> true, pathAndQuery, content, MAX_RESPONSE_BYTES);
     }
 
     private NodeResponse send(
-            List<URI> inOrder, Set<Failure> tryNextAfter, String pathAndQuery, Content content, long atMost)
+            List<URI> inOrder, Predicate<NodeResponse> tryNextAfter, String pathAndQuery, Content content, long atMost)
             throws InterruptedException {
         NodeResponse response = null;
         for (URI node : inOrder) {
             long start = System.nanoTime();
             response = exchange(node, pathAndQuery, content, atMost);
-            if (response instanceof NodeResponse.Response) {
+            if (response instanceof NodeResponse.Response answered && !NODE_UNAVAILABLE.contains(answered.status())) {
                 nodes.reachable(node);
                 return response;
             }
@@ -108,11 +111,15 @@ public final class HttpTransport implements ClusterClient {
             } else {
                 nodes.unreachable(node);
             }
-            if (sender.isClosed() || !tryNextAfter.contains(((NodeResponse.NoResponse) response).failure())) {
+            if (sender.isClosed() || !tryNextAfter.test(response)) {
                 return response;
             }
         }
         return response;
+    }
+
+    private static boolean isNotConnected(NodeResponse response) {
+        return response instanceof NodeResponse.NoResponse none && none.failure() == Failure.NOT_CONNECTED;
     }
 
     private NodeResponse exchange(URI node, String pathAndQuery, Content content, long atMost)

@@ -2,9 +2,11 @@ package io.effectivelyonce.elasticsearch.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import io.effectivelyonce.elasticsearch.integration.TestConfigs;
 import io.effectivelyonce.httpcommon.RequestBody;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.time.Duration;
@@ -66,6 +68,40 @@ class NodeSelectorTest {
 
             now = Duration.ofMinutes(9);
             assertThat(selector.inOrder()).containsExactly(b, hung);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {502, 503, 504})
+    void avoidsNodeThatIsUnavailable(int status) throws Exception {
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            exchange.getRequestBody().readAllBytes();
+            exchange.sendResponseHeaders(exchange.getRequestURI().getPath().startsWith("/lost") ? status : 200, -1);
+            exchange.close();
+        });
+        server.start();
+        String address = "http://127.0.0.1:" + server.getAddress().getPort();
+        URI lost = URI.create(address + "/lost");
+        URI healthy = URI.create(address + "/healthy");
+        NodeSelector selector = new NodeSelector(List.of(lost, healthy), () -> now.toNanos());
+        Duration timeout = Duration.ofMinutes(1);
+        HttpTransport transport = new HttpTransport(selector, TestConfigs.CONFIG.connection(), timeout, timeout);
+        try {
+            assertThat(((NodeResponse.Response) transport.get("/")).node()).isEqualTo(healthy);
+            assertThat(Stream.generate(() -> selector.inOrder().get(0)).limit(4))
+                    .containsOnly(healthy);
+
+            // A node that has once timed out gets its turn again when the others fail too.
+            selector.timedOut(healthy);
+            for (int request = 0; request < 2; request++) {
+                transport.post("/_bulk", RequestBody.plain(List.of(new byte[1])));
+            }
+            assertThat(Stream.generate(() -> selector.inOrder().get(0)).limit(4))
+                    .containsOnly(healthy);
+        } finally {
+            transport.close();
+            server.stop(0);
         }
     }
 }
