@@ -43,6 +43,7 @@ final class OutboxPoller {
     private final Outage outage;
     private final SourceMetrics metrics;
     private final MemoryPool.Share share;
+    private final PollPause pause;
     private final SizeCounter counter = new SizeCounter();
     private OutboxSession session;
     private boolean recovered;
@@ -66,6 +67,7 @@ final class OutboxPoller {
         this.outage = new Outage("Polling table " + config.table(), config.retry());
         this.metrics = new SourceMetrics(shown, outage);
         this.share = memory.join();
+        this.pause = new PollPause(config.interval());
     }
 
     SourceMetrics metrics() {
@@ -107,7 +109,7 @@ final class OutboxPoller {
             if (LOG.isDebugEnabled() && confirmed.size() + poll.batch().size() > 0) {
                 LOG.debug("Poll marked {} and read {} in {} ms", confirmed, poll.batch(), took.toMillis());
             }
-            dueAt = poll.full() ? began : began + config.interval().toNanos();
+            dueAt = poll.full() ? began : began + took.plus(pause.after(took)).toNanos();
             poll.first().ifPresent(this::checkSize);
             return Optional.of(poll);
         } catch (SQLException e) {

@@ -1,0 +1,33 @@
+package io.effectivelyonce.source;
+
+import java.time.Duration;
+
+/**
+ * Chooses the pause after a poll that has found no backlog. Polls become slow while a long transaction keeps the
+ * database from removing old versions of marked rows, and at the usual interval they would keep a session busy.
+ */
+final class PollPause {
+    /** Slow polls take at most a fifth of the time, up to the longest pause. */
+    private static final int TIMES_THE_POLL = 4;
+
+    private static final Duration LONGEST = Duration.ofSeconds(5);
+
+    private final Duration interval;
+    private Duration previous = Duration.ZERO;
+
+    PollPause(Duration interval) {
+        this.interval = interval;
+    }
+
+    /** The shorter of the last two polls counts, so that one that has connected or waited for a lock delays nothing. */
+    Duration after(Duration took) {
+        Duration forSlowPolls = shorter(shorter(took, previous).multipliedBy(TIMES_THE_POLL), LONGEST);
+        previous = took;
+        Duration restOfInterval = interval.minus(took);
+        return restOfInterval.compareTo(forSlowPolls) > 0 ? restOfInterval : forSlowPolls;
+    }
+
+    private static Duration shorter(Duration one, Duration other) {
+        return one.compareTo(other) < 0 ? one : other;
+    }
+}

@@ -1,0 +1,32 @@
+package io.effectivelyonce.source;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+class PollPauseTest {
+    @Test
+    void keepsIntervalOfFastPolls() {
+        assertThat(pausesAfter(2, 3, 5)).containsExactly(23L, 22L, 20L);
+    }
+
+    @Test
+    void growsWhilePollsAreSlow() {
+        assertThat(pausesAfter(200, 200, 3_000, 3_000, 2)).containsExactly(0L, 800L, 800L, 5_000L, 23L);
+    }
+
+    @Test
+    void ignoresOneSlowPoll() {
+        assertThat(pausesAfter(2, 30_000, 2)).containsExactly(23L, 8L, 23L);
+    }
+
+    private static List<Long> pausesAfter(long... millis) {
+        PollPause pause = new PollPause(Duration.ofMillis(25));
+        return LongStream.of(millis)
+                .mapToObj(took -> pause.after(Duration.ofMillis(took)).toMillis())
+                .toList();
+    }
+}
