@@ -25,9 +25,20 @@ final class DebeziumHealth {
     private static final String SNAPSHOT_TABLES = "snapshot.include.collection.list";
 
     private static final String UNPUBLISHED = """
-            SELECT string_agg(pattern, ', ') FROM unnest(?::text[]) AS pattern
+            SELECT pattern FROM unnest(?::text[]) AS pattern
             WHERE NOT EXISTS (SELECT FROM pg_publication_tables
                               WHERE pubname = ? AND schemaname || '.' || tablename ~* ('^(' || pattern || ')$'))""";
+
+    /**
+     * Finds the listed tables that are partitioned while the publication sends changes under the names of partitions,
+     * and tells for each of them whether the publication has it.
+     */
+    private static final String PARTITIONED = """
+            SELECT (puballtables OR EXISTS (SELECT FROM pg_publication_rel WHERE prpubid = p.oid AND prrelid = c.oid))::text
+            FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace, pg_publication p
+            WHERE relkind = 'p' AND NOT pubviaroot
+                AND EXISTS (SELECT FROM unnest(?::text[]) AS pattern WHERE nspname || '.' || relname ~* ('^(' || pattern || ')$'))
+                AND pubname = ?""";
 
     /**
      * Finds the grants that a snapshot lacks. If the replication slot is active, the snapshot is over and Debezium
@@ -65,15 +76,27 @@ final class DebeziumHealth {
 
     private static Health checkPublication(Connection connection, Map<String, String> options) throws SQLException {
         String name = options.getOrDefault("publication.name", "dbz_publication");
-        Optional<String> missing = "pgoutput".equals(options.get("plugin.name"))
-                ? Sql.text(connection, UNPUBLISHED, patterns(options, "table.include.list"), name)
-                : Optional.empty();
-        if (missing.isPresent()) {
+        List<String> missing = "pgoutput".equals(options.get("plugin.name"))
+                ? Sql.texts(connection, UNPUBLISHED, patterns(options, "table.include.list"), name)
+                : List.of();
+        return missing.isEmpty() ? checkGrants(connection, options) : unpublished(connection, missing, name);
+    }
+
+    private static Health unpublished(Connection connection, List<String> tables, String publication)
+            throws SQLException {
+        String alter = "ALTER PUBLICATION " + publication;
+        String viaRoot = alter + " SET (publish_via_partition_root = true)";
+        String snapshot = "; earlier rows need a snapshot";
+        List<String> partitioned = Sql.texts(connection, PARTITIONED, tables.toArray(String[]::new), publication);
+        if (partitioned.contains("true")) {
             return Health.stuck(
-                    missing.get() + " is not in publication " + name,
-                    "run ALTER PUBLICATION " + name + " ADD TABLE with it; earlier rows need a snapshot");
+                    "publication " + publication + " sends the changes of a partitioned table under the names of its"
+                            + " partitions, which table.include.list doesn't match",
+                    "run " + viaRoot + snapshot);
         }
-        return checkGrants(connection, options);
+        return Health.stuck(
+                String.join(", ", tables) + " is not in publication " + publication,
+                "run " + (partitioned.isEmpty() ? "" : viaRoot + ", and ") + alter + " ADD TABLE with it" + snapshot);
     }
 
     /**

@@ -142,6 +142,22 @@ class StatusIT extends AbstractCommandIT {
     }
 
     @Test
+    void advisesPublishingViaPartitionRoot() throws Exception {
+        sql("create table NAME (id int) partition by range (id); create table NAME_all partition of NAME default");
+        sql("create publication NAME");
+        debezium();
+        set("plugin.name=pgoutput", "publication.name=NAME", "table.include.list=public.NAME");
+        String remedy = "ALTER PUBLICATION " + name + " SET (publish_via_partition_root = true)";
+        run("status " + configFile()).exits(1).prints(remedy, "ADD TABLE");
+
+        sql("alter publication NAME add table NAME");
+        run("status " + configFile()).exits(1).prints(remedy).hides("ADD TABLE");
+
+        sql(remedy);
+        run("status " + configFile()).exits(0);
+    }
+
+    @Test
     void findsATableThatDebeziumMayNotReadWhileItNeedsASnapshot() throws Exception {
         sql("create schema NAME; create table NAME.outbox (id int); create role NAME login password '"
                 + SecuredStack.PASSWORD + "'");
