@@ -15,6 +15,7 @@ import io.effectivelyonce.jdbc.writer.JdbcRecordConverter;
 import io.effectivelyonce.jdbc.writer.JdbcSinkWriter;
 import io.effectivelyonce.sink.ErrorTolerance;
 import io.effectivelyonce.sink.RecordConverter;
+import io.effectivelyonce.sink.event.MetadataFields;
 import io.effectivelyonce.sink.event.SharedVersionWarning;
 import io.effectivelyonce.sink.task.AbstractSinkTask;
 import java.util.Map;
@@ -46,9 +47,9 @@ public final class DedupeJdbcSinkTask extends AbstractSinkTask<JdbcEvent> {
     @Override
     protected Parts<JdbcEvent> startParts(Map<String, String> props, ErrorTolerance tolerance, TaskMetrics metrics) {
         JdbcSinkConfig config = JdbcSinkConfig.of(props);
-        VersionedRows versioned = new VersionedRows(config);
-        RecordConverter<JdbcEvent> converter = SharedVersionWarning.around(
-                new JdbcRecordConverter(config), (record, event) -> versioned.writeOf(event), props, metrics);
+        VersionedRows versioned = new VersionedRows(config, new MetadataFields(props));
+        RecordConverter<JdbcEvent> converter =
+                SharedVersionWarning.around(new JdbcRecordConverter(config), versioned::writeOf, props, metrics);
         connection = new RefreshableConnectionConfig(config.connection());
         Dialect dialect = Dialects.of(config);
         String name = props.getOrDefault("name", "task");

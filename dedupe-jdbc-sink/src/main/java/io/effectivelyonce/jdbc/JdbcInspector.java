@@ -76,7 +76,7 @@ public final class JdbcInspector extends SinkInspector<JdbcEvent> {
         super(props, new JdbcRecordConverter(config), Optional.of(config.eventId()));
         this.config = config;
         this.statements = new StatementWriteSets(config.statements());
-        this.versioned = new VersionedRows(config);
+        this.versioned = new VersionedRows(config, metadata());
         this.database = new OnDemandConnection(config.connection());
         JdbcSinkConfig claiming = JdbcSinkConfig.of(withoutOffsets(props));
         Dialect dialect = Dialects.of(claiming);
@@ -154,7 +154,7 @@ public final class JdbcInspector extends SinkInspector<JdbcEvent> {
 
     @Override
     protected Optional<VersionedWrite> versionedWriteOf(ConvertedRecord<JdbcEvent> read) {
-        return versioned.writeOf(read.event());
+        return versioned.writeOf(read.record(), read.event());
     }
 
     @Override

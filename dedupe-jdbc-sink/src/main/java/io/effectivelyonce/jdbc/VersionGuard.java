@@ -4,6 +4,7 @@ import io.effectivelyonce.jdbc.sql.NamedParameter;
 import io.effectivelyonce.jdbc.sql.TableStatement;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.sink.event.Fingerprint;
+import io.effectivelyonce.sink.event.MetadataFields;
 import io.effectivelyonce.sink.event.VersionedWrite;
 import io.effectivelyonce.sink.selector.SelectorRoot;
 import io.effectivelyonce.sql.Expression;
@@ -13,7 +14,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
+import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
  * The parameters of a statement that changes its row only for a higher version. The compared column must have "version"
@@ -78,7 +81,7 @@ record VersionGuard(List<Integer> key, int version) {
     }
 
     /** Returns the write of one execution, unless its version is not a whole number. */
-    Optional<VersionedWrite> writeOf(StatementRun run) {
+    Optional<VersionedWrite> writeOf(StatementRun run, SinkRecord record, MetadataFields metadata) {
         String number = String.valueOf(run.arguments().get(version).value());
         if (!WHOLE_NUMBER.matcher(number).matches()) {
             return Optional.empty();
@@ -88,18 +91,23 @@ record VersionGuard(List<Integer> key, int version) {
             row = Fingerprint.combine(
                     row, Fingerprint.of(run.arguments().get(parameter).value()));
         }
-        return Optional.of(new VersionedWrite(row, Long.parseLong(number), () -> contents(run)));
+        return Optional.of(
+                new VersionedWrite(row, Long.parseLong(number), () -> contents(run, record.value(), metadata)));
     }
 
     /** Only the record's value counts, because a true duplicate has another offset, and may have another id. */
-    private static long contents(StatementRun run) {
+    private static long contents(StatementRun run, Object value, MetadataFields metadata) {
+        Set<String> leftOut = metadata.namesIn(value);
         List<NamedParameter> parameters = run.statement().sql().parameters();
         long hash = 1;
         for (int i = 0; i < parameters.size(); i++) {
             if (parameters.get(i) instanceof NamedParameter.FromRecord field
-                    && (field.isInValue() || field.selector().root() == SelectorRoot.ITEM)) {
+                    && (field.isInValue() || field.selector().root() == SelectorRoot.ITEM)
+                    && !field.selector().isWithinValueField(leftOut)) {
+                Object argument = run.arguments().get(i).value();
+                boolean isWholeValue = field.isInValue() && !field.selector().isField();
                 hash = Fingerprint.combine(
-                        hash, Fingerprint.of(run.arguments().get(i).value()));
+                        hash, Fingerprint.of(isWholeValue ? metadata.removedFrom(argument) : argument));
             }
         }
         return hash;

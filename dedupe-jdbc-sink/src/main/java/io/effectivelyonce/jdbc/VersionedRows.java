@@ -8,11 +8,13 @@ import io.effectivelyonce.jdbc.sql.TableStatement;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.jdbc.writer.JdbcEvent;
 import io.effectivelyonce.sink.event.Fingerprint;
+import io.effectivelyonce.sink.event.MetadataFields;
 import io.effectivelyonce.sink.event.VersionedWrite;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.kafka.connect.sink.SinkRecord;
 
 /** Finds the row that an event writes under a version from its producer, in table mode or with a guarded statement. */
 final class VersionedRows {
@@ -21,7 +23,10 @@ final class VersionedRows {
     /** The guards by the positions of their statements. */
     private final Map<Integer, VersionGuard> guards = new HashMap<>();
 
-    VersionedRows(JdbcSinkConfig config) {
+    private final MetadataFields metadata;
+
+    VersionedRows(JdbcSinkConfig config, MetadataFields metadata) {
+        this.metadata = metadata;
         inTableMode = config.table()
                 .filter(table -> table.guard().isPresent() && !table.offsetsAreVersions())
                 .isPresent();
@@ -44,22 +49,29 @@ final class VersionedRows {
     }
 
     /** Returns the event's first write that has a version. */
-    Optional<VersionedWrite> writeOf(JdbcEvent event) {
+    Optional<VersionedWrite> writeOf(SinkRecord record, JdbcEvent event) {
         if (inTableMode) {
-            return event.row().map(VersionedRows::ofRow);
+            return event.row().map(this::ofRow);
         }
         for (StatementRun run : event.runs()) {
             VersionGuard guard = guards.get(run.statement().position());
             if (guard != null) {
-                return guard.writeOf(run);
+                return guard.writeOf(run, record, metadata);
             }
         }
         return Optional.empty();
     }
 
-    private static VersionedWrite ofRow(RowChange row) {
+    private VersionedWrite ofRow(RowChange row) {
         long target = Fingerprint.combine(Fingerprint.of(row.table().parts()), fingerprint(row.key()));
-        return new VersionedWrite(target, row.version().orElseThrow(), () -> fingerprint(row.others()));
+        return new VersionedWrite(target, row.version().orElseThrow(), () -> contents(row));
+    }
+
+    private long contents(RowChange row) {
+        return fingerprint(row.others().stream()
+                .filter(column ->
+                        !metadata.isMetadata(column.name(), column.value().value()))
+                .toList());
     }
 
     private static long fingerprint(List<ColumnValue> columns) {

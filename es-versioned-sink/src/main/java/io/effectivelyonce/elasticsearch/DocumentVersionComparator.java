@@ -3,6 +3,7 @@ package io.effectivelyonce.elasticsearch;
 import io.effectivelyonce.elasticsearch.document.BulkOperation;
 import io.effectivelyonce.elasticsearch.document.DocumentKey;
 import io.effectivelyonce.elasticsearch.index.IndexRequirements;
+import io.effectivelyonce.sink.event.MetadataFields;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.Finding;
 import io.effectivelyonce.sink.inspect.SearchCluster;
@@ -31,8 +32,10 @@ final class DocumentVersionComparator {
 
     private final SearchCluster cluster;
     private final IndexRequirements rules;
+    private final MetadataFields metadata;
 
-    DocumentVersionComparator(SearchCluster cluster, IndexRequirements rules) {
+    DocumentVersionComparator(SearchCluster cluster, IndexRequirements rules, MetadataFields metadata) {
+        this.metadata = metadata;
         this.cluster = cluster;
         this.rules = rules;
     }
@@ -59,7 +62,7 @@ final class DocumentVersionComparator {
                 // a task may have written a newer version between the two requests
                 if (Objects.equals(document.get("_version"), versions.get(i).get("_version"))
                         && written.apply(i)
-                                .filter(own -> differs(parsed(own), document.get("_source")))
+                                .filter(own -> differs(metadata.removedFrom(parsed(own)), document.get("_source")))
                                 .isPresent()) {
                     found.set(
                             i,

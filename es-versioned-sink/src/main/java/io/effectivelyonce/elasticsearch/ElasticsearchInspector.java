@@ -77,7 +77,8 @@ public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
 
     /** Matches the index settings with which the stored document may differ from the document that was sent. */
     private static final Pattern REWRITES =
-            Pattern.compile("(default|final)_pipeline=(?!_none)|mode=(?i:synthetic|logsdb|time_series)");
+            Pattern.compile("(default|final)_pipeline=(?!_none)|mode=(?i:synthetic|logsdb|time_series)"
+                    + "|derived_source=\\{(translog=\\{[^}]*}, )?enabled=true");
 
     private final Map<String, Boolean> storesAsSent = new HashMap<>();
     private final ElasticsearchSinkConfig config;
@@ -91,7 +92,7 @@ public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
         this.config = config;
         this.transport = transport;
         this.indices = indices;
-        this.versioned = new VersionedDocuments(config);
+        this.versioned = new VersionedDocuments(config, metadata());
     }
 
     @Override
@@ -121,7 +122,7 @@ public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
     @Override
     protected List<Evidence> examine(List<ConvertedRecord<BulkOperation>> events) {
         DocumentAdapter.Request request = new DocumentAdapter(config, indices).newRequest();
-        return new DocumentVersionComparator(this::ask, config.indexRules())
+        return new DocumentVersionComparator(this::ask, config.indexRules(), metadata())
                 .compare(events.stream().map(ConvertedRecord::event).toList(), i -> document(request, events.get(i)));
     }
 

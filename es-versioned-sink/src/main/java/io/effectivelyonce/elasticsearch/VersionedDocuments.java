@@ -6,6 +6,7 @@ import io.effectivelyonce.elasticsearch.document.BulkOperation;
 import io.effectivelyonce.elasticsearch.document.DocumentConverter;
 import io.effectivelyonce.elasticsearch.document.DocumentKey;
 import io.effectivelyonce.sink.event.Fingerprint;
+import io.effectivelyonce.sink.event.MetadataFields;
 import io.effectivelyonce.sink.event.VersionedWrite;
 import io.effectivelyonce.sink.selector.Selector;
 import java.util.List;
@@ -19,8 +20,10 @@ final class VersionedDocuments {
     private final boolean dropsEqualVersions;
     private final Optional<Selector> deleteWhenFrom;
     private final Set<String> deleteWhenIn;
+    private final MetadataFields metadata;
 
-    VersionedDocuments(ElasticsearchSinkConfig config) {
+    VersionedDocuments(ElasticsearchSinkConfig config, MetadataFields metadata) {
+        this.metadata = metadata;
         this.hasVersions = !config.target().writesOnce() && !config.hasOffsetsAsVersions();
         this.dropsEqualVersions = config.versionType() == VersionType.EXTERNAL;
         this.deleteWhenFrom = config.deleteWhenFrom();
@@ -48,6 +51,6 @@ final class VersionedDocuments {
                 .flatMap(from -> DocumentConverter.type(from, record))
                 .filter(deleteWhenIn::contains)
                 .isPresent();
-        return Fingerprint.of(deletes ? null : record.value());
+        return Fingerprint.of(deletes ? null : metadata.removedFrom(record.value()));
     }
 }

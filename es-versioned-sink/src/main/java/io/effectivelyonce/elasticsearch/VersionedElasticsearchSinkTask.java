@@ -13,6 +13,7 @@ import io.effectivelyonce.elasticsearch.document.DocumentConverter;
 import io.effectivelyonce.elasticsearch.index.IndexRegistry;
 import io.effectivelyonce.sink.ErrorTolerance;
 import io.effectivelyonce.sink.RecordConverter;
+import io.effectivelyonce.sink.event.MetadataFields;
 import io.effectivelyonce.sink.event.SharedVersionWarning;
 import io.effectivelyonce.sink.task.AbstractSinkTask;
 import java.util.Map;
@@ -38,7 +39,10 @@ public final class VersionedElasticsearchSinkTask extends AbstractSinkTask<BulkO
         IndexRegistry indices =
                 new IndexRegistry(transport, config.indexRules(), connection.credentialsKey(), config.compactMaps());
         RecordConverter<BulkOperation> converter = SharedVersionWarning.around(
-                new DocumentConverter(config, indices), new VersionedDocuments(config)::strictWriteOf, props, metrics);
+                new DocumentConverter(config, indices),
+                new VersionedDocuments(config, new MetadataFields(props))::strictWriteOf,
+                props,
+                metrics);
         ElasticsearchSinkWriter writer =
                 new ElasticsearchSinkWriter(transport, indices, config, tolerance, new BulkMetrics(metrics));
         return new Parts<>(converter, writer, config.limits().sharing(MEMORY));

@@ -66,7 +66,7 @@ final class ListDeadLettersCommand extends AbstractQueryCommand {
                         .cell("connector", sink.name())
                         .cell("outcome", open.state())
                         .below("why", why);
-                events.add(values ? open.inspected().addValuesTo(row) : row);
+                events.add(values ? sink.records().addValues(row, open.raw()) : row);
             }
         }
         report.field("open", events.size());

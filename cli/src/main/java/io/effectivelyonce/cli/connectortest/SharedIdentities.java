@@ -67,13 +67,14 @@ final class SharedIdentities {
 
     /** A producer may format one value in two ways, and a transform may add the offset to it. */
     private static boolean hasOtherValue(InspectedRecord first, InspectedRecord second) {
-        return InspectedRecord.writtenContent(first.raw()) != InspectedRecord.writtenContent(second.raw())
-                && first.content() != second.content();
+        return !InspectedRecord.writtenContent(first.raw()).matches(InspectedRecord.writtenContent(second.raw()))
+                && !first.content().matches(second.content());
     }
 
     /** Different records can have the same effect, as a delete event and its tombstone do. */
     private boolean writesOtherData(InspectedRecord first, InspectedRecord second) {
         return (hasOtherValue(first, second)
+                        || first.content().type() != second.content().type()
                         || !Arrays.equals(first.raw().key(), second.raw().key()))
                 && !effects(first).equals(effects(second));
     }

@@ -27,6 +27,10 @@ public record DeadLetter(String connector, ConsumerRecord<byte[], byte[]> origin
     private static final Pattern EVENT =
             Pattern.compile("^" + MessageParts.EVENT + "(?!" + MessageParts.WITHOUT_ID + ": )(.*?): ");
 
+    /** Matches the class of a cause in a stack trace. It follows a frame, which a value in a message doesn't. */
+    private static final Pattern CAUSE =
+            Pattern.compile("(?m)^\t.*\\RCaused by: [\\w.$]*[.$](\\w+(?:Exception|Error))\\b");
+
     /**
      * Parses a record of the queue. Returns empty if the record lacks the headers in which Connect names the original
      * record.
@@ -77,8 +81,13 @@ public record DeadLetter(String connector, ConsumerRecord<byte[], byte[]> origin
     private static String reasonOf(ConsumerRecord<byte[], byte[]> queued) {
         String type = header(queued, "exception.class.name");
         if (!type.equals(RecordException.class.getName())) {
-            return header(queued, "stage").toLowerCase(Locale.ROOT).replace('_', '.') + " fails with "
-                    + type.substring(type.lastIndexOf('.') + 1);
+            String thrown = type.substring(type.lastIndexOf('.') + 1);
+            String root = CAUSE.matcher(header(queued, "exception.stacktrace"))
+                    .results()
+                    .map(cause -> cause.group(1))
+                    .reduce(thrown, (outer, inner) -> inner);
+            return header(queued, "stage").toLowerCase(Locale.ROOT).replace('_', '.') + " fails with " + thrown
+                    + (root.equals(thrown) ? "" : ", caused by " + root);
         }
         return reasonIn(header(queued, "exception.message"));
     }

@@ -2,6 +2,7 @@ package io.effectivelyonce.cli.evidence;
 
 import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.sink.InspectedRecord;
+import io.effectivelyonce.sink.event.EventContent;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -24,7 +25,11 @@ final class SharedIdComparison {
      * Two records are equal if either hash is: producers may format a value differently, and a transform may add the
      * offset to it.
      */
-    private record Content(int written, int converted, boolean followsClaim) {}
+    private record Content(EventContent written, EventContent converted, boolean followsClaim) {
+        Content completedBy(EventContent otherWritten, EventContent otherConverted) {
+            return new Content(written.completedBy(otherWritten), converted.completedBy(otherConverted), followsClaim);
+        }
+    }
 
     private final Map<String, Content> contents = new LinkedHashMap<>();
 
@@ -62,8 +67,8 @@ final class SharedIdComparison {
         if (!record.isClaimed()) {
             return;
         }
-        int written = InspectedRecord.writtenContent(record.corrected());
-        int converted = record.inspected().content();
+        EventContent written = InspectedRecord.writtenContent(record.corrected());
+        EventContent converted = record.inspected().content();
         Content first = contents.get(record.id().orElseThrow());
         if (first == null) {
             // The id of an order identifies an event if the sink takes only one of the order's event types.
@@ -73,7 +78,8 @@ final class SharedIdComparison {
             return;
         }
         record.context().comparedWithFirst = !first.followsClaim();
-        if (first.written() == written || first.converted() == converted) {
+        if (first.written().matches(written) || first.converted().matches(converted)) {
+            contents.put(record.id().orElseThrow(), first.completedBy(written, converted));
             record.context().bySharedId = Judgement.is(RecordState.DUPLICATE, "");
         } else if (record.inspected().filtered()) {
             record.context().bySharedId = Judgement.is(RecordState.FILTERED, "");

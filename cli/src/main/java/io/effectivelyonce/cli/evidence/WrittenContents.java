@@ -1,6 +1,7 @@
 package io.effectivelyonce.cli.evidence;
 
 import io.effectivelyonce.cli.sink.InspectedRecord;
+import io.effectivelyonce.sink.event.EventContent;
 import io.effectivelyonce.sink.event.VersionedWrite;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
@@ -10,7 +11,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
  * @param produced the hash of the bytes in Kafka
  * @param converted the hash of the data that the sink writes
  */
-public record WrittenContents(int produced, long converted) {
+public record WrittenContents(EventContent produced, long converted) {
     public static WrittenContents of(ConsumerRecord<byte[], byte[]> raw, VersionedWrite write) {
         return new WrittenContents(
                 InspectedRecord.writtenContent(raw), write.contents().getAsLong());
@@ -18,6 +19,6 @@ public record WrittenContents(int produced, long converted) {
 
     /** One equal hash is enough: a producer may format a value in two ways, and a transform may add the offset. */
     public boolean matches(WrittenContents other) {
-        return produced == other.produced || converted == other.converted;
+        return produced.equals(other.produced) || converted == other.converted;
     }
 }

@@ -1,12 +1,10 @@
 package io.effectivelyonce.cli.sink;
 
 import io.effectivelyonce.cli.kafka.RecordPosition;
-import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.output.Texts;
+import io.effectivelyonce.sink.event.EventContent;
 import io.effectivelyonce.sink.inspect.Evidence;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
@@ -14,7 +12,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
  * A record of a topic, with its event id and what one sink's target shows of it.
  *
  * @param unreadable the error of the converter or transform that fails on the record, whatever the target shows
- * @param content a hash of the value that the sink gets after conversion
+ * @param content the hashes of what the sink gets after conversion
  * @param filtered whether today's configuration excludes the record, even if its event id has a claim
  */
 public record InspectedRecord(
@@ -22,16 +20,17 @@ public record InspectedRecord(
         Optional<String> id,
         Evidence evidence,
         Optional<String> unreadable,
-        int content,
+        EventContent content,
         boolean filtered) {
 
     public RecordPosition position() {
         return RecordPosition.of(raw);
     }
 
-    /** Returns a hash of the value and the event type as the producer has written them. */
-    public static int writtenContent(ConsumerRecord<byte[], byte[]> raw) {
-        return Objects.hash(Arrays.hashCode(raw.value()), Texts.header(raw, "eventType"));
+    /** Returns the hashes of the value and the event type as the producer has written them. */
+    public static EventContent writtenContent(ConsumerRecord<byte[], byte[]> raw) {
+        return EventContent.of(
+                raw.value(), Texts.header(raw, EventContent.TYPE_HEADER).orElse(null));
     }
 
     /** Returns whether the target has the record's id or version, or a newer version. */
@@ -48,9 +47,5 @@ public record InspectedRecord(
                 unreadable,
                 content,
                 filtered);
-    }
-
-    public ReportRow addValuesTo(ReportRow row) {
-        return row.below("key", Texts.of(raw.key())).below("value", Texts.of(raw.value()));
     }
 }

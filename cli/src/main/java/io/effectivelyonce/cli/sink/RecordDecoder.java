@@ -9,11 +9,14 @@ import io.effectivelyonce.sink.json.ExactJsonConverter;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.Configurable;
 import org.apache.kafka.common.config.ConfigDef;
@@ -32,6 +35,13 @@ import org.apache.kafka.connect.transforms.predicates.Predicate;
  * record.
  */
 final class RecordDecoder {
+    static final String VALUE = "value.converter";
+
+    /** A registry's converter for JSON Schema reads bytes that begin with the id of the schema. */
+    private static final Pattern TEXT_CONVERTER = Pattern.compile("(?i)json(?!schema)|string|bytearray");
+
+    private static final int MOST_CAUSES = 20;
+
     private final Map<String, String> config;
     private final WorkerConfig worker;
     private final WorkersPlugins plugins;
@@ -45,7 +55,7 @@ final class RecordDecoder {
         this.worker = worker;
         this.plugins = plugins;
         this.keys = converter("key.converter", true);
-        this.values = converter("value.converter", false);
+        this.values = converter(VALUE, false);
         this.headers =
                 converter(HeaderConverter.class, "header.converter", HeaderConverter::config, (plugin, options) -> {
                     options.put("converter.type", "header");
@@ -62,8 +72,7 @@ final class RecordDecoder {
      * @throws RecordException if a converter or a transform fails
      */
     Optional<SinkRecord> decode(ConsumerRecord<byte[], byte[]> raw) {
-        Optional<SinkRecord> record = Optional.of(with(
-                raw, stage("value.converter", () -> values.toConnectData(raw.topic(), raw.headers(), raw.value()))));
+        Optional<SinkRecord> record = Optional.of(with(raw, value(raw)));
         for (UnaryOperator<SinkRecord> transform : transforms) {
             record = record.map(transform);
         }
@@ -89,8 +98,17 @@ final class RecordDecoder {
         }
     }
 
-    String valueConverter() {
-        return converterOptions("value.converter").get("").replaceFirst(".*\\.", "");
+    String converterName(String option) {
+        return converterOptions(option).get("").replaceFirst(".*\\.", "");
+    }
+
+    /** Returns whether the converter that this option names takes text as a person would type it. */
+    boolean readsText(String option) {
+        return TEXT_CONVERTER.matcher(converterName(option)).find();
+    }
+
+    SchemaAndValue value(ConsumerRecord<byte[], byte[]> raw) {
+        return stage(VALUE, () -> values.toConnectData(raw.topic(), raw.headers(), raw.value()));
     }
 
     SchemaAndValue key(ConsumerRecord<byte[], byte[]> raw) {
@@ -124,8 +142,18 @@ final class RecordDecoder {
             return work.get();
         } catch (RuntimeException e) {
             throw new RecordException(name + " fails with " + e.getClass().getSimpleName()
-                    + detailOf(e).map(detail -> ": " + detail).orElse(""));
+                    + detailOf(e).map(detail -> ": " + detail).orElseGet(() -> rootCauseOf(e)));
         }
+    }
+
+    /** Converters wrap every failure in the same exception, so only its cause tells a bad record from a bad login. */
+    private static String rootCauseOf(Throwable failure) {
+        Throwable root = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(MOST_CAUSES)
+                .reduce(failure, (outer, inner) -> inner);
+        return root.getClass().equals(failure.getClass())
+                ? ""
+                : ", caused by " + root.getClass().getSimpleName();
     }
 
     /**

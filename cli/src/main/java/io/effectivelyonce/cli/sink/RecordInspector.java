@@ -2,29 +2,34 @@ package io.effectivelyonce.cli.sink;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.output.ReportRow;
+import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.core.data.ConnectValues;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.RecordException;
-import io.effectivelyonce.sink.event.SharedIdWarning;
+import io.effectivelyonce.sink.event.EventContent;
 import io.effectivelyonce.sink.event.VersionedWrite;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.Finding;
 import io.effectivelyonce.sink.inspect.SinkInspector;
 import io.effectivelyonce.sink.inspect.WriteSet;
+import io.effectivelyonce.sink.json.ConnectJsonWriter;
+import io.effectivelyonce.sink.json.UnavailableValue;
+import io.effectivelyonce.sink.json.ValueFormat;
 import io.effectivelyonce.sink.task.DetachedTask;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Pattern;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.sink.SinkRecord;
 
@@ -38,7 +43,7 @@ public final class RecordInspector {
     public static final String KEY_STAGE = "key.converter";
 
     private static final int BATCH = 2_000;
-    private static final Pattern TEXT_CONVERTER = Pattern.compile("(?i)json|string|bytearray");
+    private static final ValueFormat PRINTED = new ValueFormat(true, false, UnavailableValue.NONE);
 
     private final RecordDecoder decoder;
     private final SinkInspector<?> inspector;
@@ -98,6 +103,34 @@ public final class RecordInspector {
                 .map(RecordInspector::keyText);
     }
 
+    /** Adds the record's key and value as the producer has written them. */
+    public ReportRow addValues(ReportRow row, ConsumerRecord<byte[], byte[]> raw) {
+        return row.below("key", printedKey(raw)).below("value", printedValue(raw));
+    }
+
+    public String printedKey(ConsumerRecord<byte[], byte[]> raw) {
+        return printed(KEY_STAGE, raw.key(), () -> decoder.key(raw));
+    }
+
+    public String printedValue(ConsumerRecord<byte[], byte[]> raw) {
+        return printed(RecordDecoder.VALUE, raw.value(), () -> decoder.value(raw));
+    }
+
+    /** A binary format such as Avro is printed as JSON. If its converter fails, only the bytes are left to print. */
+    private String printed(String converter, byte[] bytes, Supplier<SchemaAndValue> converting) {
+        if (bytes == null || decoder.readsText(converter)) {
+            return Texts.of(bytes);
+        }
+        try {
+            SchemaAndValue read = converting.get();
+            return read.value() instanceof String text
+                    ? text
+                    : ConnectJsonWriter.text(read.schema(), read.value(), PRINTED, PRINTED::form);
+        } catch (RecordException e) {
+            return Texts.of(bytes);
+        }
+    }
+
     /** Bytes get the text that they have as a document id. */
     static String keyText(Object key) {
         return parts(key)
@@ -141,9 +174,9 @@ public final class RecordInspector {
      * another value.
      */
     public void requireFormatOfTopic(String name, byte[] value) {
-        if (!TEXT_CONVERTER.matcher(decoder.valueConverter()).find() && value != null && isJson(value)) {
+        if (!decoder.readsText(RecordDecoder.VALUE) && value != null && isJson(value)) {
             throw CommandException.refused(name + " is JSON, but the connector reads values with "
-                    + decoder.valueConverter() + "; give the bytes that a producer would write");
+                    + decoder.converterName(RecordDecoder.VALUE) + "; give the bytes that a producer would write");
         }
     }
 
@@ -218,13 +251,14 @@ public final class RecordInspector {
                     id,
                     record.isPresent() ? found.next() : new Evidence(Finding.FILTERED, "a transform drops it"),
                     Optional.empty(),
-                    record.map(SharedIdWarning::contentOf).orElse(0),
+                    record.map(read -> EventContent.of(read, inspector.metadata()))
+                            .orElse(new EventContent(0, 0)),
                     id.isPresent() && inspector.filters(record.orElseThrow()));
         } catch (RecordException e) {
             Optional<String> id = id(raw);
             Evidence evidence = id.flatMap(this::stored).orElseGet(() -> new Evidence(Finding.INVALID, e.getMessage()));
             return found -> new InspectedRecord(
-                    raw, id, evidence, Optional.of(e.getMessage()), Arrays.hashCode(raw.value()), false);
+                    raw, id, evidence, Optional.of(e.getMessage()), InspectedRecord.writtenContent(raw), false);
         }
     }
 }

@@ -11,7 +11,6 @@ import io.effectivelyonce.cli.evidence.SinkEvidence;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
-import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.DeliveryKind;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.cli.status.Health;
@@ -256,8 +255,8 @@ final class SinkCheck {
 
     private Example example(RecordEvidence record, ConsumerRecord<byte[], byte[]> raw) {
         Map<String, String> values = new TreeMap<>();
-        values.put("key", Texts.of(raw.key()));
-        values.put("value", Texts.of(raw.value()));
+        values.put("key", sink.records().printedKey(raw));
+        values.put("value", sink.records().printedValue(raw));
         String first = new RepairAdvice(record).precaution(sink.name()).orElse("");
         String remedy = new RepairAdvice(record).remedy(sink.name()).orElse("");
         return new Example(record.position().toString(), record.id().orElse(""), record.why(), first, remedy, values);

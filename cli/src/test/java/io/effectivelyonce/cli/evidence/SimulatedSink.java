@@ -13,6 +13,7 @@ import io.effectivelyonce.cli.repair.Repairs;
 import io.effectivelyonce.cli.sink.InspectedRecord;
 import io.effectivelyonce.cli.sink.SinkOffsets;
 import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.sink.event.EventContent;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.Finding;
 import io.effectivelyonce.sink.inspect.WriteSet;
@@ -310,7 +311,7 @@ final class SimulatedSink implements EvidenceSource, RepairSteps {
                         Optional.of(id(record)).filter(id -> kind != Kind.INDEX),
                         stored(id(record)).orElseGet(() -> withoutRow(record)),
                         Optional.of("no JSON").filter(why -> Value.of(record).content() == Content.UNREADABLE),
-                        Value.of(record).event(),
+                        new EventContent(Value.of(record).event(), 0),
                         false))
                 .toList();
     }

@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.localstack.Prerequisites;
 import io.effectivelyonce.localstack.elasticsearch.ElasticsearchVersion;
+import io.effectivelyonce.sink.inspect.Finding;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("slow")
 class OpenSearch3IT extends AbstractOpenSearchIT {
@@ -39,5 +43,20 @@ class OpenSearch3IT extends AbstractOpenSearchIT {
         }
         assertThat(server.nameOf(topic.name(), "p1")).isEqualTo("v2");
         assertThat(server.nameOf(topic.name(), "p2")).isEqualTo("v1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, APPLIED", "false, OTHER_CONTENT"})
+    void comparesNoDerivedSource(boolean derived, Finding ofOtherOrder) {
+        String definition = """
+                {"settings": {"index.derived_source.enabled": %s},
+                 "mappings": {"properties": {"tags": {"type": "keyword"}}}}""";
+        server.ask("PUT", "/" + topic.name(), definition.formatted(derived)).required("acknowledged");
+        try (SinkTaskHarness task = TestConfigs.start(server.url(), Map.of())) {
+            task.write(topic.product("p1", 1, Map.of("tags", List.of("a", "b"))));
+        }
+
+        assertThat(TestConfigs.findings(server.url(), topic.product("p1", 1, Map.of("tags", List.of("b", "a")))))
+                .containsExactly(ofOtherOrder);
     }
 }

@@ -1,13 +1,19 @@
 package io.effectivelyonce.elasticsearch.integration;
 
+import io.effectivelyonce.elasticsearch.ElasticsearchInspector;
 import io.effectivelyonce.elasticsearch.VersionedElasticsearchSinkTask;
 import io.effectivelyonce.elasticsearch.client.FakeClusterClient;
 import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkConfig;
 import io.effectivelyonce.elasticsearch.index.IndexRegistry;
+import io.effectivelyonce.sink.inspect.Evidence;
+import io.effectivelyonce.sink.inspect.Finding;
+import io.effectivelyonce.sink.inspect.SinkInspector;
 import io.effectivelyonce.sink.testing.FakeSinkTaskContext;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import org.apache.kafka.connect.sink.SinkRecord;
 
 /** A valid configuration that tests can change. */
 public final class TestConfigs {
@@ -50,5 +56,14 @@ public final class TestConfigs {
                 VersionedElasticsearchSinkTask::new,
                 new FakeSinkTaskContext(products(url, changes))
                         .withoutPluginMetrics(new NoSuchMethodError("pluginMetrics")));
+    }
+
+    /** What the CLI finds in the index for each of these records. */
+    static List<Finding> findings(String url, SinkRecord... records) {
+        try (SinkInspector<?> inspector = new ElasticsearchInspector.Provider().inspect(products(url, Map.of()))) {
+            return inspector.lookUp(List.of(records)).stream()
+                    .map(Evidence::finding)
+                    .toList();
+        }
     }
 }

@@ -3,6 +3,7 @@ package io.effectivelyonce.elasticsearch.integration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.sink.inspect.Finding;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.util.ArrayList;
@@ -50,6 +51,21 @@ class VersionsIT {
             task.write(topic.product("p1", 2, Map.of("name", "b")), topic.product("p1", 2, Map.of("name", "c")));
             assertThat(task.metric("conflicting-versions-total")).isEqualTo(conflicts);
         }
+    }
+
+    @Test
+    void ignoresMetadataOfSecondSnapshot() {
+        SinkRecord created = topic.product("p1", 2, Map.of("name", "a", "__op", "c", "__source_ts_ms", 1));
+        SinkRecord copy = topic.product("p1", 2, Map.of("name", "a", "__op", "r", "__source_ts_ms", 2));
+        SinkRecord other = topic.product("p1", 2, Map.of("name", "b", "__op", "r", "__source_ts_ms", 2));
+        try (SinkTaskHarness task = TestConfigs.start(server.url(), Map.of())) {
+            task.write(created);
+            task.write(copy, other);
+            assertThat(task.metric("conflicting-versions-total")).isEqualTo(1L);
+        }
+
+        assertThat(TestConfigs.findings(server.url(), copy, other))
+                .containsExactly(Finding.APPLIED, Finding.OTHER_CONTENT);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.effectivelyonce.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -484,6 +485,27 @@ class VerifyIT extends AbstractVerifyIT {
         run("acknowledge NAME --execute").exits(0);
         run("verify NAME").exits(0);
         assertThat(run("status NAME").exits(0).out()).hasLineCount(2);
+    }
+
+    @Test
+    void acceptsDuplicatesThatDifferInMetadata() throws Exception {
+        jdbcSink();
+        sendOfType("Paid", "{\"amount\":1,\"__op\":\"c\"}");
+        send("k", "{\"amount\":1,\"__op\":\"c\"}");
+        sendOfType("Paid", "{\"amount\":1,\"__op\":\"r\"}");
+        deploy();
+        awaitOffset(3);
+        verify("NAME", 0, "applied=1 duplicate=2");
+
+        sendOfType("Refunded", "{\"amount\":1,\"__op\":\"c\"}");
+        awaitOffset(4);
+        verify("NAME", 1, "applied=1 duplicate=3").prints("1 conflicting");
+    }
+
+    private void sendOfType(String type, String value) throws Exception {
+        ProducerRecord<String, String> record = new ProducerRecord<>(name, "k", value);
+        record.headers().add("id", (name + "-k").getBytes(UTF_8)).add("eventType", type.getBytes(UTF_8));
+        stack.producer.send(record).get();
     }
 
     @Test

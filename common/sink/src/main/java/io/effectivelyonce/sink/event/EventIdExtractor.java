@@ -7,6 +7,7 @@ import io.effectivelyonce.sink.selector.SelectedValue;
 import io.effectivelyonce.sink.selector.Selector;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -27,10 +28,14 @@ public final class EventIdExtractor {
     private final SharedIdWarning sharedIds;
 
     public EventIdExtractor(List<Selector> selectors, EventIdType type) {
+        this(selectors, type, new MetadataFields(Map.of()));
+    }
+
+    EventIdExtractor(List<Selector> selectors, EventIdType type, MetadataFields metadata) {
         this.selectors = List.copyOf(selectors);
         this.type = type;
         this.ofCoordinates = CoordinateIdValidator.of(selectors, REMEDY);
-        this.sharedIds = new SharedIdWarning(places());
+        this.sharedIds = new SharedIdWarning(places(), metadata);
     }
 
     /** Returns the selectors of the id, as they were configured. */

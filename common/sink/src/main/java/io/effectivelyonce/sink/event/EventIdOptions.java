@@ -56,7 +56,9 @@ public final class EventIdOptions {
     public static EventIdExtractor extractor(OptionValues values) {
         List<String> selectors = values.isSet(FROM) ? values.getList(FROM) : List.of(DEFAULT_FROM);
         return new EventIdExtractor(
-                selectors.stream().map(Selector::parse).toList(), values.getChoice(TYPE, EventIdType.class));
+                selectors.stream().map(Selector::parse).toList(),
+                values.getChoice(TYPE, EventIdType.class),
+                new MetadataFields(values.configured()));
     }
 
     public static Reaction onMissingId(OptionValues values) {

@@ -5,7 +5,6 @@ import io.effectivelyonce.sink.Coordinates;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.apache.kafka.connect.header.Header;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,10 +22,12 @@ public final class SharedIdWarning {
     private static final int ONE_ID_IN = 251;
 
     private final String places;
-    private final Map<EventId, Integer> contents = new LinkedHashMap<>();
+    private final MetadataFields metadata;
+    private final Map<EventId, EventContent> contents = new LinkedHashMap<>();
     private final RepeatedWarning warning = new RepeatedWarning(InstantSource.system());
 
-    SharedIdWarning(String places) {
+    SharedIdWarning(String places, MetadataFields metadata) {
+        this.metadata = metadata;
         this.places = places;
     }
 
@@ -34,24 +35,17 @@ public final class SharedIdWarning {
         if (contents.size() == REMEMBERED && id.hashCode() % ONE_ID_IN != 0) {
             return;
         }
-        int content = contentOf(record);
-        Integer first = contents.putIfAbsent(id, content);
+        EventContent content = EventContent.of(record, metadata);
+        EventContent first = contents.merge(id, content, EventContent::completedBy);
         if (contents.size() > REMEMBERED) {
             contents.remove(contents.keySet().iterator().next());
         }
-        if (first != null && first != content && warning.isDue("")) {
+        if (!first.matches(content) && warning.isDue("")) {
             LOG.warn(
                     "{}: an earlier record had the same event id in {}, but other contents. Only one of them has an effect. Unless this one"
                             + " repairs a rejected record, set event.id.from to an id that each event has for itself; that of an order or a customer is not one.",
                     Coordinates.of(record),
                     places);
         }
-    }
-
-    /** Returns a hash of the record's value and event type, which is the same for each delivery of one event. */
-    public static int contentOf(SinkRecord record) {
-        Header type = record.headers().lastWithName("eventType");
-        return Long.hashCode(Fingerprint.combine(
-                Fingerprint.of(record.value()), Fingerprint.of(type == null ? null : type.value())));
     }
 }

@@ -6,6 +6,7 @@ import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.config.RedriveOptions;
 import io.effectivelyonce.sink.event.EventId;
 import io.effectivelyonce.sink.event.EventIdExtractor;
+import io.effectivelyonce.sink.event.MetadataFields;
 import io.effectivelyonce.sink.event.VersionedWrite;
 import io.effectivelyonce.sink.filter.EventFilter;
 import io.effectivelyonce.sink.filter.TypeCondition;
@@ -35,11 +36,18 @@ public abstract class SinkInspector<E> implements AutoCloseable {
     private final Map<String, String> props;
     private final RecordConverter<E> converter;
     private final Optional<EventIdExtractor> ids;
+    private final MetadataFields metadata;
 
     protected SinkInspector(Map<String, String> props, RecordConverter<E> converter, Optional<EventIdExtractor> ids) {
         this.props = props;
         this.converter = EventFilter.around(props, converter);
         this.ids = ids;
+        this.metadata = new MetadataFields(props);
+    }
+
+    /** Returns the fields that comparisons of this sink's records leave out. */
+    public final MetadataFields metadata() {
+        return metadata;
     }
 
     protected abstract List<Effect> effects(ConvertedRecord<E> read);

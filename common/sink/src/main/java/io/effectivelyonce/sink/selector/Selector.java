@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
@@ -50,6 +51,11 @@ public final class Selector {
     /** Returns whether the selector names a field, and not a whole key, value or header. */
     public boolean isField() {
         return path.size() > (root == SelectorRoot.HEADER ? 1 : 0);
+    }
+
+    /** Returns whether the selector names one of these fields of the record's value, or a part of one. */
+    public boolean isWithinValueField(Set<String> names) {
+        return root == SelectorRoot.VALUE && isField() && names.contains(path.get(0));
     }
 
     /** Returns the selector of a field within the part that this selector names. */

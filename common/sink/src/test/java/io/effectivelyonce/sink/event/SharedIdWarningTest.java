@@ -39,4 +39,27 @@ class SharedIdWarningTest {
                         () -> IntStream.range(10_000, 15_000).forEach(order -> read(order, "Changed", "cancelled"))))
                 .containsOnlyOnce("same event id");
     }
+
+    @Test
+    void comparesTypesOnlyIfBothRecordsHaveOne() {
+        Map<String, Object> value = Map.of("orderId", "o-1");
+
+        assertThat(LogCapture.during(() -> {
+                    ids.read(SinkRecords.row(0, "k", value));
+                    ids.read(orders.header("eventType", "Paid").value(value));
+                    ids.read(SinkRecords.row(2, "k", value));
+                }))
+                .doesNotContain("same event id");
+        assertThat(LogCapture.during(
+                        () -> ids.read(orders.header("eventType", "Shipped").value(value))))
+                .contains("same event id");
+    }
+
+    @Test
+    void ignoresMetadataOfSnapshot() {
+        ids.read(orders.value(Map.of("orderId", "o-1", "__op", "c")));
+
+        assertThat(LogCapture.during(() -> ids.read(orders.value(Map.of("orderId", "o-1", "__op", "r")))))
+                .doesNotContain("same event id");
+    }
 }

@@ -1,0 +1,44 @@
+package io.effectivelyonce.cli.deadletters;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.ConnectException;
+import java.util.Map;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.errors.SerializationException;
+import org.apache.kafka.connect.errors.DataException;
+import org.junit.jupiter.api.Test;
+
+class DeadLetterTest {
+    @Test
+    void namesClassOfRootCause() {
+        Exception wrapped = new SerializationException("secret", new ConnectException("secret"));
+
+        assertThat(reasonFor(new DataException("secret", wrapped)))
+                .isEqualTo("value.converter fails with DataException, caused by ConnectException");
+    }
+
+    @Test
+    void takesNoCauseFromMessage() {
+        assertThat(reasonFor(new DataException("value\nCaused by: a.SecretException")))
+                .isEqualTo("value.converter fails with DataException");
+    }
+
+    private static String reasonFor(Exception failure) {
+        StringWriter trace = new StringWriter();
+        failure.printStackTrace(new PrintWriter(trace));
+        ConsumerRecord<byte[], byte[]> queued = new ConsumerRecord<>("queue", 0, 0, null, null);
+        Map.of(
+                        "topic", "orders",
+                        "partition", "0",
+                        "offset", "0",
+                        "stage", "VALUE_CONVERTER",
+                        "exception.class.name", failure.getClass().getName(),
+                        "exception.stacktrace", trace.toString())
+                .forEach((name, value) -> queued.headers().add("__connect.errors." + name, value.getBytes(UTF_8)));
+        return DeadLetter.of(queued).orElseThrow().reason();
+    }
+}

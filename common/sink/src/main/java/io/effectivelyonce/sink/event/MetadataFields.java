@@ -1,0 +1,120 @@
+package io.effectivelyonce.sink.event;
+
+import io.effectivelyonce.core.config.RawOptions;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.apache.kafka.connect.data.Field;
+import org.apache.kafka.connect.data.Struct;
+
+/**
+ * Knows the fields of a value that say how and when an event was captured or delivered. Two copies of one event differ
+ * in them, as a change and its copy in a later snapshot do, so comparisons of contents leave them out.
+ */
+public final class MetadataFields {
+    /** Matches the names that Debezium's {@code add.fields} gives by default, except those that identify the table. */
+    private static final Pattern ADDED_BY_DEBEZIUM =
+            Pattern.compile("__(op|transaction_(id|total_order|data_collection_order)|source_version|(source_)?"
+                    + "(ts_[mun]s|snapshot|sequence|txid|lsn|xmin|server_id|gtid|file|pos|row|thread|query))");
+
+    private static final Pattern INSERTS_POSITION =
+            Pattern.compile("transforms\\.[^.]+\\.(offset|partition|timestamp)\\.field");
+    private static final Set<String> OF_CHANGE_EVENT =
+            Set.of("before", "source", "op", "ts_ms", "ts_us", "ts_ns", "transaction");
+    private static final String DELETE = "d";
+
+    /** The names that the sink's own transforms give to such fields, in lower case. */
+    private final Set<String> configured = new HashSet<>();
+
+    /** @param props the options of a sink, with those of its transforms */
+    public MetadataFields(Map<String, String> props) {
+        for (String option : props.keySet()) {
+            if (INSERTS_POSITION.matcher(option).matches()) {
+                add(RawOptions.text(props, option).replaceFirst("[!?]$", ""));
+            } else if (option.startsWith("transforms.") && option.endsWith(".add.fields")) {
+                addOfDebezium(RawOptions.list(props, option), props.getOrDefault(option + ".prefix", "__"));
+            }
+        }
+        for (String transform : RawOptions.list(props, "transforms")) {
+            for (String rename : RawOptions.list(props, "transforms." + transform + ".renames")) {
+                String[] names = rename.split(":", 2);
+                if (names.length == 2 && isNamed(names[0])) {
+                    add(names[1]);
+                }
+            }
+        }
+    }
+
+    /** Each entry has the form {@code source.lsn} or {@code source.lsn:name}. */
+    private void addOfDebezium(List<String> entries, String prefix) {
+        for (String entry : entries) {
+            String[] names = entry.replace('.', '_').split(":", 2);
+            if (isNamed("__" + names[0])) {
+                add(prefix + names[names.length - 1]);
+            }
+        }
+    }
+
+    private void add(String name) {
+        configured.add(name.toLowerCase(Locale.ROOT));
+    }
+
+    /** The case is ignored, because a table's columns may have another case than the record's fields. */
+    private boolean isNamed(String field) {
+        if (configured.isEmpty() && !field.startsWith("__")) {
+            return false;
+        }
+        String name = field.toLowerCase(Locale.ROOT);
+        return configured.contains(name) || ADDED_BY_DEBEZIUM.matcher(name).matches();
+    }
+
+    /** Returns whether a field or column is metadata. The operation of a delete is not, because it changes the data. */
+    public boolean isMetadata(String name, Object value) {
+        return isNamed(name) && !DELETE.equals(value);
+    }
+
+    /** Returns the names of a value's own fields that are metadata. A value that is no struct or map has none. */
+    public Set<String> namesIn(Object value) {
+        Collection<?> names = fieldNames(value);
+        boolean isChangeEvent = names.contains("op") && names.contains("source") && names.contains("after");
+        Set<String> found = new HashSet<>();
+        for (Object each : names) {
+            if (each instanceof String name
+                    && (isMetadata(name, field(value, name)) || (isChangeEvent && OF_CHANGE_EVENT.contains(name)))) {
+                found.add(name);
+            }
+        }
+        if (isChangeEvent && field(value, "after") == null) {
+            found.remove("before"); // Only this field says which row was deleted.
+        }
+        return found;
+    }
+
+    /** Returns the value itself if it has no metadata, and otherwise a map of its other fields. */
+    public Object removedFrom(Object value) {
+        Set<String> metadata = namesIn(value);
+        if (metadata.isEmpty()) {
+            return value;
+        }
+        Map<Object, Object> others = new HashMap<>();
+        fieldNames(value).forEach(name -> others.put(name, field(value, name)));
+        others.keySet().removeAll(metadata);
+        return others;
+    }
+
+    private static Collection<?> fieldNames(Object value) {
+        if (value instanceof Struct struct) {
+            return struct.schema().fields().stream().map(Field::name).toList();
+        }
+        return value instanceof Map<?, ?> map ? map.keySet() : List.of();
+    }
+
+    private static Object field(Object value, Object name) {
+        return value instanceof Struct struct ? struct.get((String) name) : ((Map<?, ?>) value).get(name);
+    }
+}
