@@ -68,7 +68,7 @@ nav:
       - Recipes:
           - recipes/joined-document.md
           - recipes/topic-to-topic.md
-          - recipes/avro.md
+          - recipes/schema-registries.md
   - Operate:
       - operating/production-checklist.md
       - operating/monitoring.md

@@ -146,12 +146,17 @@ record FollowedTable(
      * options allow it.
      */
     String snapshotAdvice() {
+        String incremental = "let " + debezium + " take an incremental snapshot of " + source
+                + " (see docs/guides/jdbc-tables.md#add-a-table)";
         if (!RawOptions.text(debezium.config(), "snapshot.mode").matches("(?i)|initial|always|when_needed")
                 || debezium.config().containsKey("snapshot.include.collection.list")) {
-            return "let " + debezium + " take an incremental snapshot of " + source
-                    + ". Deleting its offsets may send nothing, because of its options snapshot.*";
+            return incremental + ". Deleting its offsets may send nothing, because of its options snapshot.*";
+        }
+        if (debezium.config().containsKey("signal.data.collection")) {
+            return incremental;
         }
         return "take a new snapshot: PUT %1$s/stop, DELETE %1$s/offsets, PUT %1$s/resume"
-                .formatted("/connectors/" + debezium);
+                        .formatted("/connectors/" + debezium)
+                + ". Rows that are deleted meanwhile stay in the copy, so then run verify --rows again";
     }
 }

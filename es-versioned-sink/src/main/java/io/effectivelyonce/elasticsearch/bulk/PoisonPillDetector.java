@@ -16,6 +16,11 @@ import java.util.Map;
  * and only if the node where it failed accepts a {@link NoOpBulkRequest}.
  */
 final class PoisonPillDetector {
+    private static final String REPAIR = "repair or shrink it in the producer";
+    private static final String CHECK_PIPELINE =
+            "if the index has an ingest pipeline, check that first, because it may fail for every document; otherwise "
+                    + REPAIR;
+
     /** How often the request with this record alone has to fail. */
     private static final int REQUEST_FAILURES = 3;
 
@@ -57,7 +62,8 @@ final class PoisonPillDetector {
             suspects.forEach((queued, error) -> reject(
                     queued,
                     "server-failure",
-                    "makes the server fail repeatedly while it accepts other requests (" + error + ")"));
+                    "makes the server fail repeatedly while it accepts other requests (" + error + ")",
+                    CHECK_PIPELINE));
         } else {
             toRetry.addAll(suspects.keySet());
         }
@@ -73,7 +79,8 @@ final class PoisonPillDetector {
             reject(
                     queued,
                     "too-large",
-                    "is too large for the server, even as the only document of a request (" + failed.reason() + ")");
+                    "is too large for the server, even as the only document of a request (" + failed.reason() + ")",
+                    REPAIR);
             return true;
         }
         if (queued.countRequestFailure() < REQUEST_FAILURES) {
@@ -84,17 +91,18 @@ final class PoisonPillDetector {
                 "request-refused",
                 "fails repeatedly as the only document of its request, while the server accepts other requests ("
                         + failed.reason()
-                        + (failed.cause() == Cause.CONNECTION_LOST ? "), so it may be too large" : ")"));
+                        + (failed.cause() == Cause.CONNECTION_LOST ? "), so it may be too large" : ")"),
+                REPAIR);
         return true;
     }
 
-    private void reject(QueuedOperation queued, String reason, String problem) {
+    private void reject(QueuedOperation queued, String reason, String problem, String remedy) {
         DocumentKey key = queued.operation().key();
         resultHandler.rejected(
                 queued,
                 new RecordException("the document (index " + key.index() + ", "
                                 + queued.operation().bytes() + " bytes) " + problem
-                                + "; repair or shrink it in the producer")
+                                + "; " + remedy)
                         .withReason(reason));
     }
 }

@@ -131,6 +131,17 @@ class KafkaAclsIT {
     }
 
     @Test
+    @Order(2)
+    void resetsOffsetsWithGrantsOfSink() {
+        rest().stop(HTTP);
+        rest().resetOffsets(HTTP);
+
+        assertThat(rest().offsets(HTTP).path("offsets")).isEmpty();
+        rest().resume(HTTP);
+        awaitCaughtUp(HTTP);
+    }
+
+    @Test
     @Order(3)
     void restoresSinkAfterRefusal() throws Exception {
         // Without a queue, a sink needs its admin client only when its offsets are moved.

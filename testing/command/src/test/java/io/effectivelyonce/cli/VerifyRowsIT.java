@@ -392,7 +392,8 @@ class VerifyRowsIT extends AbstractVerifyIT {
     }
 
     private void takeTheSnapshotAdvisedBy(Run found) {
-        found.prints("PUT %1$s/stop, DELETE %1$s/offsets, PUT %1$s/resume".formatted("/connectors/" + source()));
+        found.prints("PUT %1$s/stop, DELETE %1$s/offsets, PUT %1$s/resume".formatted("/connectors/" + source()))
+                .prints("deleted meanwhile stay in the copy");
         connect().stop(source());
         connect().resetOffsets(source());
         connect().resume(source());

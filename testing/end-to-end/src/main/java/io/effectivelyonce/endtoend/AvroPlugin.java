@@ -10,8 +10,8 @@ import java.util.jar.JarOutputStream;
 
 /**
  * Apicurio's converter as a plugin folder. Its jars don't declare it as a service, so a worker with
- * {@code plugin.discovery=service_load} wouldn't find it. As docs/recipes/avro.md says, a jar with the declaration is
- * added.
+ * {@code plugin.discovery=service_load} wouldn't find it. As docs/recipes/schema-registries.md says, a jar with the
+ * declaration is added.
  */
 final class AvroPlugin {
     private static final String SERVICE = "META-INF/services/org.apache.kafka.connect.storage.Converter";

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Follows docs/recipes/avro.md with the real registry, which has the rule BACKWARD. */
+/** Follows docs/recipes/schema-registries.md with the real registry, which has the rule BACKWARD. */
 @ExtendWith(SharedPipeline.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")

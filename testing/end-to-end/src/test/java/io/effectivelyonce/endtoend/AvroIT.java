@@ -33,8 +33,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Runs the pipeline with events in Avro and the settings of docs/recipes/avro.md. {@link ApicurioRegistryIT} uses the
- * real registry.
+ * Runs the pipeline with events in Avro and the settings of docs/recipes/schema-registries.md.
+ * {@link ApicurioRegistryIT} uses the real registry.
  */
 @ExtendWith(SharedPipeline.class)
 @Tag("system")

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.net.URL;
 import java.util.Map;
 
-/** The settings of docs/recipes/avro.md, with the address of a test's registry. */
+/** The settings of docs/recipes/schema-registries.md, with the address of a test's registry. */
 final class AvroPage {
     private static final String URL = "value.converter.apicurio.registry.url";
 
@@ -24,7 +24,8 @@ final class AvroPage {
 
     /** Adds the first JSON block below the heading to a configuration. */
     static Map<String, String> with(String heading, Map<String, String> config, String registry) throws IOException {
-        String block = PageConfig.blocks("recipes/avro.md#" + heading, "json").get(0);
+        String block = PageConfig.blocks("recipes/schema-registries.md#" + heading, "json")
+                .get(0);
         config.putAll(new ObjectMapper().readValue(block, new TypeReference<Map<String, String>>() {}));
         return at(registry, config);
     }
@@ -33,7 +34,7 @@ final class AvroPage {
     private static Map<String, String> withLast(int count, String heading, Map<String, String> config, String registry)
             throws IOException {
         Map<String, String> options =
-                PageConfig.of("recipes/avro.md#" + heading).get(0).options();
+                PageConfig.of("recipes/schema-registries.md#" + heading).get(0).options();
         options.keySet().stream().skip(options.size() - count).forEach(key -> config.put(key, options.get(key)));
         return at(registry, config);
     }
