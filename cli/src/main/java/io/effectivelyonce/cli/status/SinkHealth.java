@@ -79,6 +79,11 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unsettle
                         "a table or index takes no writes"
                                 + serverProblem().map(": "::concat).orElse(""),
                         "repair it; the worker's log has the server's response");
+            case RECONCILE ->
+                new Health(
+                        Health.State.BEHIND,
+                        "a request got no clear response, and the task asks reconcile.url whether it was carried out",
+                        "wait until reconcile.settle.ms is over; if the task still waits then, see the worker's log");
             case OTHER -> Health.stuck("writes fail and are retried", "the worker's log has the server's response");
         };
     }

@@ -8,7 +8,11 @@ import io.effectivelyonce.http.config.RequestOptions;
 public final class HttpStatuses implements Statuses {
     @Override
     public WaitCause waitCause(String cause) {
-        return WaitCause.ofHttp(cause);
+        return switch (cause) {
+            case Reconciliation.CAUSE -> WaitCause.RECONCILE;
+            case ReceiverClient.NO_CREDENTIALS -> WaitCause.CREDENTIALS;
+            default -> WaitCause.ofHttp(cause);
+        };
     }
 
     @Override

@@ -27,6 +27,9 @@ import org.slf4j.LoggerFactory;
  * also run.
  */
 final class ReceiverClient {
+    /** The cause of an attempt that was not made, because the sink has no credentials. */
+    static final String NO_CREDENTIALS = "credentials";
+
     private static final Logger LOG = LoggerFactory.getLogger(ReceiverClient.class);
 
     /** How much of a response body is read. It is never logged. */
@@ -121,7 +124,7 @@ final class ReceiverClient {
         if (isReady()) {
             exchange(about.asQuestion(), true, question, log.andThen(answered), notSent);
         } else {
-            notSent.accept(AttemptResult.of(AttemptOutcome.DELAYED, "credentials", "a new token is needed"));
+            notSent.accept(AttemptResult.of(AttemptOutcome.DELAYED, NO_CREDENTIALS, "a new token is needed"));
         }
     }
 
@@ -158,7 +161,7 @@ final class ReceiverClient {
     }
 
     private static AttemptResult withoutCredentials(NoCredentialsException why) {
-        return AttemptResult.of(AttemptOutcome.PAUSED, "credentials", why.getMessage());
+        return AttemptResult.of(AttemptOutcome.PAUSED, NO_CREDENTIALS, why.getMessage());
     }
 
     /** Cancels the requests in flight. */

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  * from a whole response, and if the same address then says "yes" about a request that is known to be processed.
  */
 final class Reconciliation {
-    private static final String CAUSE = "reconcile";
+    static final String CAUSE = "reconcile";
 
     private final ReceiverClient client;
     private final Duration settlingTime;

@@ -166,7 +166,8 @@ public final class RequestSender implements Sender<DeliveryRequest> {
             case INVALID ->
                 "the receiver refuses the request (status " + status
                         + "), and by the configured rules the record is invalid; compare it with what the receiver's API expects";
-            default -> "status " + status + explanation(request.uri(), response) + ResponseClassifier.remedy(status);
+            default ->
+                "status " + status + explanation(request.uri(), response) + ResponseClassifier.remedy(status, body);
         };
         return new AttemptResult(
                 meaning.outcome(),

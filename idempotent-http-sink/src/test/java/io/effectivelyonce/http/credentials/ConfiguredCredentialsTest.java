@@ -253,6 +253,8 @@ class ConfiguredCredentialsTest {
                 "200 | <html>secret | a JSON object",
                 "401 | {\"error\":\"secret\"} | status 401",
                 "302 | secret | status 302",
+                "400 | {\"error\":\"invalid_scope\",\"error_description\":\"p+ss\"} | invalid_scope; check oauth2.client.scope",
+                "503 | secret | it is busy or fails",
             })
     void requestsWaitAfterAResponseWithoutATokenAndItsBodyIsNotShown(int status, String answer, String message) {
         this.status = status;

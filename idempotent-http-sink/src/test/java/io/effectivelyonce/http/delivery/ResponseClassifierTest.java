@@ -137,4 +137,21 @@ class ResponseClassifierTest {
         assertThat(classify(202, Map.of(), "", lists)).isEqualTo(AttemptOutcome.REFUSED);
         assertThat(classify(500, Map.of(), "", lists)).isEqualTo(AttemptOutcome.REFUSED);
     }
+
+    @Test
+    void namesMissingClientCertificate() {
+        String page = "<html><head><title>400 No required SSL certificate was sent</title></head></html>";
+
+        assertThat(classify(400, Map.of(), page, Map.of())).isEqualTo(AttemptOutcome.FORBIDDEN);
+        assertThat(ResponseClassifier.remedy(400, () -> page))
+                .contains("https.ssl.keystore.location")
+                .doesNotContain("reject:");
+    }
+
+    @Test
+    void namesLoginOfProxy() {
+        assertThat(ResponseClassifier.remedy(407, () -> ""))
+                .contains("http.proxy.user")
+                .doesNotContain("reject:");
+    }
 }

@@ -14,6 +14,8 @@ public enum WaitCause {
     RELAY,
     /** A table or an index accepts no writes. */
     TARGET,
+    /** The HTTP sink asks the receiver whether it has carried out a request. */
+    RECONCILE,
     OTHER;
 
     /**
@@ -25,7 +27,13 @@ public enum WaitCause {
             case "401", "403", "407" -> CREDENTIALS;
             case "429" -> THROTTLED;
             case "408" -> UNAVAILABLE;
-            default -> status.startsWith("4") ? RECORD : status.startsWith("5") ? SERVER_ERROR : UNAVAILABLE;
+            default ->
+                switch (status.charAt(0)) {
+                    case '2', '3' -> OTHER;
+                    case '4' -> RECORD;
+                    case '5' -> SERVER_ERROR;
+                    default -> UNAVAILABLE;
+                };
         };
     }
 }

@@ -18,13 +18,30 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Fetches a token with client credentials (RFC 6749, section 4.4). Messages contain only the status of the token
- * server's response, never its body.
+ * server's response and an error code of the standard, never other text of its body.
  */
 final class TokenRequest implements OAuthTokens.Server {
     /** Much larger than any response with a token. */
     private static final long MAX_RESPONSE_BYTES = 256L * 1024;
 
     private static final int OK = 200;
+    private static final int PROXY_UNAUTHORIZED = 407;
+    private static final int TOO_MANY_REQUESTS = 429;
+    private static final int SERVER_ERROR = 500;
+
+    private static final String CHECK_CLIENT = "check " + OAuthOptions.CLIENT_ID + " and " + OAuthOptions.CLIENT_SECRET;
+    private static final String ALLOW_GRANT = "allow this client the grant client_credentials on the token server";
+
+    /** The errors of RFC 6749, section 5.2. Other text of a response may contain a secret. */
+    private static final Map<String, String> REMEDIES = Map.of(
+            "invalid_client", CHECK_CLIENT + ", and " + OAuthOptions.AUTH_MODE,
+            "invalid_grant", CHECK_CLIENT,
+            "invalid_scope", "check " + OAuthOptions.SCOPE,
+            "invalid_request",
+                    "check " + OAuthOptions.SCOPE + ", and put other fields that it requires into "
+                            + OAuthOptions.FIELDS,
+            "unauthorized_client", CHECK_CLIENT + ", and " + ALLOW_GRANT,
+            "unsupported_grant_type", ALLOW_GRANT);
 
     /** A month, in seconds. A token that is valid for longer is replaced anyway. */
     private static final BigDecimal LONGEST_LIFE = BigDecimal.valueOf(30L * 86_400);
@@ -54,10 +71,31 @@ final class TokenRequest implements OAuthTokens.Server {
         if (response.status() != OK) {
             secrets.refuse();
             throw new NoCredentialsException("the token server (" + OAuthOptions.TOKEN_URL + ") responds with status "
-                    + response.status() + "; check " + OAuthOptions.CLIENT_ID + ", "
-                    + OAuthOptions.CLIENT_SECRET + " and the other fields that it requires");
+                    + response.status() + explanation(response));
         }
         return token(response.body());
+    }
+
+    private static String explanation(HttpResult.Response response) {
+        if (response.status() == PROXY_UNAUTHORIZED) {
+            return "; check the proxy's user and password";
+        }
+        if (response.status() == TOO_MANY_REQUESTS || response.status() >= SERVER_ERROR) {
+            return "; it is busy or fails, so see its log if that lasts";
+        }
+        String error = errorIn(response.body());
+        return REMEDIES.containsKey(error)
+                ? " and the error " + error + "; " + REMEDIES.get(error)
+                : "; " + CHECK_CLIENT + ", and put other fields that it requires, such as audience, into "
+                        + OAuthOptions.FIELDS;
+    }
+
+    private static String errorIn(byte[] body) {
+        try {
+            return String.valueOf(JsonObjects.object(body).get("error"));
+        } catch (IOException e) {
+            return "";
+        }
     }
 
     private HttpRequest newRequest() {
