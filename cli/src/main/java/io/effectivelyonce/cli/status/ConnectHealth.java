@@ -53,8 +53,8 @@ final class ConnectHealth {
             return "see: effectively-once unknown list " + connector;
         }
         if (connector.failedWith(MessageParts.INVALID_ROW)) {
-            return "correct the transform's option if it names the wrong column; if only this row is wrong, set"
-                    + " behavior.on.invalid.row=quarantine";
+            return "correct the transform's option if it names the wrong column; if only this row is wrong, set its"
+                    + " options behavior.on.invalid.row=quarantine and quarantine.topic";
         }
         boolean isSink = connector.status().orElseThrow().path("type").asText().equals("sink");
         boolean atRecord = connector.failedBeforeTheSink()

@@ -19,7 +19,8 @@ class ConnectHealthTest {
         Health health = failedBy("io.effectivelyonce.outbox.row.InvalidRowException: column type is null");
 
         assertThat(health.why()).isEqualTo("column type is null");
-        assertThat(health.remedy()).contains("the wrong column", "behavior.on.invalid.row=quarantine");
+        assertThat(health.remedy())
+                .contains("the wrong column", "behavior.on.invalid.row=quarantine", "quarantine.topic");
     }
 
     @Test

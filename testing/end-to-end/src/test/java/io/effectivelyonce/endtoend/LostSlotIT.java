@@ -87,10 +87,14 @@ class LostSlotIT {
     }
 
     private void followRunbook(PostgresServer server, Path folder) throws Exception {
-        ProcessBuilder bash = CommandLineTools.shell(pipeline).directory(folder.toFile());
+        ProcessBuilder bash = new ProcessBuilder().directory(folder.toFile());
         CommandLineTools.equip(bash, checkout);
         bash.environment()
                 .putAll(Map.of(
+                        "CONNECT",
+                        pipeline.stack().connect().url(),
+                        "PGHOST",
+                        server.host(),
                         "PGPORT",
                         Integer.toString(server.port()),
                         "PGUSER",
