@@ -490,6 +490,7 @@ class VerifyIT extends AbstractVerifyIT {
     @Test
     void acceptsDuplicatesThatDifferInMetadata() throws Exception {
         jdbcSink();
+        set("event.id.from=header.id", "event.id.type=text", "dedupe.table.name=NAME_claims");
         sendOfType("Paid", "{\"amount\":1,\"__op\":\"c\"}");
         send("k", "{\"amount\":1,\"__op\":\"c\"}");
         sendOfType("Paid", "{\"amount\":1,\"__op\":\"r\"}");
