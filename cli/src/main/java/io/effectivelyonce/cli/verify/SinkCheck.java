@@ -221,7 +221,7 @@ final class SinkCheck {
             hasUnexplainedDrop = true;
             tally.add(Grade.PENDING, RecordState.DUPLICATE, 1);
         } else if (grade == Grade.WRONG || grade == Grade.DOUBTFUL || state == RecordState.REJECTED) {
-            tally.add(grade, state, 1, example(record, raw));
+            tally.add(grade, state, 1, () -> example(record, raw));
         } else {
             tally.add(grade, state, 1);
         }

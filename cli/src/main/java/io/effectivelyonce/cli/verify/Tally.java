@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -102,11 +103,16 @@ final class Tally {
     }
 
     void add(Grade grade, Enum<?> outcome, long count, Example example) {
+        add(grade, outcome, count, () -> example);
+    }
+
+    /** The example is made only if it is shown, because that converts its record. */
+    void add(Grade grade, Enum<?> outcome, long count, Supplier<Example> example) {
         add(grade, outcome, count);
         List<Example> known =
                 examples.computeIfAbsent(new Outcome(grade, Texts.word(outcome)), key -> new ArrayList<>());
         if (known.size() < mostExamples) {
-            known.add(withValues ? example : example.withoutValues());
+            known.add(withValues ? example.get() : example.get().withoutValues());
         } else {
             omittedExamples++;
         }

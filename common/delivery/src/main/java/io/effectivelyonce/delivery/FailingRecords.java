@@ -43,7 +43,9 @@ final class FailingRecords {
     void add(Delivery<?> delivery, AttemptResult result, String advice, long now) {
         metrics.again(
                 result.cause(),
-                statuses.waitCause(result.cause())); // first, so that no wait is shown without its cause
+                result.waitCause()
+                        .orElseGet(() -> statuses.waitCause(
+                                result.cause()))); // first, so that no wait is shown without its cause
         since.putIfAbsent(delivery, System.currentTimeMillis());
         publishWaitingSince();
         if (warning.isDue(result.cause())) {

@@ -106,10 +106,12 @@ public final class HttpTransport implements ClusterClient {
             }
             // The time decides, because a node that hangs in the TLS handshake fails like one that refuses connections.
             // Half of the timeout suffices, so that a timer which rounds down is recognised too.
-            if (System.nanoTime() - start >= shortestTimeoutNanos / 2) {
-                nodes.timedOut(node);
-            } else {
+            if (System.nanoTime() - start < shortestTimeoutNanos / 2) {
                 nodes.unreachable(node);
+            } else if (response instanceof NodeResponse.Response) {
+                nodes.failedSlowly(node);
+            } else {
+                nodes.timedOut(node);
             }
             if (sender.isClosed() || !tryNextAfter.test(response)) {
                 return response;

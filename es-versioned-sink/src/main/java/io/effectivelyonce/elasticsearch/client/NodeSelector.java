@@ -15,6 +15,11 @@ final class NodeSelector {
     /** Each attempt on a hung node costs a whole timeout, whereas a refused connection costs nothing. */
     private static final Duration AFTER_TIMEOUT = Duration.ofMinutes(10);
 
+    /**
+     * A node that has responded is alive. All nodes do so slowly while the cluster has no master, and recover together.
+     */
+    private static final Duration AFTER_SLOW_ERROR = Duration.ofMinutes(1);
+
     private record Avoidance(long since, Duration length) {}
 
     private final List<URI> all;
@@ -50,6 +55,10 @@ final class NodeSelector {
 
     synchronized void timedOut(URI node) {
         avoided.put(node, new Avoidance(nanoTime.getAsLong(), AFTER_TIMEOUT));
+    }
+
+    synchronized void failedSlowly(URI node) {
+        avoided.put(node, new Avoidance(nanoTime.getAsLong(), AFTER_SLOW_ERROR));
     }
 
     synchronized void reachable(URI node) {

@@ -62,9 +62,7 @@ final class ReceiverClient {
 
     /** Fetches a token if one is needed, and calls one of the callbacks; immediately if nothing has to be fetched. */
     void prepare(Runnable ready, Consumer<AttemptResult> failed) {
-        credentials.prepare(
-                thread,
-                missing -> missing.map(ReceiverClient::withoutCredentials).ifPresentOrElse(failed, ready));
+        credentials.prepare(thread, missing -> missing.map(AttemptResult::of).ifPresentOrElse(failed, ready));
     }
 
     /** Whether there are credentials: the receiver may have refused the token since {@link #prepare}. */
@@ -149,7 +147,7 @@ final class ReceiverClient {
                                         && credentials.refused(response.status(), used)));
                     }));
         } catch (NoCredentialsException e) {
-            thread.execute(() -> notSent.accept(withoutCredentials(e)));
+            thread.execute(() -> notSent.accept(AttemptResult.of(e)));
         } catch (IllegalArgumentException e) { // its message quotes the value
             thread.execute(
                     () -> notSent.accept(
@@ -158,10 +156,6 @@ final class ReceiverClient {
                                     "record",
                                     "the request can't be sent: its address or one of its headers contains characters that HTTP doesn't allow there")));
         }
-    }
-
-    private static AttemptResult withoutCredentials(NoCredentialsException why) {
-        return AttemptResult.of(AttemptOutcome.PAUSED, NO_CREDENTIALS, why.getMessage());
     }
 
     /** Cancels the requests in flight. */

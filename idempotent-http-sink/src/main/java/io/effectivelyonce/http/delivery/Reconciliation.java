@@ -1,6 +1,7 @@
 package io.effectivelyonce.http.delivery;
 
 import io.effectivelyonce.core.Scheduler;
+import io.effectivelyonce.core.metrics.WaitCause;
 import io.effectivelyonce.delivery.AttemptOutcome;
 import io.effectivelyonce.delivery.AttemptResult;
 import io.effectivelyonce.delivery.Delivery;
@@ -76,6 +77,7 @@ final class Reconciliation {
                                     + " delivered either, so it may be the wrong address; check this address and "
                                     + TableOptions.RECONCILE_TEXT
                                     + ", or set the status of the event in the delivery table to sent or to not_done")
+                    .waitingFor(WaitCause.OTHER)
                     .atOnceIf(found));
         };
         control.or(() -> delivery.doubt()

@@ -1,6 +1,7 @@
 package io.effectivelyonce.http.delivery;
 
 import io.effectivelyonce.core.Scheduler;
+import io.effectivelyonce.core.metrics.WaitCause;
 import io.effectivelyonce.delivery.AttemptOutcome;
 import io.effectivelyonce.delivery.AttemptResult;
 import io.effectivelyonce.delivery.Delivery;
@@ -136,6 +137,9 @@ public final class RequestSender implements Sender<DeliveryRequest> {
     private AttemptResult classify(Delivery<DeliveryRequest> delivery, ReceiverClient.Exchange exchange) {
         if (exchange.result() instanceof HttpResult.Response response) {
             AttemptResult result = classify(delivery.request(), response);
+            if (result.outcome() == AttemptOutcome.FORBIDDEN) {
+                result = result.waitingFor(WaitCause.CREDENTIALS); // also if a certificate is refused with status 400
+            }
             return result.atOnceIf(!result.outcome().isSuccess()
                     && exchange.renewCredentials().getAsBoolean()
                     && delivery.markHappened(Delivery.Once.NEW_CREDENTIALS));

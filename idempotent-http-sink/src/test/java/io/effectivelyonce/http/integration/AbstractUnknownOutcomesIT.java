@@ -3,6 +3,8 @@ package io.effectivelyonce.http.integration;
 import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.core.metrics.WaitCause;
+import io.effectivelyonce.sink.task.TaskNote;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
@@ -184,6 +186,8 @@ abstract class AbstractUnknownOutcomesIT {
             replyOnce(Reply.refused(504));
             awaitRetries(task.put(mails.mails(1)), "reconcile");
             assertThat(receiver.arrivals()).hasSize(2);
+            await().untilAsserted(() ->
+                    assertThat(task.poll().notes()).extracting(TaskNote::cause).containsExactly(WaitCause.OTHER));
 
             String notDone = table.runbook(2, receiver.arrivals().get(1).body());
             await().until(() -> {

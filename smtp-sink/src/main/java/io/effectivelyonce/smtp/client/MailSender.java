@@ -89,10 +89,7 @@ public final class MailSender implements Sender<Mail> {
     public void prepare(Delivery<Mail> delivery, Runnable ready, Consumer<AttemptResult> failed) {
         server.logins().prepare(thread, missing -> {
             if (missing.isPresent()) {
-                failed.accept(AttemptResult.of(
-                        AttemptOutcome.PAUSED,
-                        ReplyClassifier.CREDENTIALS,
-                        missing.get().getMessage()));
+                failed.accept(AttemptResult.of(missing.get()));
             } else {
                 ready.run();
             }

@@ -1,5 +1,6 @@
 package io.effectivelyonce.delivery.oauth;
 
+import io.effectivelyonce.core.metrics.WaitCause;
 import io.effectivelyonce.delivery.oauth.OAuthTokens.Token;
 import io.effectivelyonce.httpcommon.AsyncSender;
 import io.effectivelyonce.httpcommon.HttpResult;
@@ -65,13 +66,16 @@ final class TokenRequest implements OAuthTokens.Server {
     public Token read(HttpResult result) throws NoCredentialsException {
         if (result instanceof HttpResult.NoResponse none) {
             throw new NoCredentialsException(
-                    "the token server (" + OAuthOptions.TOKEN_URL + ") doesn't respond: " + none.message());
+                    "the token server (" + OAuthOptions.TOKEN_URL + ") doesn't respond: " + none.message(),
+                    WaitCause.UNAVAILABLE);
         }
         HttpResult.Response response = (HttpResult.Response) result;
         if (response.status() != OK) {
             secrets.refuse();
-            throw new NoCredentialsException("the token server (" + OAuthOptions.TOKEN_URL + ") responds with status "
-                    + response.status() + explanation(response));
+            throw new NoCredentialsException(
+                    "the token server (" + OAuthOptions.TOKEN_URL + ") responds with status " + response.status()
+                            + explanation(response),
+                    isBusy(response) ? WaitCause.UNAVAILABLE : WaitCause.CREDENTIALS);
         }
         return token(response.body());
     }
@@ -80,7 +84,7 @@ final class TokenRequest implements OAuthTokens.Server {
         if (response.status() == PROXY_UNAUTHORIZED) {
             return "; check the proxy's user and password";
         }
-        if (response.status() == TOO_MANY_REQUESTS || response.status() >= SERVER_ERROR) {
+        if (isBusy(response)) {
             return "; it is busy or fails, so see its log if that lasts";
         }
         String error = errorIn(response.body());
@@ -88,6 +92,10 @@ final class TokenRequest implements OAuthTokens.Server {
                 ? " and the error " + error + "; " + REMEDIES.get(error)
                 : "; " + CHECK_CLIENT + ", and put other fields that it requires, such as audience, into "
                         + OAuthOptions.FIELDS;
+    }
+
+    private static boolean isBusy(HttpResult.Response response) {
+        return response.status() == TOO_MANY_REQUESTS || response.status() >= SERVER_ERROR;
     }
 
     private static String errorIn(byte[] body) {

@@ -27,6 +27,7 @@ public final class MetadataFields {
     private static final Set<String> OF_CHANGE_EVENT =
             Set.of("before", "source", "op", "ts_ms", "ts_us", "ts_ns", "transaction");
     private static final String DELETE = "d";
+    private static final Set<String> OPERATIONS = Set.of("c", "r", "u", DELETE);
 
     /** The names that the sink's own transforms give to such fields, in lower case. */
     private final Set<String> configured = new HashSet<>();
@@ -81,7 +82,9 @@ public final class MetadataFields {
     /** Returns the names of a value's own fields that are metadata. A value that is no struct or map has none. */
     public Set<String> namesIn(Object value) {
         Collection<?> names = fieldNames(value);
-        boolean isChangeEvent = names.contains("op") && names.contains("source") && names.contains("after");
+        boolean isChangeEvent = names.containsAll(List.of("op", "source", "after"))
+                && OPERATIONS.contains(String.valueOf(field(value, "op")))
+                && (field(value, "source") instanceof Struct || field(value, "source") instanceof Map);
         Set<String> found = new HashSet<>();
         for (Object each : names) {
             if (each instanceof String name

@@ -26,8 +26,9 @@ public final class LostBytes {
 
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}&&[^\\t\\r\\n]]");
     private static final Pattern FILE_EXTENSION = Pattern.compile("\\.[A-Za-z][A-Za-z0-9]{1,4}\\z");
-    private static final Pattern BETWEEN_WORDS = Pattern.compile("[ ,.'_-]");
-    private static final Pattern WORD = Pattern.compile("[A-Z]?[a-z" + REPLACEMENT + "]*|\\d+");
+    private static final Pattern BETWEEN_WORDS = Pattern.compile("[ ,.:'_-]");
+    private static final Pattern WORD =
+            Pattern.compile("[A-Z]?[a-z" + REPLACEMENT + "]*|(?:[A-Z]" + REPLACEMENT + "?)++|\\d+|&");
 
     private LostBytes() {}
 
@@ -47,7 +48,7 @@ public final class LostBytes {
         boolean binaryNumber = text.length() <= Long.BYTES && text.startsWith("\0");
         // Transforms such as Cast replace the converter's schema, so binary data is refused with any schema.
         boolean replaced = text.indexOf(REPLACEMENT) >= 0
-                && (from.root() == SelectorRoot.HEADER || isOfStringConverter(found) || !isDamagedText(found));
+                && (from.root() == SelectorRoot.HEADER || isOfStringConverter(found) || !hasOnlyTextCharacters(text));
         if (mayBeDecoded(from, found) && (binaryNumber || replaced)) {
             throw notText(from);
         }
@@ -79,6 +80,17 @@ public final class LostBytes {
         return replaced <= Math.max(1, text.length() / CHARACTERS_PER_REPLACEMENT)
                 || FILE_EXTENSION.matcher(text).find()
                 || BETWEEN_WORDS.splitAsStream(text).allMatch(WORD.asMatchPredicate());
+    }
+
+    /** Returns whether a value that identifies nothing is text with U+FFFD. Only headers are likely to be binary. */
+    public static boolean isDamagedText(Selector from, SelectedValue found) {
+        return from.root() == SelectorRoot.HEADER
+                ? isDamagedText(found)
+                : found.value() instanceof String text && text.indexOf(REPLACEMENT) >= 0 && hasOnlyTextCharacters(text);
+    }
+
+    private static boolean hasOnlyTextCharacters(String text) {
+        return text.chars().noneMatch(c -> c < ' ' && !Character.isWhitespace(c));
     }
 
     /** StringConverter returns this constant, whereas the converters that parse a format build schemas of their own. */

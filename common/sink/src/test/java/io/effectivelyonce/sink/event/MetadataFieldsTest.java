@@ -28,6 +28,10 @@ class MetadataFieldsTest {
     void keepsFieldsThatTellEventsApart() {
         assertThat(byDefault.namesIn(fields("__op", "d", "__deleted", "true", "__table", "a", "__type", "Paid")))
                 .isEmpty();
+        assertThat(byDefault.namesIn(fields("op", "debit", "source", Map.of(), "after", 50)))
+                .isEmpty();
+        assertThat(byDefault.namesIn(fields("op", "d", "source", "account-1", "after", 50)))
+                .isEmpty();
         assertThat(byDefault.namesIn(fields("op", "add", "source", "web", "ts_ms", 1)))
                 .isEmpty();
     }

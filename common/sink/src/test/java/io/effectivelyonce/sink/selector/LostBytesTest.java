@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.Charset;
 import java.util.Random;
+import org.apache.kafka.connect.data.SchemaBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,6 +32,8 @@ class LostBytesTest {
             value = {
                 "ISO-8859-1 | Größe_ÄÖÜ (2).pdf",
                 "ISO-8859-1 | CAFÉ",
+                "ISO-8859-1 | MÜLLER & SÖHNE",
+                "ISO-8859-1 | Größe: 42",
                 "ISO-8859-1 | Grüße aus Köln",
                 "ISO-8859-1 | Straße 5, München",
                 "ISO-8859-1 | Re: Änderung #4711 (dringend!) für morgen",
@@ -43,5 +46,13 @@ class LostBytesTest {
 
     private static boolean isDamagedText(byte[] bytes) {
         return LostBytes.isDamagedText(SelectedValue.ofText(new String(bytes, UTF_8)));
+    }
+
+    @Test
+    void acceptsAnyTextInParsedKey() {
+        SelectedValue key = SelectedValue.of(SchemaBuilder.string().build(), "x\uFFFD/\uFFFD1");
+
+        LostBytes.refuse(Selector.parse("key"), key);
+        assertThat(LostBytes.isDamagedText(Selector.parse("key"), key)).isTrue();
     }
 }
