@@ -41,7 +41,6 @@ class PollingOutboxIT {
     private static final String GUIDE = "guides/outbox-polling.md#Take over an existing outbox";
     private static final String TO_DEBEZIUM = "guides/outbox-debezium.md#Take over an existing outbox";
     private static final String TO_POLLING = "guides/migrating.md#From Debezium to polling";
-    private static final String OWN_CONSUMER = "guides/migrating.md#From your own consumer";
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final String TRANSFORM = "transforms.outbox.";
     private static final String INSERT = """
@@ -218,7 +217,7 @@ class PollingOutboxIT {
                 create table processed_event (consumer varchar(255), event_id uuid, processed_at timestamp(6) not null,
                   primary key (consumer, event_id));
                 insert into processed_event select 'stock', id, now() from outbox_event;
-                create table reserved (id uuid)""", block(OWN_CONSUMER, "sql"));
+                create table reserved (id uuid)""");
         insert("new", "Paid");
         register("polled", polling());
         Map<String, String> sink = polling();
@@ -386,6 +385,7 @@ class PollingOutboxIT {
                 "1"));
         block(TO_DEBEZIUM, "properties")
                 .lines()
+                .filter(line -> !line.startsWith(TRANSFORM))
                 .map(line -> line.split("=", 2))
                 .forEach(option -> config.put(option[0], option[1]));
         return config;
