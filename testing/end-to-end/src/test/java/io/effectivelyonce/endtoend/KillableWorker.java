@@ -10,7 +10,11 @@ import io.effectivelyonce.localstack.connect.WorkerSettings;
  */
 record KillableWorker(ConnectWorker worker, MailProvider mail) {
     static void configure(WorkerSettings worker, Checkout checkout, MailProvider mail) {
-        worker.properties(checkout.configs().resolve("worker.properties"))
+        configure(worker, checkout).env("MAIL_API_URL", mail.url()).env("MAIL_API_KEY", mail.apiKey());
+    }
+
+    static WorkerSettings configure(WorkerSettings worker, Checkout checkout) {
+        return worker.properties(checkout.configs().resolve("worker.properties"))
                 .cluster("killable")
                 // Only the sessions stay short, because the restarted worker waits for their end. A session that ends
                 // early restarts the tasks,
@@ -21,8 +25,6 @@ record KillableWorker(ConnectWorker worker, MailProvider mail) {
                 // Tests wait for the tasks after a restart, and for committed offsets.
                 .set("scheduled.rebalance.max.delay.ms", "0")
                 .set("offset.flush.interval.ms", "2000")
-                .env("MAIL_API_URL", mail.url())
-                .env("MAIL_API_KEY", mail.apiKey())
                 .plugin(checkout.bundle())
                 .later();
     }

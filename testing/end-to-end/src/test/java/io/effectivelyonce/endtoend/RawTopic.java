@@ -106,16 +106,19 @@ final class RawTopic {
      * worker's REST API would create a new client for each request.
      */
     void awaitReadBy(String sink) {
+        awaitReadByGroup("connect-" + sink);
+    }
+
+    void awaitReadByGroup(String group) {
         Map<TopicPartition, Long> ends = new HashMap<>();
         records().forEach(record -> ends.put(new TopicPartition(name, record.partition()), record.offset() + 1));
         assertThat(ends).as("partitions of %s with records", name).isNotEmpty();
         try (Admin admin = Admin.create(Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers))) {
-            await(sink + " reads " + name + " up to " + ends)
+            await(group + " reads " + name + " up to " + ends)
                     .atMost(LIMIT)
                     .pollDelay(Duration.ZERO)
                     .until(() -> {
-                        Map<TopicPartition, OffsetAndMetadata> committed = admin.listConsumerGroupOffsets(
-                                        "connect-" + sink)
+                        Map<TopicPartition, OffsetAndMetadata> committed = admin.listConsumerGroupOffsets(group)
                                 .partitionsToOffsetAndMetadata()
                                 .get();
                         return ends.entrySet().stream()
