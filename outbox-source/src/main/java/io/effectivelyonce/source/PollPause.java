@@ -10,7 +10,8 @@ final class PollPause {
     /** Slow polls take at most a fifth of the time, up to the longest pause. */
     private static final int TIMES_THE_POLL = 4;
 
-    private static final Duration LONGEST = Duration.ofSeconds(5);
+    /** Well below the time after which {@link StallWatcher} takes a task without a poll for stalled. */
+    private static final Duration LONGEST = Duration.ofSeconds(2);
 
     private final Duration interval;
     private Duration previous = Duration.ZERO;

@@ -15,7 +15,7 @@ class PollPauseTest {
 
     @Test
     void growsWhilePollsAreSlow() {
-        assertThat(pausesAfter(200, 200, 3_000, 3_000, 2)).containsExactly(0L, 800L, 800L, 5_000L, 23L);
+        assertThat(pausesAfter(200, 200, 3_000, 3_000, 2)).containsExactly(0L, 800L, 800L, 2_000L, 23L);
     }
 
     @Test
