@@ -252,6 +252,7 @@ class RejectedRequestsTest {
                 SinkTaskHarness task = start(server)) {
             task.write(products("p1", "bad", "p2"));
             assertRejected(task, "bad", "status 500");
+            assertThat(task.deadLetters().get(0).reason()).contains("ingest pipeline");
             assertThat(requestsWith(server, "bad")).isGreaterThanOrEqualTo(8);
         }
     }
