@@ -72,6 +72,11 @@
       <artifactId>local-stack</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <!-- for the loop that smtp-sink is compared with -->
+    <dependency>
+      <groupId>org.eclipse.angus</groupId>
+      <artifactId>angus-mail</artifactId>
+    </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>

@@ -1,5 +1,6 @@
 package io.effectivelyonce.benchmarks.http;
 
+import io.effectivelyonce.benchmarks.Mails;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

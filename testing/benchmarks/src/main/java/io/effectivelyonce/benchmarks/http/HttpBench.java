@@ -2,6 +2,7 @@ package io.effectivelyonce.benchmarks.http;
 
 import io.effectivelyonce.benchmarks.BenchmarkOptions;
 import io.effectivelyonce.benchmarks.Build;
+import io.effectivelyonce.benchmarks.Mails;
 import io.effectivelyonce.benchmarks.Report;
 import io.effectivelyonce.localstack.LocalStack;
 import io.effectivelyonce.localstack.LocalStackBuilder;

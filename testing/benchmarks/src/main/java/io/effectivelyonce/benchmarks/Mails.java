@@ -1,4 +1,4 @@
-package io.effectivelyonce.benchmarks.http;
+package io.effectivelyonce.benchmarks;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -10,19 +10,35 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/** The request bodies: e-mails of about 300 bytes, each to another customer. */
-final class Mails {
+/** E-mails of about 300 bytes, each to another customer. */
+public final class Mails {
+    /** The sender of every e-mail. */
+    public static final String FROM = "shop@example.com";
+
+    /** The text of every e-mail. */
+    public static final String TEXT = "Thank you. ".repeat(18);
+
     private Mails() {}
 
-    static byte[] mail(int number) {
-        return ("{\"from\":\"shop@example.com\",\"to\":\"customer-" + number
-                        + "@example.com\",\"subject\":\"Your order " + number + "\",\"text\":\""
-                        + "Thank you. ".repeat(18) + "\"}")
+    /** The recipient of the e-mail with this number. */
+    public static String recipient(int number) {
+        return "customer-" + number + "@example.com";
+    }
+
+    /** The subject of the e-mail with this number. */
+    public static String subject(int number) {
+        return "Your order " + number;
+    }
+
+    /** The e-mail with this number as JSON. */
+    public static byte[] mail(int number) {
+        return ("{\"from\":\"" + FROM + "\",\"to\":\"" + recipient(number) + "\",\"subject\":\"" + subject(number)
+                        + "\",\"text\":\"" + TEXT + "\"}")
                 .getBytes(StandardCharsets.UTF_8);
     }
 
     /** Fills a topic of one partition. */
-    static void send(String bootstrapServers, String topic, int count) {
+    public static void send(String bootstrapServers, String topic, int count) {
         try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(
                 Map.of(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers, ProducerConfig.LINGER_MS_CONFIG, 20),
                 new ByteArraySerializer(),
