@@ -24,7 +24,9 @@ class ArchivedGuideIT {
         List<String> followed = new ArrayList<>();
         List<String> broken = new ArrayList<>();
         for (Map.Entry<String, byte[]> file : files.entrySet()) {
-            if (file.getKey().contains("/doc/") && file.getKey().endsWith(".md")) {
+            // The libraries' notices are shipped as their authors wrote them.
+            boolean isOurs = !file.getKey().contains("/doc/licences/");
+            if (isOurs && file.getKey().contains("/doc/") && file.getKey().endsWith(".md")) {
                 String page = new String(file.getValue(), StandardCharsets.UTF_8);
                 for (MatchResult link : LINK.matcher(page).results().toList()) {
                     String target = link.group(1);
