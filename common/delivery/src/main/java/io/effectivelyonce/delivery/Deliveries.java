@@ -64,6 +64,7 @@ final class Deliveries<R extends Request> {
     private final Sender<R> sender;
     private final DeliveryResults<R> results;
     private final LongSupplier nanos;
+    private final boolean claimsLate;
 
     /** The records between the second step and the end of the fourth. */
     private final Map<Delivery<R>, Claim> unsettled = new HashMap<>();
@@ -104,6 +105,7 @@ final class Deliveries<R extends Request> {
         this.sender = sender;
         this.results = results;
         this.nanos = nanos;
+        this.claimsLate = config.claimsLate();
         this.flushDue = now;
     }
 
@@ -136,7 +138,9 @@ final class Deliveries<R extends Request> {
             if (next.isEmpty()) {
                 return;
             }
-            flushDue = now;
+            if (!claimsLate) {
+                flushDue = now; // with late claims, results can wait for the next one
+            }
             begin(next.get(), now);
         }
     }

@@ -93,7 +93,7 @@ public abstract class ClaimsMigration {
                         + "', as in " + DedupeOptions.CONSUMER + ". ";
         boolean respelt = id.get().kind() == Kind.UUID && type == EventIdType.TEXT;
         return whose + (respelt ? "The copies match only UUIDs in lower case with dashes. " : "")
-                + "Stop whatever writes these ids, copy them, and only then set "
+                + "Stop whatever writes the ids in the column " + id.get().name() + ", copy them, and only then set "
                 + (type == config.type() ? "" : EventIdOptions.TYPE + "=text and ") + DedupeOptions.TABLE + "=" + copy
                 + ". As the connector's user, run: " + definition(config.in(copy, type, plain)) + "; "
                 + copyOfIds(layout, id.get(), consumer, copy, type)
@@ -110,7 +110,7 @@ public abstract class ClaimsMigration {
                 + definition(config.in(copy, config.type(), config.retention()));
     }
 
-    /** Returns the column that is named for the event's id, or else the only key that the database doesn't number. */
+    /** Returns the column that is named for the event's id, or else a key that is the only possible id. */
     private static Optional<ClaimsColumn> idColumn(ClaimsLayout layout) {
         for (String name : List.of(EVENT_ID, "eventid", "message_id", "messageid")) {
             if (layout.column(name).isPresent()) {
@@ -120,7 +120,10 @@ public abstract class ClaimsMigration {
         List<ClaimsColumn> keys = layout.columns().stream()
                 .filter(column -> !column.numbered() && layout.keys().contains(Set.of(column.name())))
                 .toList();
-        return keys.size() == 1 && layout.keys().size() == 1 ? Optional.of(keys.get(0)) : Optional.empty();
+        // Beside another column that could hold an id, the key may be one that the application has generated.
+        long candidates =
+                layout.columns().stream().filter(ClaimsColumn::isConvertible).count();
+        return keys.size() == 1 && candidates == 1 ? Optional.of(keys.get(0)) : Optional.empty();
     }
 
     /** Returns the column that is named for the consumer, such as {@code consumer_group} or {@code handler}. */

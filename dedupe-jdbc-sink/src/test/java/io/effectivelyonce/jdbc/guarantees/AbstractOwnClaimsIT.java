@@ -354,4 +354,39 @@ abstract class AbstractOwnClaimsIT extends SuitePart {
                 .contains("Insert each id of this consumer into a new table")
                 .doesNotContain("INSERT");
     }
+
+    @Test
+    void copiesNoGeneratedKey() {
+        create("id bigint PRIMARY KEY, event_key STRING, processed_at INSTANT");
+
+        assertThat(problem(withTextIds())).contains("Insert each id").doesNotContain("INSERT INTO");
+    }
+
+    @Test
+    void commandReadsClaimWithNumericTime() {
+        create(JPA.replace("INSTANT", "bigint"));
+        db.run("INSERT INTO processed_events VALUES ('payments', 'old', 1700000000000)");
+
+        try (SinkInspector<?> inspector =
+                new JdbcInspector.Provider().inspect(withTextIds().config())) {
+            assertThat(inspector
+                            .table()
+                            .orElseThrow()
+                            .find(List.of("old"))
+                            .get("old")
+                            .at())
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void finishesBesidePaddedClaim() {
+        create(JPA);
+        db.run("INSERT INTO processed_events VALUES ('payments', 'a ', NULL)");
+
+        try (SinkTaskHarness task = withTextIds().start()) {
+            assertThat(task.write(withId(0, "a")).count(Outcome.DUPLICATE))
+                    .isEqualTo(server.pick(0, 1).longValue());
+        }
+    }
 }

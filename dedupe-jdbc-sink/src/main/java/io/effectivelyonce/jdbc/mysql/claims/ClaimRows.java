@@ -6,6 +6,7 @@ import io.effectivelyonce.jdbc.claims.ClaimsColumn;
 import io.effectivelyonce.jdbc.claims.ClaimsColumn.Kind;
 import io.effectivelyonce.jdbc.claims.ClaimsLayout;
 import io.effectivelyonce.jdbc.config.ClaimsConfig;
+import io.effectivelyonce.jdbc.mysql.value.MySqlValues;
 import io.effectivelyonce.jdbc.mysql.value.PacketLimit;
 import io.effectivelyonce.mysql.MySqlTableDescription;
 import io.effectivelyonce.mysql.MySqlTableDescription.Index;
@@ -188,7 +189,10 @@ final class ClaimRows {
     private EventId id(ResultSet row) throws SQLException {
         byte[] bytes = row.getBytes(1);
         if (config.type() == EventIdType.TEXT) {
-            return new EventId.OfText(new String(bytes, StandardCharsets.UTF_8));
+            String text = new String(bytes, StandardCharsets.UTF_8);
+            // The table takes an id that another program has stored with trailing spaces for the id without them.
+            boolean padded = layout.has(ClaimsLayout.EVENT_ID, Kind.TEXT_IGNORING_TRAILING_SPACES);
+            return new EventId.OfText(padded ? MySqlValues.withoutPadding(text) : text);
         }
         ByteBuffer halves = ByteBuffer.wrap(bytes);
         return new EventId.OfUuid(new UUID(halves.getLong(), halves.getLong()));

@@ -28,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 
 /**
  * The claims table in PostgreSQL: {@code (consumer text, event_id uuid|text, [event_day date,] processed_at timestamptz
@@ -199,8 +200,10 @@ public final class PostgresClaimsTable extends ClaimsTable {
 
     @Override
     protected Map<EventId, Optional<Instant>> find(Connection connection, List<EventId> ids) throws SQLException {
-        // The row is read as JSON, because a table that was created by hand may lack the column processed_at.
-        String query = "SELECT event_id, (to_jsonb(claim) ->> 'processed_at')::timestamptz" + fromIds();
+        // The row is read as JSON, because a table that was created by hand may lack the column processed_at, or have a
+        // number in it.
+        String query = "SELECT event_id, CASE jsonb_typeof(to_jsonb(claim) -> 'processed_at') WHEN 'string'"
+                + " THEN (to_jsonb(claim) ->> 'processed_at')::timestamptz END" + fromIds();
         Map<EventId, Optional<Instant>> found = new HashMap<>();
         MultiStatementResult.Reader add = rows -> {
             while (rows.next()) {
