@@ -1,5 +1,6 @@
 package io.effectivelyonce.smtp.mail;
 
+import java.time.Instant;
 import io.effectivelyonce.core.memory.SizeCounter;
 import io.effectivelyonce.delivery.table.Request;
 import io.effectivelyonce.sink.Coordinates;
@@ -20,7 +21,7 @@ public final class MailConverter implements RecordConverter<Mail> {
     private static final int OVERHEAD = 640;
 
     private final MailRenderer renderer;
-    private final MimeEncoder encoder = new MimeEncoder();
+    
     private final String onNull;
     private final int maxBytes;
     private final int maxRecipients;
@@ -44,7 +45,7 @@ public final class MailConverter implements RecordConverter<Mail> {
         checkSize((long) content.text().orElse("").length()
                 + content.html().orElse("").length()
                 + content.attachment().map(file -> file.content().length).orElse(0));
-        Mail mail = new Mail(renderer.eventId(record), Request.keyOf(record), content, encoder.encode(content));
+        Mail mail = new Mail(renderer.eventId(record), Request.keyOf(record), content, MimeEncoder.encode(content, Instant.now()));
         checkSize(mail.message().length);
         return new Converted<>(mail, memoryOf(mail), false);
     }

@@ -1,100 +1,78 @@
 package io.effectivelyonce.smtp.mail;
 
-import io.effectivelyonce.smtp.template.HeaderText;
-import io.effectivelyonce.smtp.template.Mailbox;
-import jakarta.activation.DataHandler;
-import jakarta.mail.MessagingException;
-import jakarta.mail.Session;
-import jakarta.mail.internet.ContentDisposition;
-import jakarta.mail.internet.MimeBodyPart;
-import jakarta.mail.internet.MimeMessage;
-import jakarta.mail.internet.MimeMultipart;
-import jakarta.mail.internet.MimePart;
-import jakarta.mail.internet.ParameterList;
-import jakarta.mail.util.ByteArrayDataSource;
+import java.util.Base64;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
-import java.util.Map;
-import java.util.Properties;
 import java.util.stream.Collectors;
+import java.time.format.DateTimeFormatter;
+import io.effectivelyonce.smtp.template.HeaderText;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import io.effectivelyonce.smtp.template.Mailbox;
+import java.util.Map;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.io.UncheckedIOException;
+import java.time.ZoneOffset;
+import jakarta.mail.internet.ContentDisposition;
+import jakarta.mail.internet.ParameterList;
+import org.eclipse.angus.mail.util.QPEncoderStream;
 
-/** Writes a mail as the ASCII text that the server gets. */
+/**
+ * Writes a mail as the ASCII text that the server gets. It uses the library's encoders directly, because {@code MimeMessage} searches all jars for them several times for each mail, which doubles the cost of a record.
+ */
 final class MimeEncoder {
-    private final Session session = Session.getInstance(new Properties());
+/** Neither quoted-printable nor base64 can contain {@code =_}, so no content can imitate these boundaries. */
+private static final String MIXED = "=_mixed";
 
-    byte[] encode(MailContent content) {
-        String messageId = content.messageId();
-        try {
-            MimeMessage message = new MimeMessage(session) {
-                /** The library would replace the id with a random one. */
-                @Override
-                protected void updateMessageID() throws MessagingException {
-                    setHeader(MailContent.MESSAGE_ID, messageId);
-                }
-            };
-            if (content.attachment().isPresent()) {
-                MimeBodyPart body = new MimeBodyPart();
-                setBody(body, content);
-                message.setContent(new MimeMultipart(
-                        "mixed", body, file(content.attachment().get())));
-            } else {
-                setBody(message, content);
-            }
-            addHeaders(message, content);
-            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-            message.writeTo(bytes);
-            return bytes.toByteArray();
-        } catch (MessagingException | IOException e) {
-            throw new IllegalStateException("writing a checked mail to memory does not fail", e);
-        }
-    }
+private static final String ALTERNATIVE = "=_alternative";
 
-    private static void addHeaders(MimeMessage message, MailContent content) throws MessagingException {
-        for (Map.Entry<String, List<Mailbox>> header : content.addresses().entrySet()) {
-            if (!header.getValue().isEmpty() && !header.getKey().equals(MailContent.BCC)) {
-                String list = header.getValue().stream().map(Mailbox::encoded).collect(Collectors.joining(", "));
-                message.addHeader(header.getKey(), HeaderText.fold(header.getKey(), list));
-            }
-        }
-        for (Map.Entry<String, String> header : content.headers()) {
-            message.addHeader(header.getKey(), HeaderText.fold(header.getKey(), HeaderText.encode(header.getValue())));
-        }
-    }
+private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
-    private static void setBody(MimePart part, MailContent content) throws MessagingException {
-        if (content.html().isEmpty()) {
-            setText(part, "plain", content.text().orElseThrow());
-        } else if (content.text().isEmpty()) {
-            setText(part, "html", content.html().get());
-        } else {
-            MimeBodyPart plain = new MimeBodyPart();
-            MimeBodyPart html = new MimeBodyPart();
-            setText(plain, "plain", content.text().get());
-            setText(html, "html", content.html().get());
-            part.setContent(new MimeMultipart("alternative", plain, html));
-        }
-    }
+private MimeEncoder() {}
 
-    /** The boundary between parts contains an equals sign, so text in quoted-printable can't imitate it. */
-    private static void setText(MimePart part, String subtype, String text) throws MessagingException {
-        setBytes(
-                part, text.getBytes(StandardCharsets.UTF_8), "text/" + subtype + "; charset=UTF-8", "quoted-printable");
-    }
+static byte[] encode(MailContent content, Instant date) {
+MimeEncoder encoder = new MimeEncoder();
+encoder.writeHeaders(content, date);
+if (content.attachment().isPresent()) {
+encoder.writeParts("mixed", MIXED, () -> encoder.writeBody(content), () -> encoder.writeFile(content.attachment().get()));
+} else { encoder.writeBody(content); }
+return encoder.out.toByteArray(); }
 
-    private static MimeBodyPart file(MailContent.Attachment attachment) throws MessagingException {
-        MimeBodyPart part = new MimeBodyPart();
-        setBytes(part, attachment.content(), attachment.type(), "base64");
-        ParameterList parameters = new ParameterList();
-        parameters.set("filename", attachment.name(), "UTF-8");
-        part.setHeader("Content-Disposition", new ContentDisposition(MimePart.ATTACHMENT, parameters).toString());
-        return part;
-    }
+private void writeHeaders(MailContent content, Instant date) {
+header("Date", DateTimeFormatter.RFC_1123_DATE_TIME.format(date.atOffset(ZoneOffset.UTC)).replace("GMT", "+0000"));
+header(MailContent.MESSAGE_ID, content.messageId());
+content.addresses().forEach((name, mailboxes) -> {
+if (!mailboxes.isEmpty() && !name.equals(MailContent.BCC)) { header(name, HeaderText.fold(name, mailboxes.stream().map(Mailbox::encoded).collect(Collectors.joining(", ")))); } });
+for (Map.Entry<String, String> each : content.headers()) { header(each.getKey(), HeaderText.fold(each.getKey(), HeaderText.encode(each.getValue()))); }
+header("MIME-Version", "1.0"); }
 
-    private static void setBytes(MimePart part, byte[] bytes, String type, String encoding) throws MessagingException {
-        part.setDataHandler(new DataHandler(new ByteArrayDataSource(bytes, type)));
-        part.setHeader("Content-Type", type);
-        part.setHeader("Content-Transfer-Encoding", encoding);
-    }
+private void writeBody(MailContent content) {
+if (content.html().isEmpty()) { writeText("plain", content.text().orElseThrow()); }
+else if (content.text().isEmpty()) { writeText("html", content.html().get()); }
+else { writeParts("alternative", ALTERNATIVE, () -> writeText("plain", content.text().get()), () -> writeText("html", content.html().get())); } }
+
+private void writeParts(String subtype, String boundary, Runnable first, Runnable second) {
+header("Content-Type", "multipart/" + subtype + "; boundary=\"" + boundary + "\"");
+for (Runnable part : List.of(first, second)) { write("\r\n--" + boundary + "\r\n"); part.run(); }
+write("\r\n--" + boundary + "--\r\n"); }
+
+private void writeText(String subtype, String text) {
+header("Content-Type", "text/" + subtype + "; charset=UTF-8");
+header("Content-Transfer-Encoding", "quoted-printable");
+write("\r\n");
+try (OutputStream encoded = new QPEncoderStream(out)) { encoded.write(text.getBytes(StandardCharsets.UTF_8)); } catch (IOException e) { throw new UncheckedIOException("writing to memory does not fail", e); } }
+
+private void writeFile(MailContent.Attachment attachment) {
+ParameterList parameters = new ParameterList();
+parameters.set("filename", attachment.name(), "UTF-8");
+header("Content-Type", attachment.type());
+header("Content-Transfer-Encoding", "base64");
+header("Content-Disposition", new ContentDisposition("attachment", parameters).toString());
+write("\r\n");
+out.writeBytes(Base64.getMimeEncoder().encode(attachment.content())); }
+
+private void header(String name, String value) { write(name + ": " + value + "\r\n"); }
+
+private void write(String ascii) { out.writeBytes(ascii.getBytes(StandardCharsets.US_ASCII)); }
 }
