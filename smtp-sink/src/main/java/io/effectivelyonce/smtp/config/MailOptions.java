@@ -34,7 +34,10 @@ public final class MailOptions {
     private MailOptions() {}
 
     static void define(OptionGroup group) {
-        required(group, FROM, "The sender, such as shop@example.com, with or without a name as in mail.to. Bounces go to this address too.");
+        required(
+                group,
+                FROM,
+                "The sender, such as shop@example.com, with or without a name as in mail.to. Bounces go to this address too.");
         required(
                 group,
                 TO,

@@ -1,6 +1,5 @@
 package io.effectivelyonce.smtp.mail;
 
-import java.time.Instant;
 import io.effectivelyonce.core.memory.SizeCounter;
 import io.effectivelyonce.delivery.table.Request;
 import io.effectivelyonce.sink.Coordinates;
@@ -9,6 +8,7 @@ import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.RecordException.Reaction;
 import io.effectivelyonce.smtp.config.MailOptions;
 import io.effectivelyonce.smtp.config.SmtpSinkConfig;
+import java.time.Instant;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,7 +21,7 @@ public final class MailConverter implements RecordConverter<Mail> {
     private static final int OVERHEAD = 640;
 
     private final MailRenderer renderer;
-    
+
     private final String onNull;
     private final int maxBytes;
     private final int maxRecipients;
@@ -45,7 +45,8 @@ public final class MailConverter implements RecordConverter<Mail> {
         checkSize((long) content.text().orElse("").length()
                 + content.html().orElse("").length()
                 + content.attachment().map(file -> file.content().length).orElse(0));
-        Mail mail = new Mail(renderer.eventId(record), Request.keyOf(record), content, MimeEncoder.encode(content, Instant.now()));
+        Mail mail = new Mail(
+                renderer.eventId(record), Request.keyOf(record), content, MimeEncoder.encode(content, Instant.now()));
         checkSize(mail.message().length);
         return new Converted<>(mail, memoryOf(mail), false);
     }

@@ -77,7 +77,7 @@ record ManualStack(Pipeline pipeline, SchemaRegistry registry, Optional<Mailpit>
         Path cli = checkout.root().resolve("cli/target/unpacked/unpacked/bin/effectively-once");
         writeLauncher(bin, cli, pipeline.stack().connect().commandEnvironment());
 
-        Map<String, String> variables = StackState.Running.of(this).variables();
+        Map<String, String> variables = StackState.Running.of(pipeline, mailpit).variables();
         variables.put("REGISTRY_URL", registry.url());
         if (withMariaDb) {
             MySqlServer server = pipeline.stack().mysql();

@@ -25,7 +25,7 @@ final class StackState {
 
     /** Writes the file for a stack that runs in this process. */
     void remember(ManualStack stack) throws IOException {
-        Running running = Running.of(stack);
+        Running running = Running.of(stack.pipeline(), stack.mailpit());
         // so that a reader finds either the whole file or none
         Path draft = file.resolveSibling("state.draft");
         json.writeValue(draft.toFile(), running);
@@ -77,8 +77,7 @@ final class StackState {
             String logs) {
 
         /** The state of a stack that runs in this process. */
-        static Running of(ManualStack stack) {
-            Pipeline pipeline = stack.pipeline();
+        static Running of(Pipeline pipeline, Optional<Mailpit> mailpit) {
             return new Running(
                     ProcessHandle.current().pid(),
                     startOf(ProcessHandle.current()),
@@ -91,10 +90,8 @@ final class StackState {
                     pipeline.stack().elasticsearch().url(),
                     pipeline.mail().url() + "/emails",
                     pipeline.mail().apiKey(),
-                    stack.mailpit()
-                            .map(server -> server.host() + ":" + server.port())
-                            .orElse(null),
-                    stack.mailpit().map(Mailpit::url).orElse(null),
+                    mailpit.map(server -> server.host() + ":" + server.port()).orElse(null),
+                    mailpit.map(Mailpit::url).orElse(null),
                     pipeline.stack().logs().toString());
         }
 

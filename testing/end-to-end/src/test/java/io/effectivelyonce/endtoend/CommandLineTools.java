@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * The programs that the commands of the manual need: {@link KafkaScripts}, and a curl that repeats a request that a
@@ -39,7 +40,8 @@ final class CommandLineTools {
      */
     static ProcessBuilder shell(Pipeline pipeline) throws IOException {
         ProcessBuilder shell = new ProcessBuilder();
-        shell.environment().putAll(StackState.Running.of(pipeline).variables());
+        shell.environment()
+                .putAll(StackState.Running.of(pipeline, Optional.empty()).variables());
         shell.environment().put("PATH", path(Checkout.find()));
         return shell;
     }
