@@ -66,8 +66,14 @@ public interface TransactionStarter {
         return false;
     }
 
-    /** Makes the next batches of this connection wait for those of the consumer's other tasks that take turns too. */
-    default void takeTurns() {}
+    /**
+     * Makes the next batches of this connection wait for those of the consumer's other tasks that take turns too.
+     *
+     * @return whether the turns have only just begun, so that a batch of another task may have been in the way
+     */
+    default boolean takeTurns() {
+        return false;
+    }
 
     void rollback() throws SQLException;
 }

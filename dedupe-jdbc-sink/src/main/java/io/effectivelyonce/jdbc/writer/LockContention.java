@@ -39,9 +39,12 @@ final class LockContention {
         this.loopIsSafe = recognisesRepeats && config.transactionPerEvent() == TransactionPerEvent.AUTO;
     }
 
-    /** Begins the period, after a batch with this many records was rolled back. */
+    /** Begins the period after a batch with this many records was rolled back, unless taking turns may be enough. */
     void giveWay(WriteSession session, int records) {
-        session.start().takeTurns();
+        if (session.start().takeTurns()) {
+            // If only other tasks lock these rows, whole batches in turns are much faster than single events.
+            return;
+        }
         looping = loopIsSafe && session.acceptsLoop() ? Optional.of(session) : Optional.empty();
         batchLimit = looping.isPresent() ? Integer.MAX_VALUE : records / 2;
         periodEnd = clock.nanoTime() + PERIOD.toNanos();

@@ -36,8 +36,8 @@ public final class WriterMetrics {
                     + " which is usually the application's.");
     private static final Metric GIVEN_WAY = Metric.of(
             "batches-given-way-total",
-            "Batches that were rolled back on PostgreSQL because another session had locked their rows. For a few"
-                    + " seconds after each, the sink commits each event separately or writes smaller batches.");
+            "Batches that were rolled back on PostgreSQL because another session had locked their rows. If that"
+                    + " recurs, the sink commits each event separately or writes smaller batches for a few seconds.");
     private static final Metric TIES = Metric.of(
             "version-ties-total",
             "Records with a new event id and the same version as their row. They count as duplicate, but may"

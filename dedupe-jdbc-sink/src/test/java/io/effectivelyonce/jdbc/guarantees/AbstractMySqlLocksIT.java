@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.connect.sink.SinkRecord;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -94,9 +93,10 @@ abstract class AbstractMySqlLocksIT extends TableModePart {
             inet6                                | ::1                 | ::2                         | ::3
             """)
     void findsRowsByIndex(String type, String first, String second, String locked) throws SQLException {
-        Assumptions.assumeTrue(!type.matches("uuid|inet6")
-                || db.rows("SELECT version()").get(0).contains("MariaDB"));
-        db.run("CREATE TABLE orders (id " + type
+        // MySQL lacks two of MariaDB's types.
+        boolean mariaDb = db.rows("SELECT version()").get(0).contains("MariaDB");
+        String declared = mariaDb ? type : type.replaceFirst("uuid|inet6", "char(36)");
+        db.run("CREATE TABLE orders (id " + declared
                 + " PRIMARY KEY, v text, version bigint); INSERT INTO orders (id) VALUES ('" + locked + "')");
         Object one = type.contains("binary") ? first.getBytes(StandardCharsets.UTF_8) : first;
         Object two = type.contains("binary") ? second.getBytes(StandardCharsets.UTF_8) : second;

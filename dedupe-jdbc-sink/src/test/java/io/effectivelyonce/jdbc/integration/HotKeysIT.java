@@ -155,6 +155,28 @@ class HotKeysIT {
                 .hasSize(transactions);
     }
 
+    /** One transaction has written both rows, so the batch was repeated whole. */
+    @Test
+    void repeatsWholeBatchAfterOtherTasksBatch() throws SQLException {
+        JdbcSinkProperties sink = stock().set("batch.size", "2").set("linger.ms", "20000");
+        String consumer =
+                JdbcSinkConfig.of(sink.config()).claims().orElseThrow().consumer();
+        String turns = "pg_stat_activity WHERE datname = current_database() AND wait_event = 'advisory'";
+        try (SinkTaskHarness task = sink.start();
+                Connection otherTask = postgres.connection()) {
+            Sql.run(otherTask, "BEGIN; SELECT FROM stock WHERE sku = 0 FOR UPDATE");
+            Sql.text(otherTask, "SELECT " + PostgresTransactionStarter.CONSUMER_LOCK, consumer);
+            task.put(IntStream.range(0, 2)
+                    .mapToObj(n -> SinkRecords.row(n, null, Map.of("lines", List.of(Map.of("sku", n, "quantity", 1)))))
+                    .toList());
+            await().until(() -> postgres.count(turns) == 1);
+            Sql.run(otherTask, "COMMIT");
+            task.awaitOutcomes();
+        }
+        assertThat(postgres.rows("SELECT DISTINCT xmin::text FROM stock WHERE quantity = -1"))
+                .hasSize(1);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"auto", "never"})
     void waitsForTurnBeyondLockTimeout(String transactionPerEvent) throws SQLException {

@@ -23,7 +23,6 @@ import java.util.OptionalLong;
  * dictates the order of the join and the index.
  */
 final class MySqlRowStateReader {
-    private static final int NO_SUCH_INDEX = 1176;
 
     /** MySQL has to be told that only the table is locked. MariaDB skips the comment, whose words it doesn't know. */
     private static final String FOR_UPDATE = " FOR UPDATE /*!80000 OF t */";
@@ -81,12 +80,9 @@ final class MySqlRowStateReader {
             try {
                 runner.query(query(table, keyNames, part, lock), found);
             } catch (SQLException e) {
-                if (e.getErrorCode() != NO_SUCH_INDEX) {
-                    throw e;
-                }
-                // A migration has renamed the index. The error has left the transaction intact.
+                // A migration may have renamed the index, and the next attempt then needs its new name.
                 hints.forget();
-                runner.query(query(table, keyNames, part, lock), found);
+                throw e;
             }
             done += part.size();
         }

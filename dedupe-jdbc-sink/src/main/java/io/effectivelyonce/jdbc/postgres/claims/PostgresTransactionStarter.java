@@ -59,6 +59,9 @@ public final class PostgresTransactionStarter implements TransactionStarter {
 
     private static final int BATCHES_IN_TURNS = 100;
 
+    /** The first batch in its turn can still meet a task that doesn't take turns yet. */
+    private static final int TRIES_IN_TURNS = 2;
+
     private final Connection connection;
     private final LockTimeout lockTimeout;
     private final TransactionSettings settings;
@@ -72,6 +75,7 @@ public final class PostgresTransactionStarter implements TransactionStarter {
     private final boolean writes;
     private final String consumer;
     private int lockedBatchesLeft;
+    private long timesGivenWay;
 
     public PostgresTransactionStarter(
             Connection connection, JdbcSinkConfig config, Map<String, String> moreSettings, LockTimeout lockTimeout)
@@ -150,8 +154,10 @@ public final class PostgresTransactionStarter implements TransactionStarter {
     }
 
     @Override
-    public void takeTurns() {
+    public boolean takeTurns() {
+        timesGivenWay = takesTurns() ? timesGivenWay + 1 : 1;
         lockedBatchesLeft = BATCHES_IN_TURNS;
+        return timesGivenWay <= TRIES_IN_TURNS;
     }
 
     public boolean takesTurns() {
