@@ -141,7 +141,7 @@ class SmtpCommandsIT extends AbstractCommandIT {
         deploy();
         awaitFailure();
 
-        run("skip NAME --record NAME:0:0 --execute").exits(0);
+        runUnpacked("skip NAME --record NAME:0:0 --execute").exits(0);
 
         awaitOffset(2);
         assertThat(subjects()).containsExactly("Order 2");
