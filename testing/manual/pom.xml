@@ -108,7 +108,7 @@
           <systemPropertyVariables>
             <maven.home>${maven.home}</maven.home>
             <maven.repository>${settings.localRepository}</maven.repository>
-            <maven.offline>${settings.offline}</maven.offline>
+            <maven.mode>offline=${settings.offline}</maven.mode>
           </systemPropertyVariables>
         </configuration>
       </plugin>

@@ -66,7 +66,7 @@ final class PlantedBuild {
                 .formatted(
                         home,
                         System.getProperty("maven.repository"),
-                        Boolean.getBoolean("maven.offline") ? " --offline" : "");
+                        "offline=true".equals(System.getProperty("maven.mode")) ? " --offline" : "");
     }
 
     /** Runs a command line, with or without {@code CI=true}. */

@@ -135,7 +135,7 @@ public final class ValueWriter {
                 : Optional.of(render(template, record, UnaryOperator.identity()));
     }
 
-    /** @param encoding applied to each value before it is inserted */
+    /** Returns the text of a template for a record, with the encoding applied to each value before it is inserted. */
     public String render(RecordTemplate template, SinkRecord record, UnaryOperator<String> encoding) {
         return template.fill(
                 each -> isLeftOut(each, record) ? "" : encoding.apply(text(each::toString, select(each, record))));

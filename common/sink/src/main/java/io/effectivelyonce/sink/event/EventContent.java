@@ -16,7 +16,11 @@ public record EventContent(int value, int type) {
         return of(metadata.removedFrom(record.value()), type == null ? null : type.value());
     }
 
-    /** @param type the value of the header, or null */
+    /**
+     * Describes the content of an event.
+     *
+     * @param type the value of the header, or null
+     */
     public static EventContent of(Object value, Object type) {
         return new EventContent(Long.hashCode(Fingerprint.of(value)), Long.hashCode(Fingerprint.of(type)));
     }

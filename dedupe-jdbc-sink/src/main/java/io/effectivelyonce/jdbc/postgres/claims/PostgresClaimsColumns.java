@@ -2,8 +2,8 @@ package io.effectivelyonce.jdbc.postgres.claims;
 
 import io.effectivelyonce.jdbc.claims.ClaimsColumn;
 import io.effectivelyonce.jdbc.claims.ClaimsColumn.Kind;
+import io.effectivelyonce.postgres.PostgresTableDescription;
 import io.effectivelyonce.postgres.PostgresTableDescription.Column;
-import io.effectivelyonce.postgres.PostgresTableDescription.Type;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,7 +20,7 @@ final class PostgresClaimsColumns {
     private PostgresClaimsColumns() {}
 
     static ClaimsColumn of(Column column) {
-        Type type = column.type();
+        PostgresTableDescription.Type type = column.type();
         boolean limited = type.name().matches("varchar|bpchar") && type.modifier() >= 0;
         return new ClaimsColumn(
                 column.name(),
@@ -41,7 +41,7 @@ final class PostgresClaimsColumns {
     }
 
     /** A domain counts as another type, because its constraints may refuse a claim. */
-    private static Kind kind(Type type) {
+    private static Kind kind(PostgresTableDescription.Type type) {
         return switch (type.builtInName()) {
             case "uuid" -> Kind.UUID;
             case "text", "varchar" -> Kind.TEXT;

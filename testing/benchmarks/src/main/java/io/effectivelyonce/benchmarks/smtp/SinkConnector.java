@@ -12,21 +12,22 @@ import java.util.concurrent.TimeoutException;
 /** The SMTP sink with one task and its defaults, and with its delivery table in PostgreSQL. */
 final class SinkConnector {
     private final LocalStack stack;
-    private final String topic;
     private int runs;
 
-    SinkConnector(LocalStack stack, String topic) {
+    SinkConnector(LocalStack stack) {
         this.stack = stack;
-        this.topic = topic;
     }
 
     /** Sends the mails, and returns the mails per second. */
     double run(Latency latency, int mails)
             throws IOException, InterruptedException, ExecutionException, TimeoutException {
         String name = "smtp-" + ++runs;
+        // The topic has no further mails, which the sink would encode ahead during the measurement.
+        stack.kafka().createTopic(name, 1);
+        Mails.send(stack.kafka().bootstrapServers(), name, mails);
         ConnectRest rest = stack.connect().rest();
         try (Receiver receiver = new Receiver(latency, mails)) {
-            rest.put(name, config(receiver));
+            rest.put(name, config(name, receiver));
             try {
                 return receiver.await();
             } finally {
@@ -36,7 +37,7 @@ final class SinkConnector {
         }
     }
 
-    private Map<String, String> config(Receiver receiver) {
+    private Map<String, String> config(String topic, Receiver receiver) {
         Map<String, String> config = new HashMap<>();
         config.put("connector.class", "io.effectivelyonce.smtp.SmtpSinkConnector");
         config.put("topics", topic);

@@ -1,7 +1,6 @@
 package io.effectivelyonce.benchmarks.smtp;
 
 import io.effectivelyonce.benchmarks.BenchmarkOptions;
-import io.effectivelyonce.benchmarks.Mails;
 import io.effectivelyonce.benchmarks.Report;
 import io.effectivelyonce.localstack.LocalStack;
 import java.util.ArrayList;
@@ -21,7 +20,6 @@ public final class SmtpBench implements Callable<Integer> {
 
     private static final int WARM_UP_MAILS = 20_000;
     private static final List<Latency> MEASURED = List.of(Latency.AT_DOT, Latency.AT_EACH_REPLY);
-    private static final String TOPIC = "mails";
     private static final String BARE = "bare loop, ";
     private static final String OURS = "ours, ";
 
@@ -42,9 +40,7 @@ public final class SmtpBench implements Callable<Integer> {
                 .kafka(kafka -> kafka.jvm("-Xmx1g"))
                 .connect(worker -> options.builds().get(0).install(worker.jvm("-Xms1g", "-Xmx1g"), "smtp"))
                 .start()) {
-            stack.kafka().createTopic(TOPIC, 1);
-            Mails.send(stack.kafka().bootstrapServers(), TOPIC, WARM_UP_MAILS);
-            return options.tell(measure(new BareLoop(CONNECTIONS), new SinkConnector(stack, TOPIC)));
+            return options.tell(measure(new BareLoop(CONNECTIONS), new SinkConnector(stack)));
         }
     }
 

@@ -7,6 +7,7 @@ import io.effectivelyonce.localstack.server.CondaPackage;
 import io.effectivelyonce.localstack.server.Ports;
 import io.effectivelyonce.localstack.server.TestCertificates;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -194,7 +195,7 @@ public final class Mailpit extends AbstractServer implements AutoCloseable {
     protected void probe() throws IOException {
         api.send("GET", "/readyz");
         // The two listeners start independently of each other.
-        new Socket(HOST, smtpPort).close();
+        new Socket(InetAddress.getLoopbackAddress(), smtpPort).close();
     }
 
     /** {@link #stop()}. */
