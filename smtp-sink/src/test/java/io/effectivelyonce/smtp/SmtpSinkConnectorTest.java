@@ -31,7 +31,8 @@ class SmtpSinkConnectorTest {
                 "mail.attachment.content;/invoices/${id}.pdf;mail.attachment.content;no file or URL",
                 "response.rules;success:550;response.rules;was not sent",
                 "record.max.attempts;0;record.max.attempts;at least 1",
-                "mail.smtp.auth;true;mail.smtp.auth;unknown"
+                "mail.smtp.auth;true;mail.smtp.auth;smtp.security",
+                "mail.subject;Order {{id}};mail.subject;${name}"
             })
     void refusesMistake(String option, String value, String reported, String words) {
         config.put("connection.validate", "false");

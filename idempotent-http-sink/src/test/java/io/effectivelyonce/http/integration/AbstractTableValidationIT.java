@@ -68,7 +68,8 @@ abstract class AbstractTableValidationIT {
                 .run("CREATE TABLE sent_mails (event_id " + (isPostgres ? "uuid" : "binary(16)") + ", status text)");
         table.database()
                 .run("INSERT INTO sent_mails VALUES ("
-                        + (isPostgres ? "'" + id + "'" : "unhex('" + id.replace("-", "") + "')") + ", 'SENT')");
+                        + (isPostgres ? "'" + id + "'" : "unhex('" + id.replace("-", "") + "')") + ", 'SENT'), ("
+                        + (isPostgres ? "gen_random_uuid()" : "unhex(md5('other'))") + ", 'SENDING')");
 
         String problem = problems("delivery.table", "sent_mails").get("delivery.table");
         assertThat(problem).contains("has no column consumer, attempt", "delivery.table=sent_mails_deliveries");
@@ -76,6 +77,8 @@ abstract class AbstractTableValidationIT {
             table.database().run(statement);
         }
 
+        assertThat(table.database().rows("SELECT status FROM sent_mails_deliveries"))
+                .containsExactlyInAnyOrder("sent", "unknown");
         assertThat(problems("delivery.table", "sent_mails_deliveries")).isEmpty();
         Map<String, String> options = table.options("fail");
         options.putAll(Map.of("delivery.table", "sent_mails_deliveries", "name", "http"));

@@ -78,6 +78,11 @@ final class ConfigValidator {
     }
 
     private static void checkMail(OptionValues values, OptionRules rules) {
+        for (String option : MailOptions.WITH_PLACEHOLDERS) {
+            if (values.text(option).contains("{{")) {
+                rules.refuse(option, "has a tag with {{, which only the body's templates fill; write it as in ${name}");
+            }
+        }
         MailOptions.ADDRESSES.forEach(option -> rules.parse(option, AddressTemplate::parse));
         if (rules.areValid(MailOptions.FROM)
                 && AddressTemplate.parse(values.text(MailOptions.FROM)).size() != 1) {

@@ -18,6 +18,8 @@ import org.apache.kafka.common.config.ConfigDef;
 public final class SmtpSinkOptions extends SinkOptions {
     public static final SmtpSinkOptions INSTANCE = new SmtpSinkOptions();
 
+    private static final String JAVA_MAIL = "use smtp.host, smtp.port, smtp.security, smtp.user and smtp.password";
+
     private SmtpSinkOptions() {
         super(SmtpSinkOptions::define);
     }
@@ -36,6 +38,9 @@ public final class SmtpSinkOptions extends SinkOptions {
     public ForeignOptions foreign() {
         return new ForeignOptions(keys())
                 .ignored(DeliveryOptions.MAX_ATTEMPTS + " limits the attempts of a record", "max.retries")
+                .refused("mail.body", "use " + Markup.TEXT.option() + " or " + Markup.HTML.option())
+                .refused("mail.smtp.*", JAVA_MAIL)
+                .refused("spring.mail.*", JAVA_MAIL)
                 .refused("dedupe.consumer", "use " + DeliveryOptions.CONSUMER);
     }
 

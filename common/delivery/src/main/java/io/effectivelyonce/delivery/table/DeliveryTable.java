@@ -29,8 +29,12 @@ public abstract class DeliveryTable extends OwnTable {
 
     private static final String COPY =
             "INSERT INTO %s (consumer, event_id, status, attempt, claim, lease_until, updated_at)"
-                    + " SELECT '%s', %s, 'sent', 0, '%s', current_timestamp(6), current_timestamp(6)"
-                    + " FROM (SELECT DISTINCT event_id FROM %s) AS ids WHERE event_id IS NOT NULL";
+                    + " SELECT '%s', %s, %s, 1, '%s', current_timestamp(6), current_timestamp(6)"
+                    + " FROM %s WHERE event_id IS NOT NULL GROUP BY event_id";
+
+    /** An event whose row has another status may have been sent all the same. */
+    private static final String STATUS =
+            "CASE max(CASE lower(concat(status)) WHEN 'sent' THEN 1 END) WHEN 1 THEN 'sent' ELSE 'unknown' END";
 
     /** Writes a UUID that MySQL stores as 16 bytes in its usual form. */
     private static final String UUID_TEXT =
@@ -76,15 +80,26 @@ public abstract class DeliveryTable extends OwnTable {
         if (missing.isEmpty()) {
             return Optional.empty();
         }
+        boolean hasStatus = present.containsKey("status");
         TableName copy = name.with("_deliveries");
         String id = present.getOrDefault("event_id", "").startsWith("binary(16)") ? UUID_TEXT : "event_id";
         String sql = definitionOf(copy) + "; "
-                + COPY.formatted(copy.sql(), config.consumer().replace("'", "''"), id, new UUID(0, 0), name.sql());
+                + COPY.formatted(
+                        copy.sql(),
+                        config.consumer().replace("'", "''"),
+                        id,
+                        hasStatus ? STATUS : "'sent'",
+                        new UUID(0, 0),
+                        name.sql());
         return Optional.of(this + " has no column " + String.join(", ", missing)
-                + ". Create a table that has its events as sent, and set " + DeliveryOptions.TABLE + "=" + copy
-                + ". If a row can stand for an event that was not sent, add a condition to the inner SELECT"
-                + (present.containsKey("event_id") ? "" : ", and select the event's id there AS event_id") + ". Run: "
-                + sql);
+                + ". Copy its ids to a new table, and set " + DeliveryOptions.TABLE + "=" + copy
+                + (hasStatus
+                        ? ". An event whose status isn't 'sent' becomes unknown, so change that word if yours differs"
+                        : ". Every row counts as sent, so add a condition if that isn't true")
+                + (present.containsKey("event_id")
+                        ? ""
+                        : ", and put the column with the event's id in place of the selected event_id")
+                + ". Run: " + sql);
     }
 
     /** Returns the {@code CREATE TABLE} for a delivery table with this name. */
