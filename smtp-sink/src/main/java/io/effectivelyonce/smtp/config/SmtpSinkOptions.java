@@ -6,6 +6,7 @@ import io.effectivelyonce.core.config.OptionRules;
 import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.delivery.config.DeliveryOptions;
 import io.effectivelyonce.delivery.oauth.OAuthOptions;
+import io.effectivelyonce.delivery.template.Markup;
 import io.effectivelyonce.httpcommon.TlsOptions;
 import io.effectivelyonce.sink.event.EventIdOptions;
 import io.effectivelyonce.sink.selector.ForeignPlaceholders;
