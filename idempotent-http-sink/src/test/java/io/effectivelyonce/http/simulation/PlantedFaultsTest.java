@@ -36,16 +36,16 @@ class PlantedFaultsTest {
             a request after its lease has ended    # 18  # Deliveries       # request.sendBefore() - now > 0                       # true
             a key window from the last attempt     # 4   # Delivery         # doubt.map(Doubt::first).orElse(sent)                 # sent
             a key window from the takeover         # 74  # Delivery         # asked - stored.age().toNanos()                       # asked
-            a lease that ends during the request   # 0   # TableTransaction # .plus(sink.requestTimeout()).plus(RESULT) # .dividedBy(10)
+            a lease that ends during the request   # 0   # HttpSinkConfig   # .plus(requestTimeout()).plus(RECORD_WITHIN)          # .dividedBy(10)
             an expired claim that leaves no doubt  # 102 # DeliveryRow      # status == RequestStatus.SENDING || status == RequestStatus.UNKNOWN # status == RequestStatus.UNKNOWN
             a claim that ignores a lease           # 45  # DeliveryRow      # isLeased(now) && !claim.equals(id)                   # false
             a lost response that leaves no doubt   # 4   # RequestSender    # || none.failure() == Failure.CUT;                    # ;
             a "no" before the settling time        # 5   # Reconciliation   # else if (settled)                                    # else if (true)
-            a new body under an old key            # 16  # Delivery         # stored.body().map(request::withBody).orElse(request) # request
+            a new body under an old key            # 16  # Delivery         # stored.body().or(() -> earlierBody)                  # Optional.empty()
             a doubt that a failover erases         # 138 # Delivery         # else if (given.attempt() > attempt)                  # else
             a question that counts as an attempt   # 25  # Deliveries       # limits.requestBegan(sent);                           # limits.requestBegan(sent); delivery.attempted();
             a PUT in doubt that is sent again      # 5   # RetryPolicy      # !recorded && delivery.request().isIdempotent()       # delivery.request().isIdempotent()
-            records of one key side by side        # 0   # DeliveryQueue    # if (waiting == null) {                               # if (waiting == null || waiting == NONE) {
+            records of one key side by side        # 0   # DeliveryQueue    # if (waiting == null) {                               # if (waiting == null || waiting == none) {
             """)
     void theRunsFind(String fault, int likelyRun, String type, String right, String wrong) throws Exception {
         AssertionError broken = new PlantedFault(type, right, wrong).foundBy(FirstFailure.class, changed, likelyRun);
