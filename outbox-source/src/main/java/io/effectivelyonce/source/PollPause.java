@@ -13,16 +13,21 @@ final class PollPause {
     /** Well below the time after which {@link StallWatcher} takes a task without a poll for stalled. */
     private static final Duration LONGEST = Duration.ofSeconds(2);
 
+    /** A user who has shortened the interval gets shorter pauses too. */
+    private static final int MOST_INTERVALS = 80;
+
     private final Duration interval;
+    private final Duration longest;
     private Duration previous = Duration.ZERO;
 
     PollPause(Duration interval) {
         this.interval = interval;
+        this.longest = shorter(interval.multipliedBy(MOST_INTERVALS), LONGEST);
     }
 
     /** The shorter of the last two polls counts, so that one that has connected or waited for a lock delays nothing. */
     Duration after(Duration took) {
-        Duration forSlowPolls = shorter(shorter(took, previous).multipliedBy(TIMES_THE_POLL), LONGEST);
+        Duration forSlowPolls = shorter(shorter(took, previous).multipliedBy(TIMES_THE_POLL), longest);
         previous = took;
         Duration restOfInterval = interval.minus(took);
         return restOfInterval.compareTo(forSlowPolls) > 0 ? restOfInterval : forSlowPolls;

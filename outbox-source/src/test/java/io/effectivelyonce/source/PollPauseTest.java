@@ -29,4 +29,12 @@ class PollPauseTest {
                 .mapToObj(took -> pause.after(Duration.ofMillis(took)).toMillis())
                 .toList();
     }
+
+    @Test
+    void keepsPauseShortWithShortInterval() {
+        PollPause pause = new PollPause(Duration.ofMillis(1));
+        pause.after(Duration.ofSeconds(1));
+
+        assertThat(pause.after(Duration.ofSeconds(1))).hasMillis(80);
+    }
 }
