@@ -187,8 +187,8 @@ class TestCommandTest {
     /** This fails for a new option with an address or a secret, until the sink's provider redirects or removes it. */
     @Test
     void noAddressOrLoginOfAnySinkIsLeftInATest() {
-        TestTarget target = new TestTarget("http://test", Optional.of("test"), Optional.empty(), Optional.empty());
-        assertThat(ServiceLoader.load(InspectorProvider.class)).hasSize(3).allSatisfy(provider -> {
+        TestTarget target = new TestTarget("smtp://test:25", Optional.of("test"), Optional.empty(), Optional.empty());
+        assertThat(ServiceLoader.load(InspectorProvider.class)).hasSize(4).allSatisfy(provider -> {
             Map<String, String> configured = new HashMap<>();
             provider.connector().config().names().stream()
                     .filter(name -> name.matches(".*\\.(url|host|endpoint|user|username|password|token|secrets?)"))

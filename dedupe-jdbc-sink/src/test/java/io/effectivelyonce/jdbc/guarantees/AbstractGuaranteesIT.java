@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc.guarantees;
 
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 
 /** The guarantees, which hold on every server. A subclass names the server. */
 abstract class AbstractGuaranteesIT {
@@ -133,6 +134,7 @@ abstract class AbstractGuaranteesIT {
     }
 
     @Nested
+    @Tag("system")
     class OwnClaims extends AbstractOwnClaimsIT {
         OwnClaims() {
             super(server());
