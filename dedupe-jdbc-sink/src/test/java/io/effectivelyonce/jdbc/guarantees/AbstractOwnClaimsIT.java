@@ -205,8 +205,11 @@ abstract class AbstractOwnClaimsIT extends SuitePart {
 
         try (SinkTaskHarness task = setup.set("behavior.on.too.old", "reject").start()) {
             task.write(paidDaysAgo(0, 0, 1), paidDaysAgo(1, 1, 1), paidDaysAgo(2, 7, 30));
-            await().until(() -> db.count("processed_events WHERE event_id = 'expired'") == 1);
             assertThat(task.count(Outcome.DUPLICATE)).isEqualTo(2);
+        }
+        // A task cleans up when it starts. The first task found no cutoff table then, and would retry after a minute.
+        try (SinkTaskHarness task = setup.start()) {
+            await().until(() -> db.count("processed_events WHERE event_id = 'expired'") == 1);
         }
         assertThat(db.count("processed_events")).isEqualTo(4);
     }
