@@ -30,7 +30,7 @@ class PlantedFaultsTest {
             a claim outside the transaction      # .                                      # TransactionWriter  # return new Claimed( # session.commit(); return new Claimed(
             a skipped cutoff                     # retention=true.*CLEANUP                # EventClaimer       # days.stream().anyMatch(this::isBeforeCutoff) # false
             a batch that goes last               # .                                      # BatchWriter        # parts.push(records); # parts.add(records);
-            a lost commit that is ignored        # FAILOVER                               # LostCommitDetector # checkFirstRead(partition, found) # Optional.empty()
+            a lost commit that is ignored        # offsets=true.*FAILOVER                 # LostCommitDetector # checkFirstRead(partition, found) # Optional.empty()
             a commit by an outdated plan         # STATEMENTS.*MIGRATION                  # TransactionWriter  # session.commitIfCurrent(); # session.commit();
             an outage that blames a record       # DEADLOCK                               # FailurePolicy      # ENVIRONMENT -> new Unavailable(error) # ENVIRONMENT -> sentRecords && error.reason() == FailureCause.DEADLOCK ? new RecordFailed(asInvalid(error)) : new Unavailable(error)
             going on after a fatal record        # tolerant=false                         # BatchWriter        # queue.pauseWhileActive(record.assignment()); # ;
@@ -48,7 +48,7 @@ class PlantedFaultsTest {
             a failed dead letter that counts     # REFUSED_DEAD                           # DeadLetterReporter # requireSuccess(report); # ;
             one claim for two records            # .                                      # EventClaimer       # && ids.size() == events # && true
             claims that begin too early          # begin=2.*REPLAY                        # TransactionWriter  # !offsetSteps.beforeClaims(records).equals(beforeClaims) # false
-            stored offsets that go unchecked     # FAILOVER                               # TransactionWriter  # decision != Decision.CONTINUE # false
+            stored offsets that go unchecked     # offsets=true.*FAILOVER                 # TransactionWriter  # decision != Decision.CONTINUE # false
             a failed claim that means duplicates # .                                      # EventClaimer       # if (allNew.isPresent()) { # if (allNew.isEmpty()) return new TransactionStarter.ClaimedIds(Optional.of(new HashSet<>()), Optional.empty()); if (allNew.isPresent()) {
             """)
     void theRunsFind(String fault, String likely, String type, String right, String wrong) throws Exception {
@@ -75,12 +75,11 @@ class PlantedFaultsTest {
             Simulation simulation = new Simulation(SimulatedScheduler.POOL);
             long first = SimulationTest.USUAL_SEED * SimulationTest.SEEDS_APART;
             long end = first + SimulationTest.RUNS;
-            LongStream usual = LongStream.concat(
-                    LongStream.range(first, end).filter(this::isLikely),
-                    LongStream.range(first, end).filter(seed -> !isLikely(seed)));
             // A change to the sink moves its steps, after which the usual runs can miss a rare mistake.
-            LongStream further = LongStream.range(end, end + FURTHER_SEEDS).filter(this::isLikely);
-            return LongStream.concat(usual, further)
+            LongStream likelySeeds =
+                    LongStream.range(first, end + FURTHER_SEEDS).filter(this::isLikely);
+            LongStream otherSeeds = LongStream.range(first, end).filter(seed -> !isLikely(seed));
+            return LongStream.concat(likelySeeds, otherSeeds)
                     .mapToObj(seed -> simulation.run(Scenario.random(seed)))
                     .filter(Optional::isPresent)
                     .map(Optional::get)
