@@ -55,6 +55,19 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- A benchmark runs its archive. This module thus also begins after the slower ones that wait for the CLI. -->
+    <dependency>
+      <groupId>io.effectivelyonce</groupId>
+      <artifactId>cli</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>io.effectivelyonce</groupId>
       <artifactId>part-debezium-jdbc</artifactId>

@@ -22,16 +22,19 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Runs the plugins and the CLI with the grants of the manual. The tests share one pipeline; repairs come last. */
+/**
+ * Runs the plugins and the CLI with the grants of the manual. The tests share one pipeline; repairs come last.
+ *
+ * <p>The class mostly waits. It lacks the tag system because this module ends last among the system tests, and early in
+ * a plain build.
+ */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("system")
 class KafkaAclsIT {
 
     private static SecuredStack stack;
