@@ -44,15 +44,14 @@ class ComposeTest {
 
     @Test
     void everyMountedFileIsReadByATest() throws IOException {
-        String tests = sourcesOfTests();
+        // A test may name a file without its extension.
+        String tests = sourcesOfTests().replace(".json\"", "\"").replace(".sql\"", "\"");
 
         assertThat(mounted().filter(path -> !path.contains("/target/")).flatMap(this::files))
                 .hasSizeGreaterThan(10)
                 .allSatisfy(file -> {
-                    String name = file.getFileName().toString();
-                    assertThat(tests)
-                            .containsPattern("\"([^\"]*/)?" + Pattern.quote(name.replaceFirst("\\.(json|sql)$", ""))
-                                    + "(\\.json|\\.sql)?\"");
+                    String name = file.getFileName().toString().replaceFirst("\\.(json|sql)$", "");
+                    assertThat(tests).containsAnyOf("\"" + name + "\"", "/" + name + "\"");
                 });
     }
 
