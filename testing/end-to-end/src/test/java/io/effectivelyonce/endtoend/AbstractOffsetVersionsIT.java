@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The samples that copy a table meet another topic of the same name, and the operator follows their advice. */
@@ -45,6 +46,7 @@ abstract class AbstractOffsetVersionsIT {
     }
 
     @Test
+    @Tag("slow")
     void repairsCopiesOnEmptyTopic() throws Exception {
         copyOnOldCluster("empty_rows");
         move.to().kafka().createTopic(topic, 1);

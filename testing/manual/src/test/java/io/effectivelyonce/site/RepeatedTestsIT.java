@@ -6,8 +6,6 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the build on planted tests that fail once or always. */
 @Tag("system")
@@ -71,9 +69,18 @@ class RepeatedTestsIT {
     @TempDir
     private Path checkout;
 
-    @ParameterizedTest
-    @ValueSource(strings = {MAVEN, SCRIPT})
-    void passesAndNamesFlakyTestsAtTheEnd(String command) throws Exception {
+    @Test
+    void passesAndNamesFlakyTestsAtTheEnd() throws Exception {
+        assertPassesAndNamesFlakyTests(MAVEN);
+    }
+
+    @Test
+    @Tag("slow")
+    void scriptPassesAndNamesFlakyTests() throws Exception {
+        assertPassesAndNamesFlakyTests(SCRIPT);
+    }
+
+    private void assertPassesAndNamesFlakyTests(String command) throws Exception {
         PlantedBuild.Result build = new PlantedBuild(checkout, FAILING_ONCE).run(command);
 
         assertThat(build.exitCode()).as(build.output()).isZero();
@@ -87,9 +94,18 @@ class RepeatedTestsIT {
                 .doesNotContain("passes", "cases #1");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {MAVEN, SCRIPT})
-    void failsOnFlakyTestInCi(String command) throws Exception {
+    @Test
+    void failsOnFlakyTestInCi() throws Exception {
+        assertFailsOnFlakyTestInCi(SCRIPT);
+    }
+
+    @Test
+    @Tag("slow")
+    void mavenFailsOnFlakyTestInCi() throws Exception {
+        assertFailsOnFlakyTestInCi(MAVEN);
+    }
+
+    private void assertFailsOnFlakyTestInCi(String command) throws Exception {
         PlantedBuild.Result build = new PlantedBuild(checkout, FAILING_ONCE).run("CI=true " + command);
 
         assertThat(build.exitCode()).as(build.output()).isOne();
