@@ -255,6 +255,28 @@ class LockTimeoutIT {
                 .isEqualTo(ROWS);
     }
 
+    /** The batch has inserted row 0 when it waits to learn whether the application's row 3 is committed. */
+    @ParameterizedTest
+    @ValueSource(strings = {"statement", "table"})
+    void givesWayWhileInserting(String mode) throws SQLException {
+        postgres.run("DELETE FROM stock");
+        JdbcSinkProperties sink = mode.equals("table")
+                ? table().set("insert.mode", "insert").without("pk.mode").without("pk.fields")
+                : statement("INSERT INTO stock (sku, n) VALUES (:sku, :n)");
+        try (SinkTaskHarness task = sink.start();
+                Connection application = postgres.connection()) {
+            Sql.run(application, "BEGIN; INSERT INTO stock VALUES (3)");
+            task.put(batch(0));
+            postgres.awaitBlockedBackend();
+            Sql.run(application, "INSERT INTO stock VALUES (0) ON CONFLICT DO NOTHING; ROLLBACK");
+
+            assertThat(task.awaitOutcomes().deadLetters()).isEmpty();
+            assertThat(task.metric("deadlocks-total")).isEqualTo(0L);
+            assertThat(task.metric("batches-given-way-total").intValue()).isPositive();
+        }
+        assertThat(postgres.count("stock WHERE n = sku")).isEqualTo(ROWS);
+    }
+
     @Test
     void givesWayUnlessBatchRunsStatementWithTrigger() throws SQLException {
         postgres.run("CREATE TABLE audited (n int); " + ROW_TRIGGER.formatted("audited"));

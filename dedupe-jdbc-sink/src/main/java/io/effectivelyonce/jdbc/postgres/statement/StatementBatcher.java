@@ -96,15 +96,14 @@ final class StatementBatcher {
         flush();
     }
 
-    /** Shortens the lock timeout if the batch can meet a row lock, and runs no code of the user's. */
+    /** Shortens the lock timeout if the batch runs no code of the user's. Even an insert can meet a row lock. */
     private void chooseLockTimeout(List<StatementRun> runs) throws SQLException {
         List<StatementPlan> plans = runs.stream()
                 .map(run -> statements.executor(run.statement()))
                 .distinct()
                 .map(StatementExecutor::plan)
                 .toList();
-        if (plans.stream().anyMatch(StatementPlan::locksRows)
-                && plans.stream().allMatch(statements::runsOnlyHarmlessCode)) {
+        if (!plans.isEmpty() && plans.stream().allMatch(statements::runsOnlyHarmlessCode)) {
             lockTimeout.shorten();
         }
     }

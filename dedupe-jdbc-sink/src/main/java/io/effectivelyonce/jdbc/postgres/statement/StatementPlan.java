@@ -154,15 +154,6 @@ final class StatementPlan {
         return !config.sorts() && footprint.filter(known -> !known.showsOrder()).isPresent();
     }
 
-    /** Returns whether the statement may lock rows that exist. A new row locks the rows to which it refers. */
-    boolean locksRows() {
-        return !onlyInserts() || !target.orElseThrow().foreignKeys().isEmpty();
-    }
-
-    private boolean onlyInserts() {
-        return footprint.filter(StatementFootprint::inserts).isPresent() && !hasOnConflict();
-    }
-
     StatementConfig config() {
         return config;
     }

@@ -38,7 +38,7 @@ final class PostgresRowStore implements RowStore {
 
         this.sql = new RowSqlBuilder(config.guard().map(TableConfig.Guard::column));
         this.writer = new RowWriter(connection, catalog::batching, sql);
-        this.timeout = new LockTimeoutChoice(config, catalog::batching, lockTimeout);
+        this.timeout = new LockTimeoutChoice(catalog::batching, lockTimeout);
         this.backlog = new OptimisticBatchWriter(config, writer, timeout, deletedRows);
     }
 
