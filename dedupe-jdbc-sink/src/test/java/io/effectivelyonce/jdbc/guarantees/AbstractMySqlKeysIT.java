@@ -134,6 +134,21 @@ abstract class AbstractMySqlKeysIT extends TableModePart {
                 .containsExactlyInAnyOrderElementsOf(db.rows("SELECT id FROM model WHERE id <> 'mass'"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"cp1251_general_ci", "cp1251_bin"})
+    void rejectsKeyOutsideOfCharacterSet(String collation) {
+        db.run("CREATE TABLE orders (id varchar(9) COLLATE " + collation + " PRIMARY KEY, version bigint)");
+        try (SinkTaskHarness task = guarded("hard").start()) {
+            task.write(
+                    versionedRow(0, 2, "日", null),
+                    versionedRow(1, 1, "?", fields()),
+                    versionedRow(2, 1, "я", fields()));
+            assertThat(task.deadLetters()).hasSize(1);
+            assertThat(task.deadLetters().get(0).error()).hasMessageContaining("a character outside of cp1251");
+        }
+        assertThat(db.rows("SELECT id FROM orders")).containsExactlyInAnyOrder("?", "я");
+    }
+
     @Test
     void aRowStaysDeletedWhenItsKeyIsWidenedAndCollatedAnew() {
         db.run(

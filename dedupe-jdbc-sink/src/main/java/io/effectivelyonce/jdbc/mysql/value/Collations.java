@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc.mysql.value;
 
 import io.effectivelyonce.database.Sql;
+import io.effectivelyonce.sink.RecordException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collection;
@@ -27,8 +28,11 @@ public record Collations(Connection connection, PacketLimit packets) {
     /**
      * Maps each text to a normal form that is the same for all texts that the column treats as equal. The versions of
      * deleted rows are stored under these forms.
+     *
+     * @throws RecordException if a text has a character that the column can't store
      */
     public Map<String, String> comparable(Collection<String> texts, MySqlType type) throws SQLException {
+        requireCharacters(texts, type);
         Map<String, String> forms = new HashMap<>();
         texts.forEach(text -> forms.put(text, pads(type) ? MySqlValues.withoutPadding(text) : text));
         if (type.collation().endsWith("_bin")) {
@@ -56,5 +60,27 @@ public record Collations(Connection connection, PacketLimit packets) {
             done += part.size();
         }
         return forms;
+    }
+
+    /** The server converts a character that the column lacks to a question mark, which would name another row. */
+    private void requireCharacters(Collection<String> texts, MySqlType type) throws SQLException {
+        if (MySqlTextEncoder.checksCharacters(type.charset())) {
+            return;
+        }
+        String converted = "CONVERT(" + JsonTable.value(0, type) + " USING utf8mb4) COLLATE utf8mb4_bin";
+        String query = "SELECT k.n FROM " + JsonTable.sql(1) + " WHERE " + countOthers(converted) + " < "
+                + countOthers("k.c0") + " LIMIT 1";
+        List<String> rows =
+                texts.stream().map(text -> JsonTable.row(List.of(text))).toList();
+        for (List<String> part : packets.split(rows, Integer.MAX_VALUE, MySqlValues::size)) {
+            if (Sql.text(connection, query, JsonTable.document(part)).isPresent()) {
+                throw MySqlTextEncoder.unsupportedCharacter(type);
+            }
+        }
+    }
+
+    /** Returns the SQL that counts the characters of a text, apart from its question marks. */
+    private static String countOthers(String text) {
+        return "CHAR_LENGTH(REPLACE(" + text + ", '?', ''))";
     }
 }

@@ -6,6 +6,7 @@ import io.effectivelyonce.core.data.LogicalType;
 import io.effectivelyonce.jdbc.encoding.JsonEncoder;
 import io.effectivelyonce.jdbc.encoding.NumberText;
 import io.effectivelyonce.jdbc.encoding.TimeEncoder;
+import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import java.math.BigDecimal;
 import java.nio.charset.Charset;
@@ -15,6 +16,7 @@ import java.util.Date;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -133,9 +135,19 @@ final class MySqlTextEncoder {
             throw type.refusal("a text that is too long");
         }
         if (!type.collation().startsWith("utf8mb4") && !hasCharacters(type.charset(), text)) {
-            throw type.refusal("a character outside of " + type.charset(), "convert the column to utf8mb4");
+            throw unsupportedCharacter(type);
         }
         return text;
+    }
+
+    static RecordException unsupportedCharacter(MySqlType type) {
+        return type.refusal("a character outside of " + type.charset(), "convert the column to utf8mb4");
+    }
+
+    /** Returns whether an encoded text certainly fits this character set. Only the server knows the other sets. */
+    static boolean checksCharacters(String charset) {
+        return charset.startsWith("utf")
+                || Set.of("", "ucs2", "ascii", "latin1").contains(charset);
     }
 
     private static boolean hasCharacters(String charset, String text) {
