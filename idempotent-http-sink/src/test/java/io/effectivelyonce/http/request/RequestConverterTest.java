@@ -313,6 +313,16 @@ class RequestConverterTest {
     }
 
     @Test
+    void refusesBinaryHeaderInBody() {
+        SinkRecord record = Records.of("text");
+        record.headers().addString("file", "M\uFFFDller").addString("order", "\uFFFD7\uFFFD|\uFFFD}*\uFFFDD?Z");
+        assertThat(body(request(record, "request.body", "{\"file\": \"${header.file}\"}")))
+                .contains("M\uFFFDller");
+        assertThatThrownBy(() -> request(record, "request.body", "{\"order\": \"${header.order}\"}"))
+                .hasMessageContaining("Let the producer write the header as text");
+    }
+
+    @Test
     void sendsValueOfOneOf() {
         SinkRecord record = Records.of(Map.of("ref", Unions.textOrNumber("A-7")));
         assertThat(body(request(record))).isEqualTo("{\"ref\":\"A-7\"}");

@@ -58,13 +58,31 @@ class MailConverterTest {
     private final Map<String, Object> value = new HashMap<>(Map.of("to", "ann@example.com", "subject", "Hello"));
 
     private Mail convert() {
-        SinkRecord record = SinkRecords.topic("mails").id(ID).value(value);
+        return convert(SinkRecords.topic("mails").id(ID).value(value));
+    }
+
+    private Mail convert(SinkRecord record) {
         return ((RecordConverter.Converted<Mail>) new MailConverter(new SmtpSinkConfig(config)).convert(record))
                 .event();
     }
 
     private static MimeMessage parse(Mail mail) throws MessagingException {
         return new MimeMessage((Session) null, new ByteArrayInputStream(mail.message()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"mail.subject, ${header.file}", "template.text, {{header.file}}"})
+    void refusesBinaryHeader(String option, String template) throws MessagingException, IOException {
+        config.put(option, template);
+        SinkRecord record = SinkRecords.topic("mails").id(ID).value(value);
+        record.headers().addString("file", "M\uFFFDller.pdf");
+        MimeMessage sent = parse(convert(record));
+        assertThat(sent.getSubject() + sent.getContent()).contains("M\uFFFDller.pdf");
+
+        record.headers().remove("file").addString("file", "\uFFFD7\uFFFD|\uFFFD}*\uFFFDD?Z");
+        assertThatThrownBy(() -> convert(record))
+                .isInstanceOf(RecordException.class)
+                .hasMessageContaining("Let the producer write the header as text");
     }
 
     @Test

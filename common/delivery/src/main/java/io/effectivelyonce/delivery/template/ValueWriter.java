@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.json.ConnectJsonWriter;
 import io.effectivelyonce.sink.json.ValueFormat;
+import io.effectivelyonce.sink.selector.LostBytes;
 import io.effectivelyonce.sink.selector.Placeholder;
 import io.effectivelyonce.sink.selector.RecordTemplate;
 import io.effectivelyonce.sink.selector.SelectedValue;
@@ -119,6 +120,9 @@ public final class ValueWriter {
             throw new RecordException(
                     placeholder + " is not text: the header converter has converted it, and its text may be"
                             + " lost. Set header.converter=org.apache.kafka.connect.storage.StringConverter on the connector");
+        }
+        if (placeholder.selector().root() == SelectorRoot.HEADER && !LostBytes.isDamagedText(found)) {
+            LostBytes.refuse(placeholder.selector(), found);
         }
         return found;
     }
