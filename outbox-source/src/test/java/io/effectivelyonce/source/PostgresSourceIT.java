@@ -93,6 +93,23 @@ class PostgresSourceIT extends AbstractSourceIT {
         }
     }
 
+    /** Each slow poll is followed by a pause of four times its length, and a slower machine only adds to that. */
+    @Test
+    void pausesAfterSlowPolls() throws Exception {
+        try (SourceHarness source = start(
+                "poll.interval.ms", "25",
+                "published.column", "published_at",
+                "pending.condition", "(select pg_sleep(0.05)::text) = ''")) {
+            source.poll();
+            long began = System.nanoTime();
+            for (int call = 0; call < 4; call++) {
+                assertThat(source.poll()).isEmpty();
+            }
+
+            assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThan(Duration.ofMillis(400));
+        }
+    }
+
     @Test
     void aTriggerThatUpdatesARowInsteadOfDeletingItStopsTheTask() throws Exception {
         insert("a");
