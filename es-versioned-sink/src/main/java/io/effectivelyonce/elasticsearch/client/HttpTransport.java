@@ -90,7 +90,11 @@ public final class HttpTransport implements ClusterClient {
                 request.setHeader("Content-Type", "application/json");
             }
         });
-        return send(nodes.inOrder(), failed -> true, pathAndQuery, content, MAX_RESPONSE_BYTES);
+        // A gateway's error may follow the work, and a repeated request for the next page of a scroll would skip a
+        // page.
+        Predicate<NodeResponse> tryNextAfter =
+                failed -> method.equals("GET") || failed instanceof NodeResponse.NoResponse;
+        return send(nodes.inOrder(), tryNextAfter, pathAndQuery, content, MAX_RESPONSE_BYTES);
     }
 
     private NodeResponse send(

@@ -28,7 +28,8 @@ public final class ConnectionOptions {
                         new NodeUrlsValidator(),
                         Importance.HIGH,
                         "One or more nodes, such as http://search-1:9200,http://search-2:9200. Requests go to them in turn; a node"
-                                + " that can't be reached is skipped for a while. A path is kept as a prefix. Credentials in an address are"
+                                + " that can't be reached, times out or responds with 502 to 504 is skipped for up to ten minutes."
+                                + " A path is kept as a prefix. Credentials in an address are"
                                 + " refused: set connection.username and connection.password. https means TLS; the certificate is checked"
                                 + " with elastic.https.*, or with the JVM's trust store.")
                 .add(

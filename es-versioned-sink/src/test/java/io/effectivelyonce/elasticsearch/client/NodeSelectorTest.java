@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import io.effectivelyonce.elasticsearch.integration.TestConfigs;
 import io.effectivelyonce.httpcommon.RequestBody;
+import io.effectivelyonce.sink.testing.Waiting;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +49,36 @@ class NodeSelectorTest {
         nodes.unreachable(b);
         now = Duration.ofMinutes(9);
         assertThat(nodes.inOrder()).containsExactly(b, c, a);
+    }
+
+    @Test
+    void avoidsSlowlyFailingNodeForOneMinute() throws Exception {
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            exchange.getRequestBody().readAllBytes();
+            // Slow means at least half of the shorter timeout.
+            new CompletableFuture<>()
+                    .completeOnTimeout("", 500, TimeUnit.MILLISECONDS)
+                    .join();
+            exchange.sendResponseHeaders(503, -1);
+            exchange.close();
+        });
+        server.start();
+        URI slow = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+        NodeSelector selector = new NodeSelector(List.of(slow, b), () -> now.toNanos());
+        HttpTransport transport =
+                new HttpTransport(selector, TestConfigs.CONFIG.connection(), Duration.ofSeconds(1), Waiting.LIMIT);
+        try {
+            transport.postTo(slow, "/_bulk", RequestBody.plain(List.of(new byte[1])));
+        } finally {
+            transport.close();
+            server.stop(0);
+        }
+
+        now = Duration.ofSeconds(59);
+        assertThat(Stream.generate(() -> selector.inOrder().get(0)).limit(2)).containsOnly(b);
+        now = Duration.ofSeconds(61);
+        assertThat(selector.inOrder()).containsExactly(slow, b);
     }
 
     @Test
@@ -91,6 +124,11 @@ class NodeSelectorTest {
             assertThat(((NodeResponse.Response) transport.get("/")).node()).isEqualTo(healthy);
             assertThat(Stream.generate(() -> selector.inOrder().get(0)).limit(4))
                     .containsOnly(healthy);
+
+            // A request that may change something isn't repeated.
+            selector.reachable(lost);
+            selector.unreachable(healthy);
+            assertThat(transport.ask("POST", "/_search/scroll", "{}").node()).isEqualTo(lost);
 
             // A node that has once timed out gets its turn again when the others fail too.
             selector.timedOut(healthy);
