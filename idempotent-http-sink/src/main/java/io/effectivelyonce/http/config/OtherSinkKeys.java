@@ -4,6 +4,7 @@ import io.effectivelyonce.core.RetryConfig;
 import io.effectivelyonce.core.config.ForeignOptions;
 import io.effectivelyonce.core.config.OptionRules;
 import io.effectivelyonce.core.config.OptionValues;
+import io.effectivelyonce.delivery.config.DeliveryOptions;
 import io.effectivelyonce.delivery.oauth.OAuthOptions;
 import io.effectivelyonce.http.auth.CredentialOptions;
 import java.util.Map;
@@ -44,7 +45,10 @@ final class OtherSinkKeys {
             .alias("oauth2.response.token.property", OAuthOptions.TOKEN_PROPERTY)
             .alias("decimal.format", RequestOptions.DECIMALS)
             .ignored("requests with the same key are always sent in order", "deletes.send.in.order")
-            .ignored("requests are retried until " + RetryConfig.TIMEOUT + " has passed", "max.retries")
+            .ignored(
+                    DeliveryOptions.MAX_ATTEMPTS + " limits the attempts of a record, and " + RetryConfig.TIMEOUT
+                            + " the length of an outage",
+                    "max.retries")
             .ignored("pauses double, with jitter", "retry.backoff.policy")
             .ignored("the sink itself decides how long to pause", "kafka.retry.backoff.ms")
             .ignored("each record is sent in its own request", "batch.separator")

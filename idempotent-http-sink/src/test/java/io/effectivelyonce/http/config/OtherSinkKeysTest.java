@@ -172,7 +172,7 @@ class OtherSinkKeysTest {
     void optionsWithoutEffectCauseAWarning() {
         Map<String, String> config = Map.of("http.api.url", "https://api.example.com/x", "max.retries", "3");
         assertThat(LogCapture.during(() -> problems(config)))
-                .contains("max.retries has no effect", "may take effect twice without notice");
+                .contains("max.retries has no effect", "record.max.attempts", "may take effect twice without notice");
     }
 
     @ParameterizedTest
