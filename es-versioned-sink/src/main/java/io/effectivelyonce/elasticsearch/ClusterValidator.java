@@ -57,6 +57,11 @@ final class ClusterValidator {
         if (response.status() == 407) {
             return Map.of("proxy.username", "the proxy refuses the credentials, or requires them and none are set");
         }
+        if (response.refusesCertificate()) {
+            return Map.of(
+                    "elastic.https.ssl.keystore.location",
+                    response.node() + " refuses the client certificate, or requires one and none is set");
+        }
         if (isOtherServer(response)) {
             return Map.of(
                     ConnectionOptions.URL,

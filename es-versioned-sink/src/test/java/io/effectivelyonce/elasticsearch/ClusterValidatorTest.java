@@ -38,6 +38,17 @@ class ClusterValidatorTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            400 | <title>400 No required SSL certificate was sent</title> | elastic.https.ssl.keystore.location
+            407 | {} | proxy.username
+            """)
+    void namesWhatGatewayRefuses(int status, String body, String option) throws IOException {
+        try (FakeElasticsearch server = greeting(status, body)) {
+            assertThat(problems(server)).containsOnlyKeys(option);
+        }
+    }
+
     private static FakeElasticsearch greeting(int status, String body) throws IOException {
         return new FakeElasticsearch(
                 bulk -> FakeElasticsearch.items(bulk, sent -> 201), new FakeElasticsearch.Reply(status, body));

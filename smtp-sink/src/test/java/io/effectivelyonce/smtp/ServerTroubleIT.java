@@ -95,6 +95,8 @@ class ServerTroubleIT {
                 "CONNECT|554 5.7.1 Access denied|RELAY",
                 "AUTH|535 5.7.8 Wrong password|CREDENTIALS",
                 "EHLO|250 scripted.test|CREDENTIALS",
+                "EHLO|421 4.7.1 scripted.test Error: No client certificate presented|CREDENTIALS",
+                "EHLO|421 4.3.2 Shutting down|THROTTLED",
                 "MAIL|553 5.1.8 Domain not found|RELAY",
                 ".|554 5.2.0 SubmissionQuotaExceededException|THROTTLED",
                 ".|554 5.7.1 Not allowed|OTHER"
@@ -112,6 +114,22 @@ class ServerTroubleIT {
             assertThat(task.awaitOutcomes().deadLetters()).isEmpty();
         }
         assertThat(server.subjects()).hasSize(7).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void namesMissingClientCertificate() {
+        server.reply("EHLO", "421 4.7.1 scripted.test Error: Client certificate not trusted");
+        assertThat(TestConfigs.problems(config)).containsOnlyKeys("smtp.ssl.keystore.location");
+    }
+
+    @Test
+    void sendsToServerWithoutEhlo() {
+        config.keySet().removeAll(List.of("smtp.user", "smtp.password"));
+        server.reply("EHLO", "502 Command not implemented");
+        try (SinkTaskHarness task = start()) {
+            task.write(TestConfigs.mail(topic, "ann"));
+        }
+        assertThat(server.subjects()).containsExactly("ann");
     }
 
     @Test

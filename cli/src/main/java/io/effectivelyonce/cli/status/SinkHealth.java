@@ -58,7 +58,8 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unsettle
             case CREDENTIALS ->
                 Health.stuck(
                         "the server refuses the credentials: " + serverProblem().orElse(servers.targetName()),
-                        "correct the secret or the user's rights; the task tries again on its own");
+                        "correct the secret, the certificate or the user's rights, as the worker's log says; the task"
+                                + " tries again on its own");
             case RELAY ->
                 Health.stuck(
                         "the mail server refuses the sender, or refuses to relay to a recipient: "

@@ -129,7 +129,8 @@ final class ReceiverHealth {
             LOG.warn(
                     "The last {} different records have all failed ({}: {}), so the configuration"
                             + " may be wrong. None of these records is rejected until a request succeeds."
-                            + " Check {}; if the records are really invalid, add reject:{} to {}.",
+                            + " Check {}; if the records are really invalid, add reject:{}:TEXT to {},"
+                            + " with a text that only those responses contain.",
                     failedInRow,
                     delivery,
                     result.message(),

@@ -68,7 +68,9 @@ public final class ConnectionProbe {
                 int status = tunnel(socket, address.getHost() + ":" + port);
                 if (status != 200) {
                     return Optional.of(new Problem(
-                            where, "names a proxy that refuses the connection: it responds with status " + status));
+                            where,
+                            "names a proxy that refuses the connection: it responds with status " + status
+                                    + (status == 407 ? "; check the proxy's user and password" : "")));
                 }
             }
             return tls ? handshake(socket, address.getHost(), port, option) : Optional.empty();

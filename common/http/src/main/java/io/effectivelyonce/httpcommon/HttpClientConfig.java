@@ -136,10 +136,12 @@ public final class HttpClientConfig {
         }
     }
 
-    /** To be called with the status of each response. */
-    void answered(int status) {
+    /** To be called with each response. */
+    void answered(HttpResult.Response response) {
+        int status = response.status();
         if (((status == UNAUTHORIZED || status == FORBIDDEN) && headers.containsKey("Authorization"))
-                || (status == PROXY_UNAUTHORIZED && headers.containsKey("Proxy-Authorization"))) {
+                || (status == PROXY_UNAUTHORIZED && headers.containsKey("Proxy-Authorization"))
+                || CertificateRefusal.matches(status, response.body())) {
             refresher.refused();
         }
     }
@@ -201,7 +203,7 @@ public final class HttpClientConfig {
     }
 
     /** The option to check if the server refuses the client's certificate. */
-    String keyOption() {
+    public String keyOption() {
         return settings.option(
                 settings.isSet(HttpSetting.PRIVATE_KEY) ? HttpSetting.PRIVATE_KEY : HttpSetting.KEY_STORE);
     }

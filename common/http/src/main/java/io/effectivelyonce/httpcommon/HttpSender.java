@@ -109,7 +109,7 @@ public final class HttpSender implements AsyncSender {
                     release(exchange, failure, generation);
                     Optional<HttpResult.Response> response =
                             exchange.response().filter(each -> statusIsEnough || each.isComplete());
-                    response.ifPresent(each -> config.answered(each.status()));
+                    response.ifPresent(config::answered);
                     return response.isPresent() ? response.get() : noResponse(failure, exchange, millis);
                 })
                 .copy();

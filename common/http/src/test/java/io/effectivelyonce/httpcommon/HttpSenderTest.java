@@ -14,6 +14,7 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.URI;
+import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
@@ -394,6 +395,16 @@ class HttpSenderTest {
                 .POST(BodyPublishers.ofString("{}"))
                 .build();
         return (HttpResult.NoResponse) sender.send(post, 100);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"<title>400 The SSL certificate error, true", "<title>400 Bad Request, false"})
+    void readsRefusedCertificateAgain(String page, boolean readAgain) {
+        HttpClientConfig config = new HttpClientConfig(new HttpSettings(OPTIONS, Map.of()), Map.of());
+        HttpHeaders none = HttpHeaders.of(Map.of(), (name, value) -> true);
+        config.answered(new HttpResult.Response(400, none, page.getBytes(StandardCharsets.UTF_8), true));
+
+        assertThat(config.staleCredentialsCheck().getAsBoolean()).isEqualTo(readAgain);
     }
 
     @ParameterizedTest

@@ -348,7 +348,7 @@ class TlsContextTest {
             });
             assertThat(problem(URI.create("https://api.invalid/mails"), config)).hasValueSatisfying(problem -> {
                 assertThat(problem.option()).isEqualTo("proxy.host");
-                assertThat(problem.message()).endsWith("responds with status 407");
+                assertThat(problem.message()).endsWith("status 407; check the proxy's user and password");
             });
             assertThat(received.get())
                     .isEqualTo("CONNECT api.invalid:443 HTTP/1.1\r\nHost: api.invalid:443\r\n"

@@ -1,6 +1,7 @@
 package io.effectivelyonce.elasticsearch.bulk;
 
 import io.effectivelyonce.core.ConfigRefresher;
+import io.effectivelyonce.core.metrics.WaitCause;
 import io.effectivelyonce.elasticsearch.bulk.BulkReply.Cause;
 import io.effectivelyonce.elasticsearch.bulk.BulkResponse.Item;
 import io.effectivelyonce.elasticsearch.client.HttpTransport;
@@ -112,6 +113,8 @@ final class BulkClient {
         BulkLog.ended(sent, body.length(), response, reply, took);
         if (reply instanceof BulkReply.Accepted) {
             metrics.accepted(operations, body.length(), took);
+        } else if (response instanceof Response refused && refused.refusesCertificate()) {
+            metrics.retried(Integer.toString(refused.status()), operations, WaitCause.CREDENTIALS);
         } else {
             String status = response instanceof Response answered ? Integer.toString(answered.status()) : "none";
             metrics.retried(Map.of(status, operations));
@@ -177,6 +180,10 @@ final class BulkClient {
             return accepted(response, operations);
         }
         String reason = response.node() + ": " + response;
+        Optional<String> refusal = response.gatewayRefusal();
+        if (refusal.isPresent()) {
+            return new BulkReply.Misconfigured(reason + ": " + refusal.get());
+        }
         return switch (status) {
             case 408, 429, 502, 503, 504 -> new BulkReply.Unavailable(reason);
             case 400 -> new BulkReply.Failed(Cause.REFUSED, response.node(), reason);

@@ -73,12 +73,15 @@ public final class BulkMetrics {
 
     /** Counts operations that have to be retried, by cause. */
     void retried(Map<String, Integer> byCause) {
-        byCause.forEach((cause, operations) -> {
-            waitCause = WaitCause.ofHttp(cause);
-            for (int i = 0; i < operations; i++) {
-                retries.add(cause);
-            }
-        });
+        byCause.forEach((cause, operations) -> retried(cause, operations, WaitCause.ofHttp(cause)));
+    }
+
+    /** Counts operations that have to be retried after a status, which doesn't always say why they wait. */
+    void retried(String status, int operations, WaitCause cause) {
+        waitCause = cause;
+        for (int i = 0; i < operations; i++) {
+            retries.add(status);
+        }
     }
 
     /** The metrics of the task, for parts that publish their own. */

@@ -1,10 +1,12 @@
 package io.effectivelyonce.elasticsearch.client;
 
+import io.effectivelyonce.httpcommon.CertificateRefusal;
 import io.effectivelyonce.httpcommon.HttpResult.Failure;
 import io.effectivelyonce.sink.json.JsonObjects;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Map;
+import java.util.Optional;
 
 /** The result of a request to a node. */
 public sealed interface NodeResponse {
@@ -67,6 +69,23 @@ public sealed interface NodeResponse {
                     || status == 429
                     || status >= 500
                     || errorType().equals("cluster_block_exception");
+        }
+
+        /** Whether a gateway in front of the node has refused the client's certificate, or has missed one. */
+        public boolean refusesCertificate() {
+            return CertificateRefusal.matches(status, body);
+        }
+
+        /** The reason and the remedy if a proxy or a gateway hasn't let the client through to the node. */
+        public Optional<String> gatewayRefusal() {
+            if (status == 407) {
+                return Optional.of("the proxy refuses its login; check proxy.username and proxy.password");
+            }
+            if (refusesCertificate()) {
+                return Optional.of(
+                        "the server requires a client certificate that it trusts; check elastic.https.ssl.keystore.location");
+            }
+            return Optional.empty();
         }
 
         /** Status and type of error, for logs. */

@@ -126,6 +126,10 @@ final class IndexInitializer {
                             + "): the credentials are refused, or lack the privilege view_index_metadata on it; check "
                             + credentialsKey);
         }
+        Optional<String> refusal = response.gatewayRefusal();
+        if (refusal.isPresent()) {
+            return NotReady.misconfigured("index " + index + " can't be read (" + response + "): " + refusal.get());
+        }
         return NotReady.misconfigured("index " + index + " can't be read: " + response + " from "
                 + response.node() + ", which is not a response of Elasticsearch or OpenSearch; check"
                 + " connection.url and any proxy between this worker and the server");

@@ -3,9 +3,11 @@ package io.effectivelyonce.elasticsearch.integration;
 import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.core.metrics.WaitCause;
 import io.effectivelyonce.elasticsearch.integration.FakeElasticsearch.Bulk;
 import io.effectivelyonce.elasticsearch.integration.FakeElasticsearch.Reply;
 import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.sink.task.TaskNote;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
@@ -13,6 +15,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -21,6 +24,8 @@ import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Requests that are refused as a whole, and the order in which operations are retried. */
 class RejectedRequestsTest {
@@ -152,6 +157,32 @@ class RejectedRequestsTest {
             task.write(products("p1"));
             task.write(products("p2"));
             assertThat(task.deadLetters()).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "400, <title>400 The SSL certificate error</title>, check elastic.https.ssl.keystore.location",
+        "407, {}, check proxy.username"
+    })
+    void namesWhatGatewayRefuses(int status, String body, String remedy) throws IOException {
+        AtomicBoolean refuses = new AtomicBoolean(true);
+        try (FakeElasticsearch server = new FakeElasticsearch(RejectedRequestsTest::applied)
+                .behind(request -> refuses.get() ? Optional.of(new Reply(status, body)) : Optional.empty())) {
+            try (SinkTaskHarness task = start(server)) {
+                assertThat(task.awaitFailureAt(products("p1"))).hasMessageContaining(remedy);
+            }
+            refuses.set(false);
+            try (SinkTaskHarness task = start(server)) {
+                task.write(products("p1"));
+                refuses.set(true);
+                task.put(products("p2"));
+                assertThat(task.awaitWaiting().notes())
+                        .extracting(TaskNote::cause)
+                        .containsExactly(WaitCause.CREDENTIALS);
+                refuses.set(false);
+                assertThat(task.awaitOutcomes().deadLetters()).isEmpty();
+            }
         }
     }
 

@@ -5,13 +5,13 @@ import io.effectivelyonce.delivery.config.DeliveryOptions;
 import io.effectivelyonce.delivery.config.ResponseMeaning;
 import io.effectivelyonce.delivery.config.ResponseRules;
 import io.effectivelyonce.http.config.RequestOptions;
+import io.effectivelyonce.httpcommon.CertificateRefusal;
 import io.effectivelyonce.httpcommon.StatusCodes;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 /**
  * Classifies responses by the configured rules and lists, and otherwise by the meaning of the status in HTTP (RFC
@@ -33,10 +33,6 @@ final class ResponseClassifier {
      * timeout.
      */
     private static final StatusCodes NOT_PROCESSED = StatusCodes.parse("300,301,304-407,409-499,501,505");
-
-    /** Matches the pages with which nginx responds, with status 400, to a missing or invalid client certificate. */
-    private static final Pattern CERTIFICATE_REFUSED =
-            Pattern.compile("<title>400 (No required SSL certificate was sent|The SSL certificate error)");
 
     /** Headers that mark a failure as stored under the idempotency key, or as permanent. */
     private static final Map<String, String> PERMANENT_FAILURE = Map.of(
@@ -76,7 +72,7 @@ final class ResponseClassifier {
         if (rules.success().contains(status)) {
             return new Meaning(AttemptOutcome.DELIVERED, false);
         }
-        if (refusesCertificate(status, body)) {
+        if (CertificateRefusal.matches(status, body)) {
             return new Meaning(AttemptOutcome.FORBIDDEN, false);
         }
         boolean mayBeDone = !NOT_PROCESSED.contains(status)
@@ -130,16 +126,12 @@ final class ResponseClassifier {
                         && body.get().toLowerCase(Locale.ROOT).contains("idempoten"));
     }
 
-    private static boolean refusesCertificate(int status, Supplier<String> body) {
-        return status == 400 && CERTIFICATE_REFUSED.matcher(body.get()).find();
-    }
-
     /** What to check after this response, as the end of a message. */
     static String remedy(int status, Supplier<String> body) {
         if (status == 407) {
             return "; the proxy refuses its login, so check http.proxy.user and http.proxy.password";
         }
-        if (refusesCertificate(status, body)) {
+        if (CertificateRefusal.matches(status, body)) {
             return "; the server requires a client certificate that it trusts, so check https.ssl.keystore.location";
         }
         return CREDENTIALS.contains(status) || CONFIGURATION.contains(status)

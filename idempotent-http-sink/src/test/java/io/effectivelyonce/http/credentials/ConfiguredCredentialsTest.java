@@ -252,7 +252,9 @@ class ConfiguredCredentialsTest {
                 "200 | {\"error\":\"secret\"} | oauth2.token.property",
                 "200 | <html>secret | a JSON object",
                 "401 | {\"error\":\"secret\"} | status 401",
-                "302 | secret | status 302",
+                "302 | secret | status 302; check the address",
+                "404 | secret | status 404; check the address",
+                "400 | <title>400 No required SSL certificate was sent | ssl.keystore.location",
                 "400 | {\"error\":\"invalid_scope\",\"error_description\":\"p+ss\"} | invalid_scope; check oauth2.client.scope",
                 "503 | secret | it is busy or fails",
             })

@@ -52,6 +52,7 @@ class RefusedRecordsTest {
                 SinkTaskHarness task = TestConfigs.start(receiver.url(), Map.of())) {
             task.put(mails.mails(12));
             await().until(() -> log.text().contains("the configuration may be wrong"));
+            assertThat(log.text()).contains("add reject:422:TEXT");
             task.write(mails.mail("a", "good"));
 
             assertThat(task.deadLetters()).hasSize(12);

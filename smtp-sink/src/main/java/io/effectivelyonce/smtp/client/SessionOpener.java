@@ -17,6 +17,7 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.security.cert.CertificateException;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Properties;
 import javax.net.ssl.SSLException;
@@ -120,6 +121,14 @@ final class SessionOpener {
                     ServerOptions.SECURITY,
                     "the mail server doesn't offer STARTTLS; check " + ServerOptions.PORT + ", or set "
                             + ServerOptions.SECURITY + "=none to send mails in clear text");
+        }
+        if (last.text().toLowerCase(Locale.ROOT).contains("client certificate")) {
+            tls.handshakeFailed();
+            return new ConnectionException(
+                    tls.keyOption(),
+                    ReplyClassifier.CREDENTIALS,
+                    "the mail server requires a client certificate that it trusts (" + last + "); check "
+                            + tls.keyOption());
         }
         return new ConnectionException(
                 ServerOptions.HOST,

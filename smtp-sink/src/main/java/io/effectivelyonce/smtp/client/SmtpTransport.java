@@ -30,6 +30,19 @@ final class SmtpTransport extends SMTPTransport {
         return super.protocolConnect(host, port, logsIn ? login.user() : null, logsIn ? login.secret() : null);
     }
 
+    /**
+     * Fails if the server ends the session, as Postfix does here for a missing client certificate. After STARTTLS the
+     * library would ignore that reply. After other refusals it goes on, because some servers know only HELO.
+     */
+    @Override
+    protected boolean ehlo(String domain) throws MessagingException {
+        boolean accepted = super.ehlo(domain);
+        if (getLastReturnCode() == 421) {
+            throw new MessagingException("the server has ended the session");
+        }
+        return accepted;
+    }
+
     /** Returns whether the server offers a login. If it doesn't, the library goes on without one. */
     boolean offersLogin() {
         return supportsExtension("AUTH") || supportsExtension("AUTH=LOGIN");

@@ -3,7 +3,9 @@ package io.effectivelyonce.delivery.oauth;
 import io.effectivelyonce.core.metrics.WaitCause;
 import io.effectivelyonce.delivery.oauth.OAuthTokens.Token;
 import io.effectivelyonce.httpcommon.AsyncSender;
+import io.effectivelyonce.httpcommon.CertificateRefusal;
 import io.effectivelyonce.httpcommon.HttpResult;
+import io.effectivelyonce.httpcommon.StatusCodes;
 import io.effectivelyonce.sink.json.JsonObjects;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -29,6 +31,7 @@ final class TokenRequest implements OAuthTokens.Server {
     private static final int PROXY_UNAUTHORIZED = 407;
     private static final int TOO_MANY_REQUESTS = 429;
     private static final int SERVER_ERROR = 500;
+    private static final StatusCodes WRONG_ADDRESS = StatusCodes.parse("300-399,404,405");
 
     private static final String CHECK_CLIENT = "check " + OAuthOptions.CLIENT_ID + " and " + OAuthOptions.CLIENT_SECRET;
     private static final String ALLOW_GRANT = "allow this client the grant client_credentials on the token server";
@@ -87,9 +90,16 @@ final class TokenRequest implements OAuthTokens.Server {
         if (isBusy(response)) {
             return "; it is busy or fails, so see its log if that lasts";
         }
+        if (CertificateRefusal.matches(response.status(), response.body())) {
+            return "; it requires a client certificate that it trusts, so check the option that ends in"
+                    + " ssl.keystore.location";
+        }
         String error = errorIn(response.body());
-        return REMEDIES.containsKey(error)
-                ? " and the error " + error + "; " + REMEDIES.get(error)
+        if (REMEDIES.containsKey(error)) {
+            return " and the error " + error + "; " + REMEDIES.get(error);
+        }
+        return WRONG_ADDRESS.contains(response.status())
+                ? "; check the address"
                 : "; " + CHECK_CLIENT + ", and put other fields that it requires, such as audience, into "
                         + OAuthOptions.FIELDS;
     }
