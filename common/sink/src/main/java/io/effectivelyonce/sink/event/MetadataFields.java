@@ -26,6 +26,9 @@ public final class MetadataFields {
             Pattern.compile("transforms\\.[^.]+\\.(offset|partition|timestamp)\\.field");
     private static final Set<String> OF_CHANGE_EVENT =
             Set.of("before", "source", "op", "ts_ms", "ts_us", "ts_ns", "transaction");
+    /** The fields of a change event's {@code source} that say which table has changed. */
+    private static final List<String> OF_TABLE = List.of("db", "schema", "table");
+
     private static final String DELETE = "d";
     private static final Set<String> OPERATIONS = Set.of("c", "r", "u", DELETE);
 
@@ -107,7 +110,23 @@ public final class MetadataFields {
         Map<Object, Object> others = new HashMap<>();
         fieldNames(value).forEach(name -> others.put(name, field(value, name)));
         others.keySet().removeAll(metadata);
+        Map<String, Object> table = metadata.contains("source") ? tableIn(field(value, "source")) : Map.of();
+        if (!table.isEmpty()) {
+            others.put("source", table);
+        }
         return others;
+    }
+
+    /** Equal rows of two tables are different events. */
+    private static Map<String, Object> tableIn(Object source) {
+        Collection<?> names = fieldNames(source);
+        Map<String, Object> table = new HashMap<>();
+        for (String name : OF_TABLE) {
+            if (names.contains(name)) {
+                table.put(name, field(source, name));
+            }
+        }
+        return table;
     }
 
     private static Collection<?> fieldNames(Object value) {

@@ -1,5 +1,6 @@
 package io.effectivelyonce.sink.event;
 
+import io.effectivelyonce.core.config.RawOptions;
 import io.effectivelyonce.core.metrics.Metric;
 import io.effectivelyonce.core.metrics.TaskMetrics;
 import io.effectivelyonce.sink.Coordinates;
@@ -37,6 +38,10 @@ public final class SharedVersionWarning<E> implements RecordConverter<E> {
     private static final Pattern ADDS_POSITION_OR_TIME =
             Pattern.compile("transforms\\..*\\.((offset|timestamp)\\.field=.+|add\\.fields=(.*[ ,])?ts_[mun]s.*)");
 
+    /** Matches the transforms after which {@link MetadataFields} still knows the fields that earlier ones added. */
+    private static final Pattern KEEPS_NAMES = Pattern.compile("org\\.apache\\.kafka\\.connect\\.transforms\\."
+            + "(RegexRouter|TimestampRouter|Filter|(InsertField|ReplaceField|Cast|TimestampConverter)\\$(Key|Value))");
+
     private final RecordConverter<E> converter;
     private final BiFunction<SinkRecord, E, Optional<VersionedWrite>> writes;
     private final LongAdder conflicts;
@@ -66,10 +71,26 @@ public final class SharedVersionWarning<E> implements RecordConverter<E> {
             TaskMetrics metrics) {
         LongAdder conflicts = new LongAdder();
         metrics.register(CONFLICTS, conflicts::sum);
-        boolean duplicatesDiffer = props.entrySet().stream()
-                .map(option -> option.getKey() + "=" + option.getValue())
-                .anyMatch(ADDS_POSITION_OR_TIME.asMatchPredicate());
-        return duplicatesDiffer ? converter : new SharedVersionWarning<>(converter, writes, conflicts);
+        return mayHideMetadata(props) ? converter : new SharedVersionWarning<>(converter, writes, conflicts);
+    }
+
+    /** Returns whether a transform adds a position or a time, and a later one may move it to an unknown field. */
+    private static boolean mayHideMetadata(Map<String, String> props) {
+        boolean isAdded = false;
+        for (String name : RawOptions.list(props, "transforms")) {
+            String prefix = "transforms." + name + ".";
+            if (isAdded
+                    && !KEEPS_NAMES
+                            .matcher(RawOptions.text(props, prefix + "type"))
+                            .matches()) {
+                return true;
+            }
+            isAdded |= props.entrySet().stream()
+                    .filter(option -> option.getKey().startsWith(prefix))
+                    .map(option -> option.getKey() + "=" + option.getValue())
+                    .anyMatch(ADDS_POSITION_OR_TIME.asMatchPredicate());
+        }
+        return false;
     }
 
     @Override

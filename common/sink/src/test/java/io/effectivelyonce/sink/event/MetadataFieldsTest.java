@@ -47,6 +47,15 @@ class MetadataFieldsTest {
     }
 
     @Test
+    void keepsTableOfChangeEvent() {
+        Map<String, Object> row = Map.of("id", 1);
+        Map<String, Object> source = fields("schema", "public", "table", "orders", "lsn", 7, "snapshot", "last");
+
+        assertThat(byDefault.removedFrom(fields("op", "r", "source", source, "after", row)))
+                .isEqualTo(Map.of("after", row, "source", Map.of("schema", "public", "table", "orders")));
+    }
+
+    @Test
     void followsTransformsOfSink() {
         MetadataFields metadata = new MetadataFields(Map.of(
                 "transforms", "unwrap,position,rename",

@@ -46,9 +46,22 @@ class SharedVersionWarningTest {
     }
 
     @Test
-    void ignoresContentsThatIncludeTheOffset() {
-        add("a", Map.of("offset", 0));
-        add("a", Map.of("offset", 1));
+    void comparesRecordsWithInsertedOffset() {
+        props.putAll(Map.of("transforms", "position", "transforms.position.offset.field", "offset"));
+        add("a", Map.of("offset", 0, "total", 7));
+        add("a", Map.of("offset", 1, "total", 7));
+        assertThat(log()).doesNotContain(WARNING);
+
+        add("a", Map.of("offset", 2, "total", 8));
+        assertThat(log()).contains(WARNING);
+    }
+
+    @Test
+    void ignoresOffsetThatLaterTransformMoves() {
+        add("a", Map.of("row", Map.of("offset", 0)));
+        add("a", Map.of("row", Map.of("offset", 1)));
+        props.put("transforms", "position,wrap");
+        props.put("transforms.wrap.type", "org.apache.kafka.connect.transforms.HoistField$Value");
         assertThat(log()).contains(WARNING);
 
         props.put("transforms.position.offset.field", "offset");
@@ -60,10 +73,11 @@ class SharedVersionWarningTest {
     }
 
     private String log() {
+        MetadataFields metadata = new MetadataFields(props);
         RecordConverter<String> converter = SharedVersionWarning.around(
                 record -> new RecordConverter.Converted<>("", 0),
-                (record, event) -> Optional.of(
-                        new VersionedWrite(Fingerprint.of(record.key()), 1, () -> Fingerprint.of(record.value()))),
+                (record, event) -> Optional.of(new VersionedWrite(
+                        Fingerprint.of(record.key()), 1, () -> Fingerprint.of(metadata.removedFrom(record.value())))),
                 props,
                 TaskMetrics.detached());
         return LogCapture.during(() -> records.forEach(converter::convert));
