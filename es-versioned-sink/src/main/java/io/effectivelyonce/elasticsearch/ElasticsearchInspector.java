@@ -15,6 +15,7 @@ import io.effectivelyonce.elasticsearch.index.IndexRegistry;
 import io.effectivelyonce.sink.event.VersionedWrite;
 import io.effectivelyonce.sink.inspect.Effect;
 import io.effectivelyonce.sink.inspect.Evidence;
+import io.effectivelyonce.sink.inspect.IndexDefinition;
 import io.effectivelyonce.sink.inspect.InspectorProvider;
 import io.effectivelyonce.sink.inspect.SearchCluster;
 import io.effectivelyonce.sink.inspect.SinkInspector;
@@ -22,8 +23,6 @@ import io.effectivelyonce.sink.inspect.TestTarget;
 import io.effectivelyonce.sink.inspect.WriteSet;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
 import io.effectivelyonce.sink.task.DetachedTask;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -74,11 +73,6 @@ public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
             return props;
         }
     }
-
-    /** Matches the index settings with which the stored document may differ from the document that was sent. */
-    private static final Pattern REWRITES =
-            Pattern.compile("(default|final)_pipeline=(?!_none)|mode=(?i:synthetic|logsdb|time_series)"
-                    + "|derived_source=\\{(translog=\\{[^}]*}, )?enabled=true");
 
     private final Map<String, Boolean> storesAsSent = new HashMap<>();
     private final ElasticsearchSinkConfig config;
@@ -140,9 +134,8 @@ public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
     private boolean readMapping(String index) {
         try {
             indices.readOnly(index, this::ask);
-            String definition = ask("GET", "/" + URLEncoder.encode(index, StandardCharsets.UTF_8), "")
-                    .toString();
-            return config.pipeline().isEmpty() && !REWRITES.matcher(definition).find();
+            return config.pipeline().isEmpty()
+                    && !IndexDefinition.read(this::ask, index).rewritesDocuments();
         } catch (ConnectException e) {
             return false;
         }

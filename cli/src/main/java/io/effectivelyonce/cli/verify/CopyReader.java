@@ -28,6 +28,11 @@ interface CopyReader extends AutoCloseable {
      */
     Map<List<String>, TableRow> find(List<Column> columns, Collection<List<String>> keys);
 
+    /** Returns whether the copy may rightly have other values than those that the sink has written. */
+    default boolean rewritesValues() {
+        return false;
+    }
+
     /** Passes all keys of the copy to the action, in pages. */
     void forEachKeyPage(Consumer<List<List<String>>> action);
 

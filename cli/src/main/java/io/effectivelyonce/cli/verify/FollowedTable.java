@@ -141,6 +141,12 @@ record FollowedTable(
                 && (column.kind() != ValueKind.BYTES || binaryMode.equals("bytes"));
     }
 
+    /** Returns whether the sink takes its versions from the records' contents, so that a snapshot may repeat them. */
+    boolean hasVersionsOfSource() {
+        return !sink.option("version.from").matches("|offset|timestamp")
+                || !sink.option("external.version.header").isEmpty();
+    }
+
     /**
      * Returns the advice on making Debezium publish all rows again. Deleting its offsets does that only if its snapshot
      * options allow it.

@@ -6,6 +6,7 @@ import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.cli.verify.SqlTable.Column;
 import io.effectivelyonce.cli.verify.SqlTable.TableRow;
+import io.effectivelyonce.sink.inspect.IndexDefinition;
 import io.effectivelyonce.sink.inspect.SearchCluster;
 import io.effectivelyonce.sink.json.JsonObjects;
 import io.effectivelyonce.sink.selector.CompositeId;
@@ -54,6 +55,16 @@ final class IndexCopyReader implements CopyReader {
             if (column.type().matches("(?i)bool.*") || !column.kind().isSentAsItsText()) {
                 throw FollowedTable.refusal("a key of the type " + column.type() + " can't be found as an id");
             }
+        }
+    }
+
+    @Override
+    public boolean rewritesValues() {
+        try {
+            return IndexDefinition.read(cluster, index).rewritesDocuments();
+        } catch (SearchCluster.RefusedException e) {
+            // A login that may read only the documents can still compare them.
+            return false;
         }
     }
 

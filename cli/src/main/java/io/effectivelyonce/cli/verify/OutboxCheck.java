@@ -264,7 +264,8 @@ final class OutboxCheck {
         } else if (earliest.toEpochMilli() <= search.removals(event.topic()).until()) {
             String why = absent + ", from which Kafka has removed records that may be of its time";
             String remedy = "look for its effect in the target, or begin later with --since";
-            countUnknown(outbox, event, why, event.time().isPresent() ? remedy : "give the outbox a column created_at");
+            String addTime = "give the outbox a column created_at, and let --since begin after that";
+            countUnknown(outbox, event, why, event.time().isPresent() ? remedy : addTime);
         } else if (time.isBefore(search.oldestFound.getOrDefault(event.topic(), Instant.MAX))) {
             String why = absent + ", nor is an older row, so Kafka may have removed it with an earlier topic of that"
                     + " name, or an earlier relay may have sent it";

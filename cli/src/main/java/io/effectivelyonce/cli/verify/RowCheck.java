@@ -118,6 +118,20 @@ final class RowCheck {
     }
 
     private void chooseColumns() {
+        if (copy.rewritesValues()) {
+            tally.leaveOut("its values, because " + copy + " has an ingest pipeline, or a synthetic or derived source");
+        } else {
+            pairColumns();
+        }
+        if (followed.source().syntax() == IdentifierSyntax.POSTGRES) {
+            sourceColumns.add(XMIN);
+        }
+        if (!copy.followsDeletes()) {
+            tally.leaveOut("extra rows, as the sink doesn't delete");
+        }
+    }
+
+    private void pairColumns() {
         for (Column column : source.columns()) {
             Optional<ValueKind> kind = copy.comparison(column).filter(known -> followed.carries(column));
             if (!key.contains(column) && kind.isEmpty()) {
@@ -127,12 +141,6 @@ final class RowCheck {
                 sourceColumns.add(column);
                 copy.counterpart(column).ifPresent(copyColumns::add);
             }
-        }
-        if (followed.source().syntax() == IdentifierSyntax.POSTGRES) {
-            sourceColumns.add(XMIN);
-        }
-        if (!copy.followsDeletes()) {
-            tally.leaveOut("extra rows, as the sink doesn't delete");
         }
     }
 
@@ -285,6 +293,11 @@ final class RowCheck {
                 values.put("copy." + column.source().name(), column.inCopy(rows));
             }
             why = "it differs in " + names(differing.stream());
+            if (followed.hasVersionsOfSource()) {
+                remedy = "delete it from " + copy + ", because the sink drops a version that the copy has"
+                        + (copy instanceof IndexCopyReader ? ", and wait for the time of its index.gc_deletes" : "")
+                        + ". Then " + remedy;
+            }
             String lacking =
                     names(differing.stream().filter(column -> column.copy().isEmpty()));
             if (!lacking.isEmpty()) {
