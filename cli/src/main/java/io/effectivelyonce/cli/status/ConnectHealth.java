@@ -54,7 +54,7 @@ final class ConnectHealth {
         }
         if (connector.failedWith(MessageParts.INVALID_ROW)) {
             return "correct the transform's option if it names the wrong column; if only this row is wrong, set its"
-                    + " options behavior.on.invalid.row=quarantine and quarantine.topic";
+                    + " options behavior.on.invalid.row=quarantine and quarantine.topic, and create that topic";
         }
         boolean isSink = connector.status().orElseThrow().path("type").asText().equals("sink");
         boolean atRecord = connector.failedBeforeTheSink()

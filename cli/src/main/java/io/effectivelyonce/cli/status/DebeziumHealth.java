@@ -17,28 +17,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Diagnoses a Debezium connector by logging in to its database with its credentials. On PostgreSQL it also checks
- * publication and grants.
+ * Diagnoses a Debezium connector by logging in to its database with its credentials. On PostgreSQL it also checks the
+ * replication slot, the publication and the grants.
  */
 final class DebeziumHealth {
     private static final Health RUNNING = new Health(Health.State.RUNNING, "", "");
     private static final String SNAPSHOT_TABLES = "snapshot.include.collection.list";
 
-    private static final String UNPUBLISHED = """
-            SELECT pattern FROM unnest(?::text[]) AS pattern
-            WHERE NOT EXISTS (SELECT FROM pg_publication_tables
-                              WHERE pubname = ? AND schemaname || '.' || tablename ~* ('^(' || pattern || ')$'))""";
+    /** Debezium fails with this text if the slot doesn't have the changes that follow its offset. */
+    private static final String OFFSET_IS_GONE = "is no longer available on the server";
 
-    /**
-     * Finds the listed tables that are partitioned while the publication sends changes under the names of partitions,
-     * and tells for each of them whether the publication has it.
-     */
-    private static final String PARTITIONED = """
-            SELECT (puballtables OR EXISTS (SELECT FROM pg_publication_rel WHERE prpubid = p.oid AND prrelid = c.oid))::text
-            FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace, pg_publication p
-            WHERE relkind = 'p' AND NOT pubviaroot
-                AND EXISTS (SELECT FROM unnest(?::text[]) AS pattern WHERE nspname || '.' || relname ~* ('^(' || pattern || ')$'))
-                AND pubname = ?""";
+    private static final String INVALIDATED =
+            "SELECT 1 FROM pg_replication_slots WHERE slot_name = ? AND wal_status = 'lost'";
 
     /**
      * Finds the grants that a snapshot lacks. If the replication slot is active, the snapshot is over and Debezium
@@ -56,15 +46,19 @@ final class DebeziumHealth {
 
     private DebeziumHealth() {}
 
-    /** Returns the state RUNNING if nothing is wrong, and for a connector whose database the CLI doesn't support. */
-    static Health of(Connector connector, WorkerConfig worker) throws SQLException {
+    /**
+     * Returns the state RUNNING if nothing is wrong, and for a connector whose database the CLI doesn't support.
+     *
+     * @param reported the problem that Connect reports for the connector, if it reports one
+     */
+    static Health of(Connector connector, WorkerConfig worker, Optional<Health> reported) throws SQLException {
         Optional<ConnectionConfig> login = SourceDatabase.login(connector, worker);
-        if (login.isEmpty()) {
-            return RUNNING;
+        boolean postgres = login.isPresent() && login.get().kind() == DatabaseKind.POSTGRES;
+        if (login.isEmpty() || (reported.isPresent() && !postgres)) {
+            return reported.orElse(RUNNING);
         }
-        boolean postgres = login.get().kind() == DatabaseKind.POSTGRES;
         try (Connection connection = ConnectionFactory.connect(login.get().within(ServerCheck.LIMIT_SECONDS))) {
-            return postgres ? checkPublication(connection, worker.resolve(connector.config())) : RUNNING;
+            return postgres ? checkPostgres(connection, connector, worker, reported) : RUNNING;
         } catch (SQLException e) {
             // MySQL has responded, and Debezium's driver may have the setting that this connection lacks.
             if (!postgres && SourceDatabase.classify(e, connector, worker).is(DatabaseError.LoginProblem.SETTING)) {
@@ -74,29 +68,39 @@ final class DebeziumHealth {
         }
     }
 
-    private static Health checkPublication(Connection connection, Map<String, String> options) throws SQLException {
-        String name = options.getOrDefault("publication.name", "dbz_publication");
-        List<String> missing = "pgoutput".equals(options.get("plugin.name"))
-                ? Sql.texts(connection, UNPUBLISHED, patterns(options, "table.include.list"), name)
-                : List.of();
-        return missing.isEmpty() ? checkGrants(connection, options) : unpublished(connection, missing, name);
+    /** A lost slot comes first, because neither a restart nor a resume would help the connector. */
+    private static Health checkPostgres(
+            Connection connection, Connector connector, WorkerConfig worker, Optional<Health> reported)
+            throws SQLException {
+        Map<String, String> options = worker.resolve(connector.config());
+        String snapshotPage = snapshotPage(connector);
+        if (Sql.text(connection, INVALIDATED, slot(options)).isPresent()) {
+            return new Health(
+                    reported.map(Health::state).orElse(Health.State.STUCK),
+                    "PostgreSQL has invalidated the replication slot " + slot(options) + ", whose changes are lost",
+                    "drop the slot and take a new snapshot, with the steps in " + snapshotPage);
+        }
+        if (connector.failedWith(OFFSET_IS_GONE)) {
+            return new Health(
+                    Health.State.FAILED,
+                    "the replication slot " + slot(options) + " is gone, or has passed the connector's offset",
+                    "take a new snapshot, with the steps in " + snapshotPage);
+        }
+        if (reported.isPresent()) {
+            return reported.get();
+        }
+        Optional<Health> unpublished = new PublicationHealth(connection, options, snapshotPage).check();
+        return unpublished.isPresent() ? unpublished.get() : checkGrants(connection, options);
     }
 
-    private static Health unpublished(Connection connection, List<String> tables, String publication)
-            throws SQLException {
-        String alter = "ALTER PUBLICATION " + publication;
-        String viaRoot = alter + " SET (publish_via_partition_root = true)";
-        String snapshot = "; earlier rows need a snapshot";
-        List<String> partitioned = Sql.texts(connection, PARTITIONED, tables.toArray(String[]::new), publication);
-        if (partitioned.contains("true")) {
-            return Health.stuck(
-                    "publication " + publication + " sends the changes of a partitioned table under the names of its"
-                            + " partitions, which table.include.list doesn't match",
-                    "run " + viaRoot + snapshot);
-        }
-        return Health.stuck(
-                String.join(", ", tables) + " is not in publication " + publication,
-                "run " + (partitioned.isEmpty() ? "" : viaRoot + ", and ") + alter + " ADD TABLE with it" + snapshot);
+    private static String snapshotPage(Connector connector) {
+        return connector.readsOutbox()
+                ? "docs/runbook/failover.md#if-debezium-reads-the-database"
+                : "docs/guides/jdbc-tables.md#after-a-failover-of-the-source";
+    }
+
+    static String slot(Map<String, String> options) {
+        return options.getOrDefault("slot.name", "debezium");
     }
 
     /**
@@ -105,8 +109,7 @@ final class DebeziumHealth {
     private static Health checkGrants(Connection connection, Map<String, String> options) throws SQLException {
         String[] tables =
                 patterns(options, options.containsKey(SNAPSHOT_TABLES) ? SNAPSHOT_TABLES : "table.include.list");
-        List<String> grants =
-                Sql.texts(connection, MISSING_GRANTS, tables, options.getOrDefault("slot.name", "debezium"));
+        List<String> grants = Sql.texts(connection, MISSING_GRANTS, tables, slot(options));
         return grants.isEmpty() || RawOptions.text(options, "snapshot.mode").matches("(?i)no_data|never")
                 ? RUNNING
                 : Health.stuck("its role may not read a table for the snapshot", "run " + String.join("; ", grants));

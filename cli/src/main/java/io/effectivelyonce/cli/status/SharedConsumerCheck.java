@@ -31,7 +31,8 @@ public final class SharedConsumerCheck {
             if (CommandException.valueOr(() -> sharesClaims(sink, other), false)) {
                 return Optional.of(other + " reads the same topic under the same consumer name, so an event has its"
                         + " effect in only one of the two; give the newer one its own dedupe.consumer or"
-                        + " delivery.consumer. Under that name a replay repeats what it has applied");
+                        + " delivery.consumer. That doesn't apply the events that either has missed, and under the new"
+                        + " name a replay repeats what it has applied");
             }
         }
         return Optional.empty();

@@ -32,7 +32,7 @@ final class SourceHealth {
             if (connector.pollsOutbox()) {
                 return OutboxHealth.of(status, cluster, reported);
             }
-            return reported.isPresent() ? reported.get() : DebeziumHealth.of(connector, worker);
+            return DebeziumHealth.of(connector, worker, reported);
         } catch (SQLException e) {
             return reported.orElseGet(() -> explain(e, connector, worker));
         } catch (CommandException | KafkaException e) {

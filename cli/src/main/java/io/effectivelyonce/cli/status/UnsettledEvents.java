@@ -11,6 +11,7 @@ import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.core.config.RawOptions;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.KafkaException;
@@ -27,7 +28,7 @@ final class UnsettledEvents {
 
     /** The number of dead letters in the queue, open or not. */
     final long queued;
-    /** True if the queue has dead letters, and all of them were sent again or dismissed. */
+    /** True if all dead letters of the queue were sent again or dismissed, or if the queue is new. */
     final boolean areDeadLettersSettled;
     /** True if a count is missing because a server could not be queried. */
     boolean countFailed;
@@ -41,12 +42,13 @@ final class UnsettledEvents {
         this.sink = sink;
         this.servers = servers;
         this.status = status;
-        this.queued = DeadLetterQueue.ranges(sink).stream()
-                .mapToLong(OffsetRange::size)
-                .sum();
+        List<OffsetRange> queue = DeadLetterQueue.ranges(sink);
+        this.queued = queue.stream().mapToLong(OffsetRange::size).sum();
         Optional<Long> deadLetters = queued == 0 ? Optional.of(0L) : countDeadLetters();
         deadLetters.ifPresent(count -> status.gauges.put(ConnectorStatus.Gauge.OPEN_DEAD_LETTERS, count));
-        this.areDeadLettersSettled = queued > 0 && deadLetters.equals(Optional.of(0L));
+        // Operators are advised to create the queue again once they have settled its dead letters.
+        boolean isNew = !queue.isEmpty() && queue.stream().allMatch(range -> range.until() == 0);
+        this.areDeadLettersSettled = isNew || (queued > 0 && deadLetters.equals(Optional.of(0L)));
         if (DecisionTopic.read(sink).all().stream().anyMatch(decision -> decision.kind() == Decision.Kind.SKIPPED)) {
             LongSupplier skips =
                     () -> new SinkEvidence(sink).openSkips(sink.reader()).size();
@@ -70,7 +72,7 @@ final class UnsettledEvents {
     private Optional<Long> countDeadLetters() {
         if (queued > MOST_DEAD_LETTERS) {
             String text = queued + " dead letters are too many to check here; see: effectively-once dead-letters list "
-                    + sink.name() + ". If none is open, delete the queue and create it again";
+                    + sink.name() + ". If none is open, delete the queue and create it with retention.ms=-1";
             status.add(Notice.Kind.REJECTED, text, true);
             return Optional.empty();
         }

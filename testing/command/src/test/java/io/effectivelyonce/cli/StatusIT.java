@@ -131,29 +131,38 @@ class StatusIT extends AbstractCommandIT {
     }
 
     @Test
-    void findsATableThatIsNotInThePublication() throws Exception {
-        sql("create table NAME (id int); create publication NAME");
+    void advisesStatementThatPublishesTable() throws Exception {
         debezium();
-        set("plugin.name=pgoutput", "publication.name=NAME", "table.include.list=public.NAME");
-        run("status " + configFile()).exits(1).prints("is not in publication");
+        set("plugin.name=pgoutput", "publication.name=NAME", "table.include.list=public.NAME", "slot.name=NAME");
+        run("status " + configFile()).exits(1).prints("matches no table").hides("TABLE");
 
-        sql("alter publication NAME add table NAME");
-        run("status " + configFile()).exits(0);
+        sql("create table NAME (id int)");
+        run("status " + configFile()).exits(1).prints("give public." + name + " a primary key");
+        sql("alter table NAME add primary key (id)");
+        runAdvisedSql("publication " + name + " doesn't exist");
+
+        sql("alter publication NAME drop table NAME");
+        runAdvisedSql("is not in publication");
     }
 
     @Test
     void advisesPublishingViaPartitionRoot() throws Exception {
-        sql("create table NAME (id int) partition by range (id); create table NAME_all partition of NAME default");
-        sql("create publication NAME");
+        sql("create table NAME (id int primary key) partition by range (id)");
+        sql("create table NAME_all partition of NAME default");
         debezium();
-        set("plugin.name=pgoutput", "publication.name=NAME", "table.include.list=public.NAME");
-        String remedy = "ALTER PUBLICATION " + name + " SET (publish_via_partition_root = true)";
-        run("status " + configFile()).exits(1).prints(remedy, "ADD TABLE");
+        set("plugin.name=pgoutput", "publication.name=NAME", "table.include.list=public.NAME", "slot.name=NAME");
+        runAdvisedSql("doesn't exist");
 
-        sql("alter publication NAME add table NAME");
-        run("status " + configFile()).exits(1).prints(remedy).hides("ADD TABLE");
+        sql("alter publication NAME set (publish_via_partition_root = false)");
+        runAdvisedSql("under the names of its partitions");
 
-        sql(remedy);
+        sql("drop publication NAME; create publication NAME");
+        runAdvisedSql("is not in publication");
+    }
+
+    private void runAdvisedSql(String finding) throws SQLException {
+        Run found = run("status --json " + configFile()).exits(1).prints(finding);
+        sql(found.json().at("/connectors/0/do").asText().replaceFirst(".*?run (.*?)(\\. The changes .*)?$", "$1"));
         run("status " + configFile()).exits(0);
     }
 
