@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.config.ConfigResource;
@@ -213,6 +214,24 @@ class RetentionStatusIT extends AbstractOffsetsIT {
         removeBefore(queue, 1);
         run("status NAME").exits(1).prints("Kafka has removed 1 of the dead letters");
         run("dead-letters list NAME").exits(1).prints("Kafka has removed 1 of the dead letters");
+    }
+
+    @Test
+    void acceptsRecreatedQueueAfterRejections() throws Exception {
+        jdbcSink();
+        useQueue();
+        pay(100);
+        deploy();
+        awaitStatus("none applied");
+        run("dead-letters dismiss NAME --all --execute").exits(0);
+
+        NewTopic queue = new NewTopic("dead." + name, 1, (short) 1);
+        stack.admin.deleteTopics(List.of(queue.name())).all().get();
+        await().atMost(LIMIT)
+                .ignoreExceptions()
+                .untilAsserted(
+                        () -> stack.admin.createTopics(List.of(queue)).all().get());
+        awaitCommand().untilAsserted(() -> run("status NAME --verbose").exits(0).prints("loses a dead letter"));
     }
 
     @Test

@@ -350,9 +350,18 @@ class VerifyRowsIT extends AbstractVerifyIT {
         Run found = verify("NAME --rows --values", 1, "equal=1197 missing=2 extra=1 different=1")
                 .prints("it differs in note", "delete it from " + name, "a|0, 3");
 
+        connect().requestResume(source());
+        awaitCommand()
+                .untilAsserted(() -> run("status " + source())
+                        .exits(1)
+                        .prints("slot " + name + " is gone", "#after-a-failover-of-the-source"));
         takeTheSnapshotAdvisedBy(found);
         deleteDocument("3%7Ca%5C%7C0");
         awaitEqual(1200);
+
+        inIndex("POST", "/_update/4%7Ca%5C%7C1", "{\"doc\":{\"note\":\"set by a pipeline\"}}");
+        inIndex("PUT", "/_settings", "{\"index.default_pipeline\":\"notes\"}");
+        verify("NAME --rows", 0, "equal=1200").prints("its values, because " + name + " has an ingest pipeline");
     }
 
     private void awaitEqual(int rows) {

@@ -3,6 +3,7 @@ package io.effectivelyonce.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.effectivelyonce.endtoend.environment.CommandRun;
 import io.effectivelyonce.endtoend.environment.Connector;
 import io.effectivelyonce.endtoend.environment.Pipeline;
 import io.effectivelyonce.localstack.LocalStack;
@@ -50,6 +51,9 @@ class LostSlotIT {
                 // Rows lie in this order when new ones fill the space of deleted ones.
                 shop.run(INSERT.formatted(3), INSERT.formatted(2));
                 invalidateSlot(shop);
+                assertThat(CommandRun.on(pipeline.stack().connect(), "status " + SOURCE)
+                                .output())
+                        .contains("has invalidated", "failover.md#if-debezium-reads-the-database");
                 pipeline.rest().requestResume(SOURCE);
 
                 followRunbook(own.postgres(), folder);
