@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.common.config.ConfigException;
 
 /** The parsed and validated configuration of a connector. */
 public final class SmtpSinkConfig extends DeliveryConfig {

@@ -1,6 +1,7 @@
 package io.effectivelyonce.smtp.template;
 
 import io.effectivelyonce.delivery.template.ValueWriter;
+import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.selector.Placeholder;
 import io.effectivelyonce.sink.selector.RecordTemplate;
 import io.effectivelyonce.sink.selector.UnionStructs;

@@ -11,8 +11,8 @@ public interface RequestLog {
     void claim(Claim claim, Consumer<ClaimResponse> then);
 
     /**
-     * Makes sure that a granted claim is committed and has a whole lease before it. Only a sink that
-     * {@linkplain DeliveryConfig#claimsLate claims late} has to call this method.
+     * Makes sure that a granted claim is committed and has a whole lease before it. Only a sink that claims late (see
+     * {@code DeliveryConfig.claimsLate}) has to call this method.
      *
      * @param then gets false if the request must not be completed, because its row has changed since the claim was
      *     granted
