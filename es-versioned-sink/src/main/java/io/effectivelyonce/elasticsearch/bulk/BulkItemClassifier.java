@@ -30,6 +30,10 @@ final class BulkItemClassifier {
     /** The index or the cluster is blocked for writes, by a user or because a disk is full. */
     static final String BLOCK = "cluster_block_exception";
 
+    /** A processor of an ingest pipeline that lacks a field, or can't convert it, also causes status 400. */
+    private static final String CHECK_INDEX =
+            "compare the record with the mapping of the index, and with its ingest pipeline if it has one";
+
     private BulkItemClassifier() {}
 
     static ItemResult classify(BulkOperation operation, Item item) {
@@ -147,7 +151,7 @@ final class BulkItemClassifier {
         String problem = RefusedField.in(item.reason());
         return new ItemResult.Invalid(new RecordException("the server refused the document (" + item + ", index "
                         + operation.key().index() + "): "
-                        + (problem.isEmpty() ? "compare the record with the mapping of the index" : problem)
+                        + (problem.isEmpty() ? CHECK_INDEX : problem)
                         + ". The server's own message is left out because it may quote the document")
                 .withReason(item.isError() ? item.errorType() : "status " + item.status()));
     }

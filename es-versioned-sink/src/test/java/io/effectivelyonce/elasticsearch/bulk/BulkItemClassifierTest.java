@@ -128,7 +128,7 @@ class BulkItemClassifierTest {
                     .isInstanceOfSatisfying(
                             ItemResult.Invalid.class,
                             faulty -> assertThat(faulty.error().getMessage())
-                                    .contains("400", type, "products")
+                                    .contains("400", type, "products", "mapping", "ingest pipeline")
                                     .doesNotContain("p1", "secret"));
         }
     }
