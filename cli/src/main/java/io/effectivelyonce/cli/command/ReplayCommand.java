@@ -66,7 +66,7 @@ final class ReplayCommand extends AbstractRepairCommand {
         plan.print(report);
         printOffsets(moved, evidence.offsets());
         if (!plan.isSafe() && !force) {
-            throw CommandException.refused("nothing was changed; " + adviceIfUnsafe());
+            throw CommandException.refused("nothing was changed; " + adviceIfUnsafe(moved));
         }
         if (!execute.confirms(describe(moved, sink.connector().is("PAUSED")), report)) {
             return ExitCodes.OK;
@@ -84,11 +84,13 @@ final class ReplayCommand extends AbstractRepairCommand {
         return ExitCodes.OK;
     }
 
-    private String adviceIfUnsafe() {
-        return sink.inspector().cluster().isPresent()
-                ? "to repair a restored index, replay --from beginning, because a later start can leave writes lost and"
-                        + " bring deleted documents back. Add --force only if you accept the above"
-                : "choose a later --from, or accept the above with --force";
+    private String adviceIfUnsafe(List<OffsetRange> moved) {
+        if (sink.inspector().cluster().isPresent()) {
+            return "to repair a restored index, replay --from beginning, because a later start can leave writes lost and"
+                    + " bring deleted documents back. Add --force only if you accept the above";
+        }
+        // A replay moves offsets only backwards, so a later start changes nothing if none is moved.
+        return (moved.isEmpty() ? "" : "choose a later --from, or ") + "accept the above with --force";
     }
 
     private void move(List<OffsetRange> moved, Consumer<RecordEvidence> noting) {
