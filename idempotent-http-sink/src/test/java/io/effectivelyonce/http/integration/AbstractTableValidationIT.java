@@ -69,7 +69,7 @@ abstract class AbstractTableValidationIT {
         table.database()
                 .run("INSERT INTO sent_mails VALUES ("
                         + (isPostgres ? "'" + id + "'" : "unhex('" + id.replace("-", "") + "')") + ", 'SENT'), ("
-                        + (isPostgres ? "gen_random_uuid()" : "unhex(md5('other'))") + ", 'SENDING')");
+                        + (isPostgres ? "gen_random_uuid()" : "unhex(repeat('ab', 16))") + ", 'SENDING')");
 
         String problem = problems("delivery.table", "sent_mails").get("delivery.table");
         assertThat(problem).contains("has no column consumer, attempt", "delivery.table=sent_mails_deliveries");
