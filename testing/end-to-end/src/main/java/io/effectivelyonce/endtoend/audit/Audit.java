@@ -9,6 +9,7 @@ import io.effectivelyonce.endtoend.environment.SearchApi;
 import io.effectivelyonce.endtoend.environment.Sink;
 import io.effectivelyonce.endtoend.environment.Topic;
 import io.effectivelyonce.endtoend.environment.TopicWatch;
+import io.effectivelyonce.endtoend.workload.LargeOrders;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,7 +67,7 @@ public final class Audit {
             if (environment.sink(Connector.SINK_TABLES) != null) {
                 FollowedOrders.audit(shop, business, search).forEach(result -> add(AuditSection.COPIES, result));
             }
-            add(AuditSection.DEAD_LETTERS, DeadLetterAudit.audit(poison, letters()));
+            add(AuditSection.DEAD_LETTERS, DeadLetterAudit.audit(invalidKeys(shop), letters()));
             add(AuditSection.RECORDS, AuditQuery.CLAIMS.audit(shop, business));
             interim.forEach(result -> add(AuditSection.RECORDS, result));
             auditRecords(environment.sink(Connector.SINK_BUSINESS), ClaimedEvents.of(business, "business"));
@@ -100,6 +102,16 @@ public final class Audit {
             return Optional.empty();
         }
         return Optional.of(MailAudit.audit("mails without keys (control)", shop, provider.accepted()));
+    }
+
+    /** The keys of the records that some sink must reject. */
+    private Set<String> invalidKeys(Connection shop) throws SQLException {
+        Set<String> keys = new HashSet<>(poison);
+        if (environment.sink(Connector.SINK_SMTP) != null) {
+            Fact.query(shop, "select id, status from orders where id like '" + LargeOrders.ID_PREFIX + "%'")
+                    .forEach(order -> keys.add(order.key()));
+        }
+        return keys;
     }
 
     private void auditSmtp(Connection shop, Connection business, Sink sink) throws SQLException {

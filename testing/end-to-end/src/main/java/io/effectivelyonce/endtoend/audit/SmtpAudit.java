@@ -1,6 +1,7 @@
 package io.effectivelyonce.endtoend.audit;
 
 import io.effectivelyonce.endtoend.environment.Mail;
+import io.effectivelyonce.endtoend.workload.LargeOrders;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashSet;
@@ -44,13 +45,23 @@ public final class SmtpAudit {
     }
 
     AuditResult audit(Connection shop) throws SQLException {
-        return forgiveUnknown(MailAudit.audit("SMTP mails, " + unknownSubjects.size() + " unknown", shop, accepted));
+        AuditResult all = MailAudit.audit("SMTP mails, " + unknownSubjects.size() + " unknown", shop, accepted);
+        return forgiveLargeOrders(forgiveUnknown(all));
+    }
+
+    /** The e-mail of a large order has no valid address. The audit of the dead letters makes sure that it is there. */
+    private static AuditResult forgiveLargeOrders(AuditResult all) {
+        return forgiveLost(all, subject -> subject.startsWith("Your order " + LargeOrders.ID_PREFIX));
     }
 
     /** An unknown e-mail may be missing. It must not be there twice, because the sink was told to skip it. */
     AuditResult forgiveUnknown(AuditResult all) {
+        return forgiveLost(all, unknownSubjects::contains);
+    }
+
+    private static AuditResult forgiveLost(AuditResult all, Predicate<String> subjects) {
         List<Violation> left = all.violations().stream()
-                .filter(each -> each.kind() != ViolationKind.LOST || !unknownSubjects.contains(each.what()))
+                .filter(each -> each.kind() != ViolationKind.LOST || !subjects.test(each.what()))
                 .toList();
         return new AuditResult(all.where(), all.expected(), all.found(), left);
     }

@@ -6,6 +6,9 @@ import java.util.List;
 
 /** Places orders whose events are nearly as large as a producer's default limit. */
 public final class LargeOrders {
+    /** Begins the id of each such order. Its customer is too long for an address, so the SMTP sink must reject it. */
+    public static final String ID_PREFIX = "order-large-";
+
     /** Leaves some bytes for the rest of the event, and for the rest of the e-mail command about the order. */
     private static final int CHARACTERS = 900_000;
 
@@ -20,8 +23,7 @@ public final class LargeOrders {
     /** Commits another order. */
     public void place() {
         orders++;
-        Order order =
-                new Order("order-large-" + orders, "x".repeat(CHARACTERS), List.of(new OrderLine("sku-001", 1, 100)));
+        Order order = new Order(ID_PREFIX + orders, "x".repeat(CHARACTERS), List.of(new OrderLine("sku-001", 1, 100)));
         try (Shop shop = new Shop(database.connection())) {
             shop.carryOut(new ShopAction.Pay(order));
         } catch (SQLException e) {
