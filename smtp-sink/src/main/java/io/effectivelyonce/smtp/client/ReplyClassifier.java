@@ -46,12 +46,19 @@ final class ReplyClassifier implements Statuses {
     /** The statuses for a limit on one mail's recipients or content, which no waiting lifts. */
     private static final Pattern LIMIT_OF_MAIL = Pattern.compile("[45]\\.5\\.3|5\\.6\\.\\d+");
 
+    /** The same in words, also for the recipient's mailbox. */
+    private static final Pattern LIMIT_OF_MAIL_TEXT = Pattern.compile(
+            "(?i)mailbox (quota|(for user )?(is )?full)|(mailbox|user|recipient) (is )?over quota|\\b(size|spam score|hops?)\\b");
+
     /** With these words, a server that closes the connection is off or has a fault, and is not just busy. */
     private static final Pattern OFF_TEXT = Pattern.compile("(?i)shut(ting )?down|(not |un)available|timeout");
 
     private static final Pattern GREYLISTING_TEXT = Pattern.compile("(?i)gr[ae]y-?list");
     private static final Pattern RECIPIENT_TEXT = Pattern.compile("(?i)recipient (address )?(rejected|blocked|denied)");
     private static final Pattern RELAY_TEXT = Pattern.compile("(?i)relay|authenticat|rcpthosts|remote domains");
+
+    private static final String TIME_LIMIT =
+            "; " + DeliveryOptions.RECORD_TIMEOUT + " can limit how long such a mail is tried";
 
     private static final int CLOSING = 421;
     private static final int TOO_MANY_CONNECTIONS = 432;
@@ -118,7 +125,12 @@ final class ReplyClassifier implements Statuses {
         boolean isFull = reply.step() == Step.RECIPIENT
                 && (MAILBOX_FULL.matcher(reply.status()).matches()
                         || words.toLowerCase(Locale.ROOT).contains("mailbox"));
-        if (!isFull && (reply.code() == CLOSING || reply.code() == TOO_MANY_CONNECTIONS || namesQuota(reply))) {
+        boolean isBusy = reply.code() == CLOSING || reply.code() == TOO_MANY_CONNECTIONS;
+        if (!isFull && (isBusy || namesQuota(reply))) {
+            if (!isBusy && LIMIT_OF_MAIL_TEXT.matcher(words).find()) {
+                // Throttling is waited out for ever, but the user's own limits must be able to end such a mail.
+                return result(AttemptOutcome.FAILED, reply, "the limit is for this mail or its recipient" + TIME_LIMIT);
+            }
             AttemptOutcome outcome = whenBusy(reply);
             String explanation = outcome == AttemptOutcome.PAUSED
                     ? "the server is unavailable; see its log if that lasts"
@@ -147,7 +159,6 @@ final class ReplyClassifier implements Statuses {
                     "it doesn't take mail from this sender, or doesn't relay for this login; check " + MailOptions.FROM
                             + ", " + MailOptions.BOUNCE + " and " + ServerOptions.USER);
         }
-        String timeLimit = "; " + DeliveryOptions.RECORD_TIMEOUT + " can limit how long such a mail is tried";
         if (reply.code() < 500) {
             // Any number of these replies come from a server that works, so they must not look like an outage.
             boolean concernsRecipient = MAILBOX_FULL.matcher(reply.status()).matches()
@@ -155,10 +166,10 @@ final class ReplyClassifier implements Statuses {
             return result(
                     concernsRecipient ? AttemptOutcome.UNRESOLVED : AttemptOutcome.FAILED,
                     reply,
-                    "the refusal is temporary" + timeLimit);
+                    "the refusal is temporary" + TIME_LIMIT);
         }
         if (deniesRecipient(reply, words)) {
-            return result(AttemptOutcome.FAILED, reply, "the refusal is for this recipient" + timeLimit);
+            return result(AttemptOutcome.FAILED, reply, "the refusal is for this recipient" + TIME_LIMIT);
         }
         return result(
                 AttemptOutcome.MISCONFIGURED,

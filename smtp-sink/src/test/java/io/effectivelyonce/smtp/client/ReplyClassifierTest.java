@@ -50,6 +50,15 @@ class ReplyClassifierTest {
         RECIPIENT | 550 5.5.3 Recipient limit exceeded                               | MISCONFIGURED
         FINAL_DOT | 550 5.6.0 A header is over the limit                             | MISCONFIGURED
         FINAL_DOT | 554 Message rejected: not verified: ann@a.test, bo@a.test        | MISCONFIGURED
+        FINAL_DOT | 552 5.2.2 Quota exceeded (mailbox for user is full)              | FAILED
+        FINAL_DOT | 452 4.2.2 Mailbox is over quota                                  | FAILED
+        FINAL_DOT | 550 Message size exceeds limit                                   | FAILED
+        FINAL_DOT | 554 5.4.6 Hop limit exceeded                                     | FAILED
+        FINAL_DOT | 554 5.7.1 Spam score over limit                                  | FAILED
+        RECIPIENT | 550 User is over quota                                           | FAILED
+        FINAL_DOT | 550 5.4.5 Daily user sending quota exceeded                      | THROTTLED
+        FINAL_DOT | 451 4.7.1 Rate limit of this mailbox, to prevent spam            | THROTTLED
+        SENDER    | 421 4.3.1 Queue size limit reached                               | THROTTLED
         FINAL_DOT | 432 4.3.2 Concurrent connections limit exceeded                  | THROTTLED
         FINAL_DOT | 454 Throttling failure: Maximum sending rate exceeded            | THROTTLED
         SENDER    | 421 4.7.0 Try again later, closing connection                    | THROTTLED
