@@ -51,7 +51,8 @@ final class ReplyClassifier implements Statuses {
             "(?i)mailbox (quota|(for user )?(is )?full)|(mailbox|user|recipient) (is )?over quota|\\b(size|spam score|hops?)\\b");
 
     /** With these words, a server that closes the connection is off or has a fault, and is not just busy. */
-    private static final Pattern OFF_TEXT = Pattern.compile("(?i)shut(ting )?down|(not |un)available|timeout");
+    private static final Pattern OFF_TEXT =
+            Pattern.compile("(?i)shut(ting )?down|(not |un)available|timeout|(system|configuration) error");
 
     private static final Pattern GREYLISTING_TEXT = Pattern.compile("(?i)gr[ae]y-?list");
     private static final Pattern RECIPIENT_TEXT = Pattern.compile("(?i)recipient (address )?(rejected|blocked|denied)");

@@ -59,6 +59,7 @@ class ReplyClassifierTest {
         FINAL_DOT | 550 5.4.5 Daily user sending quota exceeded                      | THROTTLED
         FINAL_DOT | 451 4.7.1 Rate limit of this mailbox, to prevent spam            | THROTTLED
         SENDER    | 421 4.3.1 Queue size limit reached                               | THROTTLED
+        FINAL_DOT | 421 4.3.0 Mail system error                                      | PAUSED
         FINAL_DOT | 432 4.3.2 Concurrent connections limit exceeded                  | THROTTLED
         FINAL_DOT | 454 Throttling failure: Maximum sending rate exceeded            | THROTTLED
         SENDER    | 421 4.7.0 Try again later, closing connection                    | THROTTLED
