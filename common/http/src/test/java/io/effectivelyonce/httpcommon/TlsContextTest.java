@@ -244,7 +244,7 @@ class TlsContextTest {
             assertThat(probe.problem(URI.create("https://127.0.0.1:" + silent.getLocalPort()), "url"))
                     .hasValueSatisfying(problem -> {
                         assertThat(problem.option()).isEqualTo("url");
-                        assertThat(problem.message()).contains("doesn't complete the TLS handshake");
+                        assertThat(problem.message()).contains("doesn't complete the TLS handshake", "it is slow");
                     });
         }
     }
