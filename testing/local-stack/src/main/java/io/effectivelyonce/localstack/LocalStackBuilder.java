@@ -13,6 +13,7 @@ import io.effectivelyonce.localstack.mysql.MySqlVersion;
 import io.effectivelyonce.localstack.postgres.PostgresServer;
 import io.effectivelyonce.localstack.postgres.PostgresSettings;
 import io.effectivelyonce.localstack.server.BuildLayout;
+import io.effectivelyonce.localstack.server.ServerFailedException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -3,6 +3,7 @@ package io.effectivelyonce.localstack.prometheus;
 import io.effectivelyonce.localstack.server.AbstractServer;
 import io.effectivelyonce.localstack.server.DebianPackage;
 import io.effectivelyonce.localstack.server.Ports;
+import io.effectivelyonce.localstack.server.ServerFailedException;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
