@@ -862,6 +862,8 @@
                   <compilerArgs combine.children="append">
                     <arg>-XDcompilePolicy=simple</arg>
                     <arg>--should-stop=ifError=FLOW</arg>
+                    <!-- Finds a broken link in a comment before it fails the Javadoc of a release. -->
+                    <arg>-Xdoclint:reference/protected</arg>
                   </compilerArgs>
                 </configuration>
               </execution>
