@@ -66,6 +66,8 @@ final class ListenerSwitch {
 
     void replaceListeners() throws IOException {
         shell.paste(commands(STOP).get(0));
+        // If a switch is cancelled, offsets from an earlier one could be copied back, and rewind the listeners.
+        shell.awaitOutput("curl -sS $CONNECT/connectors/notification/offsets", "{\"offsets\":[]}");
         shop.post("/relay/stop");
         GROUPS.forEach(topic("orders")::awaitReadByGroup);
         topic("orders-retry").awaitReadByGroup("notification-retry");

@@ -125,12 +125,12 @@ class SpringShopIT {
     void givesEachOrderEachEffectOnce() throws Exception {
         shop.post("/listeners/start");
         shop.post("/relay/start");
-        // The rehearsal's oldest records and newest rows must be different events, whichever partition it reads.
-        orders.place(40);
+        // The rehearsal's oldest records and newest rows overlap, as they do in a quiet week.
+        orders.place(15);
         awaitEffects();
+        guide.prepare();
+        rehearse();
         try (AutoCloseable flow = orders.flow()) {
-            guide.prepare();
-            rehearse();
             switchTo(Source.DEBEZIUM);
             guide.check("$switched");
             goBackFrom(Source.DEBEZIUM);
@@ -172,7 +172,9 @@ class SpringShopIT {
             shell.paste("MAILPIT=" + testServer.host() + ":" + testServer.port());
             Database copy = guide.rehearse();
             assertThat(copy.rows("select id from invoices").size() + testServer.count())
-                    .isEqualTo(40);
+                    .isEqualTo(
+                            Files.readAllLines(FOLDER.resolve("records.jsonl")).size())
+                    .isBetween(21, 30);
             copy.run("truncate processed_event, processed_events");
         }
         assertThat(Files.readString(FOLDER.resolve("records.jsonl")))
