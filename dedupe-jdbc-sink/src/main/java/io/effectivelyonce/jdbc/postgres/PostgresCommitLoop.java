@@ -15,7 +15,7 @@ import io.effectivelyonce.jdbc.postgres.encoding.ValueEncoder;
 import io.effectivelyonce.jdbc.postgres.statement.LoopStatement;
 import io.effectivelyonce.jdbc.postgres.statement.LoopStatement.Execution;
 import io.effectivelyonce.jdbc.postgres.statement.PostgresStatements;
-import io.effectivelyonce.jdbc.postgres.table.ServerLoopRowStatements;
+import io.effectivelyonce.jdbc.postgres.table.CommitLoopRowStatements;
 import io.effectivelyonce.sink.RecordException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -152,7 +152,7 @@ final class PostgresCommitLoop implements CommitLoop {
     public int commitEach(List<Event> events, List<OffsetUpdates.Bound> offsets, boolean takesTurns)
             throws DatabaseException {
         Map<LoopStatement, Integer> labels = new LinkedHashMap<>();
-        Optional<ServerLoopRowStatements> rows = config.table().map(ServerLoopRowStatements::new);
+        Optional<CommitLoopRowStatements> rows = config.table().map(CommitLoopRowStatements::new);
         StringBuilder input = new StringBuilder();
         int total = 0;
         try {
@@ -189,7 +189,7 @@ final class PostgresCommitLoop implements CommitLoop {
         }
     }
 
-    private List<Execution> executions(Event event, Optional<ServerLoopRowStatements> rows, boolean takesTurns) {
+    private List<Execution> executions(Event event, Optional<CommitLoopRowStatements> rows, boolean takesTurns) {
         List<Execution> executions = new ArrayList<>();
         if (takesTurns
                 && event.change() instanceof PlannedChange.Executions planned

@@ -22,7 +22,7 @@ import io.effectivelyonce.jdbc.postgres.claims.PostgresTransactionStarter;
 import io.effectivelyonce.jdbc.postgres.claims.SharedConsumerCheck;
 import io.effectivelyonce.jdbc.postgres.locks.LockTimeout;
 import io.effectivelyonce.jdbc.postgres.statement.PostgresStatements;
-import io.effectivelyonce.jdbc.postgres.statement.ServerLoopCheck;
+import io.effectivelyonce.jdbc.postgres.statement.DoBlockCheck;
 import io.effectivelyonce.jdbc.postgres.table.BlockedChangeFinder;
 import io.effectivelyonce.jdbc.postgres.table.PostgresTableMode;
 import io.effectivelyonce.jdbc.postgres.table.PostgresTriggersAndCascades;
@@ -153,7 +153,7 @@ final class PostgresSession extends JdbcSession {
     public boolean acceptsLoop() {
         return loop.isPresent()
                 && statements.canRunInLoop()
-                && lookUp(() -> Sql.execute(connection, ServerLoopCheck.TRIAL_COMMIT))
+                && lookUp(() -> Sql.execute(connection, DoBlockCheck.TRIAL_COMMIT))
                         .isPresent();
     }
 
@@ -165,7 +165,7 @@ final class PostgresSession extends JdbcSession {
     @Override
     public boolean givesNoValue(Change change, DatabaseException failure) throws SQLException {
         try {
-            return new ViolatedColumns(change).getNoValueFromEvent(connection, failure);
+            return new ViolatedColumns(change).areOmittedByEvent(connection, failure);
         } finally {
             rollback();
         }

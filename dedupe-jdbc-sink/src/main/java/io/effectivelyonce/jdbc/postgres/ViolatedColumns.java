@@ -27,7 +27,7 @@ record ViolatedColumns(Change change) {
                 FROM pg_index JOIN pg_class AS i ON i.oid = indexrelid
                 WHERE indrelid = attrelid AND i.relname = ?))""";
 
-    boolean getNoValueFromEvent(Connection connection, DatabaseException failure) throws SQLException {
+    boolean areOmittedByEvent(Connection connection, DatabaseException failure) throws SQLException {
         boolean ofKey = failure.reason() == FailureCause.DUPLICATE_KEY;
         if (failure.table().isEmpty() || !(ofKey || failure.reason() == FailureCause.MISSING_VALUE)) {
             return false;

@@ -194,7 +194,7 @@ final class BatchWriter {
             pauses = 0;
             boolean mayWork = sessions.hasConnected() || sessions.usedStaleCredentials();
             History history = new History(0, mayWork, 0, List.copyOf(repeats), false, NextRecords.NONE);
-            recover(part, FailurePolicy.classify(e, false, false), history);
+            recover(part, FailurePolicy.withoutRecords(e), history);
             return;
         }
         Attempt attempt = chooseAttempt(session, part);
@@ -378,7 +378,7 @@ final class BatchWriter {
             return transactions.dryRun(
                     sessions.session(), record, offsets.map(store -> store.checksFor(List.of(record))));
         } catch (DatabaseException e) {
-            return FailurePolicy.classify(e, false, false);
+            return FailurePolicy.withoutRecords(e);
         }
     }
 

@@ -98,7 +98,7 @@ final class CommitLoopWriter {
             return result;
         } catch (DatabaseException e) {
             return isConflictOrOutage(e) || records.size() > 1
-                    ? FailurePolicy.classify(e, true, false)
+                    ? FailurePolicy.withRecords(e)
                     : useOrdinaryTransaction(records.get(0));
         } catch (RecordException e) {
             return records.size() > 1 ? new RecordFailed(e) : useOrdinaryTransaction(records.get(0));
@@ -214,7 +214,7 @@ final class CommitLoopWriter {
                         record -> unconfirmed.put(record, message.results().get(record)));
             }
             if (isConflictOrOutage(e)) {
-                return FailurePolicy.classify(e, true, false);
+                return FailurePolicy.withRecords(e);
             }
             return afterFailure
                     ? useOrdinaryTransaction(records.get(0))

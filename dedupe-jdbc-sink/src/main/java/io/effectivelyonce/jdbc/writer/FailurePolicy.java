@@ -110,19 +110,26 @@ final class FailurePolicy {
 
     private FailurePolicy() {}
 
+    /** Classifies the error of a transaction that had no records, so that no record can be its cause. */
+    static Failure withoutRecords(DatabaseException error) {
+        return error.kind() == Kind.RECORD || error.kind() == Kind.UNDECIDED
+                ? new Unavailable(error)
+                : withRecords(error);
+    }
+
     /**
-     * Decides whether an error was caused by a record, the configuration or the server.
-     *
-     * @param sentRecords whether the transaction had records; otherwise no record can be the cause
-     * @param replacesRows whether records update existing rows. A duplicate key is then a unique value of another row,
-     *     and a later record may change that row.
+     * Classifies the error of records that update existing rows. A duplicate key is then a unique value of another row,
+     * and a later record may change that row.
      */
-    static Failure classify(DatabaseException error, boolean sentRecords, boolean replacesRows) {
-        if (!sentRecords && (error.kind() == Kind.RECORD || error.kind() == Kind.UNDECIDED)) {
-            return new Unavailable(error);
-        }
-        boolean needsRow = error.reason() == FailureCause.MISSING_REFERENCE
-                || (error.reason() == FailureCause.DUPLICATE_KEY && replacesRows);
+    static Failure withReplacedRows(DatabaseException error) {
+        return error.kind() == Kind.RECORD && error.reason() == FailureCause.DUPLICATE_KEY
+                ? new WaitsForRow(error)
+                : withRecords(error);
+    }
+
+    /** Decides whether an error was caused by a record, the configuration or the server. */
+    static Failure withRecords(DatabaseException error) {
+        boolean needsRow = error.reason() == FailureCause.MISSING_REFERENCE;
         return switch (error.kind()) {
             case CONFLICT -> Repeat.of(error);
             case RECORD -> needsRow ? new WaitsForRow(error) : new RecordFailed(asInvalid(error));

@@ -93,12 +93,17 @@ final class TransactionWriter {
             if (records.size() > 1 && session.start().givesWayAfter(e)) {
                 return new Contended(e, attempt);
             }
-            return FailurePolicy.classify(actualCause(session, records, e), !records.isEmpty(), replacesRows);
+            DatabaseException cause = actualCause(session, records, e);
+            return records.isEmpty() ? FailurePolicy.withoutRecords(cause) : classify(cause);
         } catch (RecordException e) {
             return records.size() == 1 ? unlessAltered(session, records.get(0).event(), e) : new RecordFailed(e);
         } finally {
             end(session, committing, committed);
         }
+    }
+
+    private Failure classify(DatabaseException error) {
+        return replacesRows ? FailurePolicy.withReplacedRows(error) : FailurePolicy.withRecords(error);
     }
 
     /**
@@ -261,7 +266,7 @@ final class TransactionWriter {
         try {
             return apply(session, claim(session, List.of(record), offsets, Attempt.ALONE), Attempt.ALONE);
         } catch (DatabaseException e) {
-            return FailurePolicy.classify(e, true, replacesRows);
+            return classify(e);
         } catch (RecordException e) {
             return new RecordFailed(e);
         } finally {
@@ -300,7 +305,7 @@ final class TransactionWriter {
                 ? SingleRecordFailureCheck.altered(session, event)
                 : Optional.empty();
         return altered.isPresent()
-                ? FailurePolicy.classify(altered.get(), true, replacesRows)
+                ? classify(altered.get())
                 : new RecordFailed(error);
     }
 }

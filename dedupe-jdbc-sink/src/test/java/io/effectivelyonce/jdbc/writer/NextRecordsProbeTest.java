@@ -45,7 +45,7 @@ class NextRecordsProbeTest {
     private static TransactionResult result(PendingRecord<JdbcEvent> record, String word) {
         return word.equals("APPLIED") || word.equals("DUPLICATE")
                 ? new TransactionResult.Committed(List.of(new WriteResult.Done<>(record, Outcome.valueOf(word))), 0)
-                : FailurePolicy.classify(new DatabaseException(FailureCause.valueOf(word), "", "refused"), true, false);
+                : FailurePolicy.withRecords(new DatabaseException(FailureCause.valueOf(word), "", "refused"));
     }
 
     @ParameterizedTest

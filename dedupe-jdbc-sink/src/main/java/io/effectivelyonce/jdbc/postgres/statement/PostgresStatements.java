@@ -89,7 +89,7 @@ public final class PostgresStatements implements Statements {
     private final boolean allPlain;
 
     private final Optional<BatchRestriction> shared;
-    private Optional<ServerLoop> loop = Optional.empty();
+    private Optional<StatementBlock> block = Optional.empty();
     private Optional<String> withoutLoop = Optional.empty();
 
     private PostgresStatements(Connection connection, JdbcSinkConfig config, LockTimeout lockTimeout)
@@ -165,10 +165,10 @@ public final class PostgresStatements implements Statements {
     private void prepareLoop(boolean runsOtherCode) throws SQLException {
         try {
             if (runsOtherCode) {
-                ServerLoopCheck.refuseIfCodeCouldNotice(connection);
+                DoBlockCheck.refuseIfCodeCouldNotice(connection);
             }
             if (!byPosition.isEmpty()) {
-                loop = Optional.of(ServerLoop.of(connection, byPosition));
+                block = Optional.of(StatementBlock.of(connection, byPosition));
             }
         } catch (NotCombinableException e) {
             withoutLoop = Optional.of(e.getMessage());
@@ -179,8 +179,8 @@ public final class PostgresStatements implements Statements {
         if (obstacle.isPresent() && config.transactionPerEvent() == TransactionPerEvent.AUTO) {
             return List.of(
                     withoutLoop.isPresent()
-                            ? ServerLoopCheck.withoutLoop(obstacle.get(), withoutLoop.get())
-                            : ServerLoopCheck.separateCommits(
+                            ? DoBlockCheck.withoutLoop(obstacle.get(), withoutLoop.get())
+                            : DoBlockCheck.separateCommits(
                                     connection, obstacle.get(), config.offsets().isPresent()));
         }
         // Even if the user has chosen a shared transaction, statements that read a sequence's last value must keep
@@ -233,7 +233,7 @@ public final class PostgresStatements implements Statements {
                 .map(each -> each.plan()
                         .explanation()
                         .with(
-                                order == BatchOrder.EVENT && (each.plan().combines() || loop.isEmpty())
+                                order == BatchOrder.EVENT && (each.plan().combines() || block.isEmpty())
                                         ? groups.limit(each).stream().toList()
                                         : List.of()))
                 .map(each -> each.with(withoutLoop.stream()
@@ -274,8 +274,8 @@ public final class PostgresStatements implements Statements {
                 && plan.target().orElseThrow().reached().runsOnlyHarmlessCode();
     }
 
-    Optional<ServerLoop> loop() {
-        return loop;
+    Optional<StatementBlock> block() {
+        return block;
     }
 
     StatementGroups groups() {

@@ -5,7 +5,7 @@ import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.config.BatchOrder;
 import io.effectivelyonce.jdbc.postgres.locks.LockTimeout;
-import io.effectivelyonce.jdbc.postgres.statement.ServerLoop.Execution;
+import io.effectivelyonce.jdbc.postgres.statement.StatementBlock.Execution;
 import io.effectivelyonce.jdbc.statement.RunOrder;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import java.sql.PreparedStatement;
@@ -16,7 +16,7 @@ import java.util.List;
 /**
  * Runs the executions of one transaction with as few round trips as possible. Executions of the same statement are made
  * consecutive ({@link StatementGroups}) and combined. Executions that have to run row by row go to the
- * {@link ServerLoop}, or, if the loop can't be used, into messages with several statements.
+ * {@link StatementBlock}, or, if no block can be used, into messages with several statements.
  */
 final class StatementBatcher {
     /**
@@ -119,8 +119,8 @@ final class StatementBatcher {
         StatementExecutor first = pending.get(0).statement();
         boolean same = pending.stream().allMatch(each -> each.statement() == first);
         running = same ? first : "one of the statements";
-        if (!alone && pending.size() >= ServerLoop.FEW && statements.loop().isPresent()) {
-            statements.loop().get().run(pending);
+        if (!alone && pending.size() >= StatementBlock.FEW && statements.block().isPresent()) {
+            statements.block().get().run(pending);
         } else if (same) {
             first.runEach(pending.stream().map(Execution::arguments).toList());
         } else {

@@ -10,7 +10,7 @@ import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
 import io.effectivelyonce.jdbc.postgres.statement.CatalogVersion;
 import io.effectivelyonce.jdbc.postgres.statement.ReachedTables;
 import io.effectivelyonce.jdbc.postgres.statement.RowOrder;
-import io.effectivelyonce.jdbc.postgres.statement.ServerLoopCheck;
+import io.effectivelyonce.jdbc.postgres.statement.DoBlockCheck;
 import io.effectivelyonce.jdbc.postgres.statement.SharedTransactionProof;
 import io.effectivelyonce.jdbc.postgres.statement.TableWrite;
 import io.effectivelyonce.jdbc.sharing.BatchRestriction;
@@ -111,7 +111,7 @@ final class PostgresTableCatalog implements TableCatalog {
         Sql.text(connection, TABLE, table.sql()).ifPresent(name -> batching.put(name, rows));
         Optional<String> obstacle = SharedTransactionProof.obstacle(reached);
         if (obstacle.isPresent() && config.transactionPerEvent() == TransactionPerEvent.AUTO) {
-            return List.of(ServerLoopCheck.separateCommits(connection, obstacle.get(), storesOffsets));
+            return List.of(DoBlockCheck.separateCommits(connection, obstacle.get(), storesOffsets));
         }
         return rows.rowByRow().stream()
                 .map(reason -> new BatchRestriction(BatchRestriction.Need.OWN_STATEMENTS, reason))

@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * <p>In a history, {@code ab} is a committed transaction, {@code ab!} one that failed, and {@code (c)} a trial that was
  * rolled back.
  */
-class VerdictsTest {
+class FailurePolicyTest {
     private static final int LONGEST = 18;
 
     private final SimulatedScheduler scheduler = new SimulatedScheduler(1);
@@ -52,10 +52,10 @@ class VerdictsTest {
     private String refused = "";
 
     @ParameterizedTest(name = "{0} for {1}, worked: {2}")
-    @CsvFileSource(resources = "verdicts.csv", delimiter = '|', numLinesToSkip = 1)
+    @CsvFileSource(resources = "failure-policy.csv", delimiter = '|', numLinesToSkip = 1)
     void eachFailureHasItsConsequence(String causes, String refuses, boolean worked, String expected) {
         for (String name : causes.split(" ", -1)) {
-            assertThat(new VerdictsTest().historyOf(FailureCause.valueOf(name), refuses, worked))
+            assertThat(new FailurePolicyTest().historyOf(FailureCause.valueOf(name), refuses, worked))
                     .as(name)
                     .isEqualTo(expected);
         }
@@ -82,8 +82,8 @@ class VerdictsTest {
     @Test
     void aDuplicateKeyMayWaitOnlyIfRecordsReplaceTheirOwnRows() {
         DatabaseException duplicate = new DatabaseException(FailureCause.DUPLICATE_KEY, "23505", "refused");
-        assertThat(FailurePolicy.classify(duplicate, true, true)).isInstanceOf(TransactionResult.WaitsForRow.class);
-        assertThat(FailurePolicy.classify(duplicate, true, false)).isInstanceOf(TransactionResult.RecordFailed.class);
+        assertThat(FailurePolicy.withReplacedRows(duplicate)).isInstanceOf(TransactionResult.WaitsForRow.class);
+        assertThat(FailurePolicy.withRecords(duplicate)).isInstanceOf(TransactionResult.RecordFailed.class);
     }
 
     /** @param refuses the records that the database refuses, or {@code connect} */

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Checks whether a loop on the server can run the events, or whether the sink has to send each event separately. */
-public final class ServerLoopCheck {
+public final class DoBlockCheck {
     /**
      * This condition is true if a parsed expression has the OID of {@code reader}, or a source has its name as a word.
      */
@@ -65,7 +65,7 @@ public final class ServerLoopCheck {
     /** This message fails unless the server, the role and the driver's settings allow a block that commits. */
     public static final String TRIAL_COMMIT = "COMMIT; DO $$ BEGIN COMMIT AND CHAIN; END $$; SELECT 1";
 
-    private ServerLoopCheck() {}
+    private DoBlockCheck() {}
 
     /** Returns the names of the server's and the extensions' functions that read the client's statement. */
     static List<String> readersOfClientStatement(Connection connection) throws SQLException {

@@ -19,7 +19,7 @@ import java.util.Set;
  * results, so the arguments are bound to a setting of the transaction, and the block returns the numbers of affected
  * rows in the same setting.
  */
-final class ServerLoop {
+final class StatementBlock {
     /** Fewer executions than this don't make up for the time to compile the block. */
     static final int FEW = 50;
 
@@ -53,19 +53,19 @@ final class ServerLoop {
     /** Holds one execution of a statement, with the text of each argument. */
     record Execution(StatementExecutor statement, List<String> arguments) {}
 
-    private ServerLoop(Connection connection, String block) {
+    private StatementBlock(Connection connection, String block) {
         this.connection = connection;
         this.sql = "SELECT set_config('effectively_once.loop', ?, true) IS NULL; DO " + LoopStatement.quoted(block)
                 + "; SELECT current_setting('effectively_once.loop')::int[]";
     }
 
     /**
-     * Creates the loop and tries it on the server. It must be called outside of transactions, because the server may
+     * Creates the block and tries it on the server. It must be called outside of transactions, because the server may
      * refuse the block.
      */
-    static ServerLoop of(Connection connection, List<StatementExecutor> statements)
+    static StatementBlock of(Connection connection, List<StatementExecutor> statements)
             throws SQLException, NotCombinableException {
-        List<String> readers = ServerLoopCheck.readersOfClientStatement(connection);
+        List<String> readers = DoBlockCheck.readersOfClientStatement(connection);
         StringBuilder cases = new StringBuilder();
         for (StatementExecutor statement : statements) {
             for (String type : statement.types()) {
@@ -82,9 +82,9 @@ final class ServerLoop {
             }
             cases.append(statement.inLoop().counting(statement.position()));
         }
-        ServerLoop loop = new ServerLoop(connection, BLOCK.formatted(cases));
-        ServerLoopCheck.refuseIfFails(() -> loop.send(List.of()));
-        return loop;
+        StatementBlock block = new StatementBlock(connection, BLOCK.formatted(cases));
+        DoBlockCheck.refuseIfFails(() -> block.send(List.of()));
+        return block;
     }
 
     /** Runs the executions, and checks the number of rows that each has affected. */

@@ -26,9 +26,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Executions in the server's loop have the result of the events one by one. {@code -Dseed} tries other events. */
+/** Executions in a statement block have the result of the events one by one. {@code -Dseed} tries other events. */
 @Tag("system")
-class ServerLoopIT {
+class StatementBlockIT {
     /** The arguments of a loop with at least one execution, in the server's log. */
     private static final Pattern LOOP = Pattern.compile("(?i)parameters: \\$1 = '\\{[0-9].*,end}'");
 
@@ -48,7 +48,7 @@ class ServerLoopIT {
     private long loopsBefore;
 
     static Stream<Case> cases() {
-        return Case.in("/server-loop.txt");
+        return Case.in("/statement-block.txt");
     }
 
     @BeforeEach

@@ -24,7 +24,7 @@ import java.util.OptionalLong;
  * a plan depends on the state of its row, the loop first locks the row and compares its state. The loop ends if a
  * trigger or another session has changed that state, and the remaining changes are planned again.
  */
-public final class ServerLoopRowStatements {
+public final class CommitLoopRowStatements {
     private enum Purpose {
         SHARED_LOCK,
         EXCLUSIVE_LOCK,
@@ -42,9 +42,9 @@ public final class ServerLoopRowStatements {
     private final Map<Helper, LoopStatement> helpers = new HashMap<>();
     private final Map<Write, LoopStatement> writes = new HashMap<>();
 
-    public ServerLoopRowStatements(TableConfig config) {
+    public CommitLoopRowStatements(TableConfig config) {
         this.config = config;
-        this.sql = new RowSqlBuilder(config.guard().map(TableConfig.Guard::column), ServerLoopRowStatements::row);
+        this.sql = new RowSqlBuilder(config.guard().map(TableConfig.Guard::column), CommitLoopRowStatements::row);
     }
 
     private static String row(int columns) {
