@@ -95,8 +95,12 @@
     <debezium-jdbc.version>3.6.0.Final</debezium-jdbc.version>
 
     <!-- Tests and tools. -->
-    <!-- The profile system-tests runs the tests with the tag system, and bin/compatibility those with the tag slow. -->
-    <excluded.tags>system | slow</excluded.tags>
+    <!--
+      A plain build runs the unit tests and the integration tests with the tag smoke, unless they have the tag system.
+      The profile system-tests runs all others. Only bin/compatibility runs the tests with the tag slow.
+    -->
+    <excluded.unit.tags>system | slow</excluded.unit.tags>
+    <excluded.integration.tags>!smoke | system | slow</excluded.integration.tags>
     <!-- bin/compatibility builds and tests the Javadoc jars -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.deploy.skip>false</maven.deploy.skip>
@@ -506,7 +510,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.6</version>
           <configuration>
-            <excludedGroups>${excluded.tags}</excludedGroups>
+            <excludedGroups>${excluded.unit.tags}</excludedGroups>
             <systemPropertyVariables>
               <project.root>${project.root}</project.root>
             </systemPropertyVariables>
@@ -520,7 +524,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.5.6</version>
           <configuration>
-            <excludedGroups>${excluded.tags}</excludedGroups>
+            <excludedGroups>${excluded.integration.tags}</excludedGroups>
             <systemPropertyVariables>
               <failures.folder>${failures.folder}</failures.folder>
               <junit.jupiter.tempdir.cleanup.mode.default>ON_SUCCESS</junit.jupiter.tempdir.cleanup.mode.default>
@@ -810,7 +814,8 @@
     <profile>
       <id>system-tests</id>
       <properties>
-        <excluded.tags>!system | slow</excluded.tags>
+        <excluded.unit.tags>!system | slow</excluded.unit.tags>
+        <excluded.integration.tags>(smoke &amp; !system) | slow</excluded.integration.tags>
       </properties>
     </profile>
     <!--
@@ -1007,7 +1012,8 @@
         </property>
       </activation>
       <properties>
-        <excluded.tags/>
+        <excluded.unit.tags/>
+        <excluded.integration.tags/>
         <it.test>NONE</it.test>
         <names.check.skip>false</names.check.skip>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
@@ -1022,7 +1028,8 @@
         </property>
       </activation>
       <properties>
-        <excluded.tags/>
+        <excluded.unit.tags/>
+        <excluded.integration.tags/>
         <test>NONE</test>
         <names.check.skip>false</names.check.skip>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.source.SourceRecord;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -63,7 +62,6 @@ abstract class AbstractMySqlSourceIT extends AbstractSourceIT {
     }
 
     @Test
-    @Tag("system")
     void aBacklogOfLargeRowsIsReadAboutOnce() throws Exception {
         database.run("create index unpublished on outbox_event (published_at, created_at)");
         for (int i = 0; i < 60; i++) {
@@ -191,7 +189,6 @@ abstract class AbstractMySqlSourceIT extends AbstractSourceIT {
 
     @ParameterizedTest
     @CsvSource({"datetime(6), now()", "bit(1) not null default 0, 1"})
-    @Tag("system")
     void avoidsScanAfterRecommendedStatements(String type, String mark) throws Exception {
         database.run("alter table outbox_event drop published_at, add published_at " + type);
         assertThat(advice()).hasSize(2).first().satisfies(database::run);

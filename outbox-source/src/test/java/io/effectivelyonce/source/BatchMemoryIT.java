@@ -10,13 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.connect.source.SourceRecord;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Compares the memory that the source counts for a batch with the measured heap and with the task's share. */
-@Tag("system")
 class BatchMemoryIT extends SourceFixture {
     @RegisterExtension
     static final PostgresExtension postgres = new PostgresExtension("""

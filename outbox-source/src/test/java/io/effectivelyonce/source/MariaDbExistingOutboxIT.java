@@ -6,7 +6,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 @Tag("compatibility")
-@Tag("system")
 class MariaDbExistingOutboxIT extends AbstractMySqlExistingOutboxIT {
     @RegisterExtension
     static final MySqlExtension server = new MySqlExtension(MySqlVersion.MARIADB);

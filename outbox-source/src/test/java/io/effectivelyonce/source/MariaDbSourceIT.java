@@ -6,7 +6,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 @Tag("compatibility")
-@Tag("system")
 class MariaDbSourceIT extends AbstractMySqlSourceIT {
     @RegisterExtension
     static final MySqlExtension server = server(MySqlVersion.MARIADB);

@@ -13,14 +13,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The source while a real standby takes over. */
 @Timeout(600)
-@Tag("system")
 class OutboxFailoverIT {
     enum Server {
         POSTGRESQL("bigserial", "uuid default gen_random_uuid()", "timestamptz"),

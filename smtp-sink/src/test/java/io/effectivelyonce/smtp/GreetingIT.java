@@ -16,7 +16,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.config.ConfigValue;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -46,7 +45,6 @@ class GreetingIT {
 
     /** The greeting comes after seven seconds. A slow machine may need a further validation. */
     @Test
-    @Tag("system")
     void validatesSlowServer() {
         server.script(command -> new CompletableFuture<String>()
                 .completeOnTimeout(

@@ -9,10 +9,8 @@ import java.util.Map;
 import org.apache.kafka.connect.json.JsonConverter;
 import org.apache.kafka.connect.storage.Converter;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-@Tag("system")
 class MailMemoryIT extends AbstractMemoryCountTest {
     @RegisterExtension
     static final PostgresExtension postgres = new PostgresExtension();

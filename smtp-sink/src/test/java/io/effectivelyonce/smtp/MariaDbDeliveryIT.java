@@ -5,7 +5,6 @@ import io.effectivelyonce.localstack.mysql.MySqlVersion;
 import org.junit.jupiter.api.Tag;
 
 @Tag("compatibility")
-@Tag("system")
 class MariaDbDeliveryIT extends AbstractDeliveryIT {
     MariaDbDeliveryIT() {
         super(new MySqlExtension(MySqlVersion.MARIADB));

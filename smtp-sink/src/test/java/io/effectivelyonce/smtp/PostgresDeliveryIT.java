@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("smoke")
 class PostgresDeliveryIT extends AbstractDeliveryIT {
     private static final UUID EARLIER_CLAIM = new UUID(0, 1);
 

@@ -6,10 +6,8 @@ import io.effectivelyonce.sink.testing.Waiting;
 import java.util.Collections;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-@Tag("system")
 class SmtpSinkIT extends AbstractSinkIT {
     @RegisterExtension
     static final PostgresExtension postgres = new PostgresExtension();

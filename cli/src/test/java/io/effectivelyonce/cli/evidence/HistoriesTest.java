@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Compares the answers with the truth in seeded histories. {@code -Dseed} and {@code -Dhistories} choose others and
  * more.
  */
+@Tag("system")
 class HistoriesTest {
 
     private static final long FIRST_SEED = Long.getLong("seed", 22);

@@ -15,6 +15,7 @@ abstract class AbstractGuaranteesIT {
     }
 
     @Nested
+    @Tag("smoke")
     class Claims extends AbstractClaimsIT {
         Claims() {
             super(server());
@@ -29,6 +30,7 @@ abstract class AbstractGuaranteesIT {
     }
 
     @Nested
+    @Tag("smoke")
     class Offsets extends AbstractOffsetsIT {
         Offsets() {
             super(server());
@@ -57,6 +59,7 @@ abstract class AbstractGuaranteesIT {
     }
 
     @Nested
+    @Tag("smoke")
     class Poison extends AbstractPoisonIT {
         Poison() {
             super(server());
@@ -71,6 +74,7 @@ abstract class AbstractGuaranteesIT {
     }
 
     @Nested
+    @Tag("smoke")
     class Outage extends AbstractOutageIT {
         Outage() {
             super(server());
@@ -92,6 +96,7 @@ abstract class AbstractGuaranteesIT {
     }
 
     @Nested
+    @Tag("smoke")
     class TableMode extends AbstractTableModeIT {
         TableMode() {
             super(server());
@@ -99,6 +104,7 @@ abstract class AbstractGuaranteesIT {
     }
 
     @Nested
+    @Tag("smoke")
     class VersionGuard extends AbstractVersionGuardIT {
         VersionGuard() {
             super(server());
@@ -134,7 +140,6 @@ abstract class AbstractGuaranteesIT {
     }
 
     @Nested
-    @Tag("system")
     class OwnClaims extends AbstractOwnClaimsIT {
         OwnClaims() {
             super(server());

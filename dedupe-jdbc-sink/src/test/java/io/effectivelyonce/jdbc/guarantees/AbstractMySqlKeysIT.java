@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.kafka.connect.sink.SinkRecord;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -186,7 +185,6 @@ abstract class AbstractMySqlKeysIT extends TableModePart {
     }
 
     @Test
-    @Tag("system")
     void insertsUpdatesAndDeletesShareStatementsAndKeepTheirOrder() {
         db.run(
                 "CREATE TABLE orders (id int PRIMARY KEY, v int UNIQUE, parent int, FOREIGN KEY (parent) REFERENCES orders (id))");
@@ -204,7 +202,6 @@ abstract class AbstractMySqlKeysIT extends TableModePart {
     }
 
     @Test
-    @Tag("system")
     void rowsAreFoundWithoutReadingTheWholeTable() {
         db.run(
                 "CREATE TABLE orders (a varchar(9) CHARACTER SET latin1, b int, v int UNIQUE, version bigint, PRIMARY KEY (a, b))");

@@ -13,7 +13,6 @@ import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
@@ -33,7 +32,6 @@ abstract class AbstractOneByOneIT extends TableModePart {
     }
 
     @TestFactory
-    @Tag("system")
     Stream<DynamicTest> randomCasesHaveTheResultOfTheEventsOneByOne() {
         return compared(RandomCases.of(server.pick(true, false)));
     }

@@ -42,7 +42,6 @@ class MariaDbGuaranteesIT extends AbstractMySqlGuaranteesIT {
     }
 
     @Nested
-    @Tag("system")
     class CrashPoints extends AbstractCrashPointsIT {
         CrashPoints() {
             super(server());

@@ -20,7 +20,6 @@ class PostgresGuaranteesIT extends AbstractGuaranteesIT {
     }
 
     @Nested
-    @Tag("system")
     class DailyRetention extends AbstractRetentionIT {
         DailyRetention() {
             super(server(), "daily");
@@ -28,6 +27,7 @@ class PostgresGuaranteesIT extends AbstractGuaranteesIT {
     }
 
     @Nested
+    @Tag("smoke")
     class CrashPoints extends AbstractCrashPointsIT {
         CrashPoints() {
             super(server());

@@ -11,12 +11,10 @@ import java.time.Duration;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Credentials that are wrong from the start, or become wrong later. */
-@Tag("system")
 class CredentialsIT {
     @RegisterExtension
     static final PostgresExtension postgres = new PostgresExtension();

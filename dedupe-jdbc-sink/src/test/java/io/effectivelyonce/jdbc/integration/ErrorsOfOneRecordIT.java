@@ -14,14 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.kafka.connect.sink.SinkRecord;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Errors of a record that look like errors of the database or the configuration, and the other way round. */
-@Tag("system")
 class ErrorsOfOneRecordIT {
     @RegisterExtension
     static final PostgresExtension postgres = new PostgresExtension();

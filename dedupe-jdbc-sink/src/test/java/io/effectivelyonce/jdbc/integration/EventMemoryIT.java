@@ -11,11 +11,9 @@ import java.sql.Statement;
 import org.apache.kafka.connect.json.JsonConverter;
 import org.apache.kafka.connect.storage.Converter;
 import org.junit.jupiter.api.Nested;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A task takes the most memory while it waits for a lock, because it then has the encoded batch too. */
-@Tag("system")
 class EventMemoryIT {
     @RegisterExtension
     static final PostgresExtension postgres = new PostgresExtension("""

@@ -22,13 +22,11 @@ import java.util.stream.IntStream;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A primary dies, and a standby that has not received its last commits replaces it. */
-@Tag("system")
 class FailoverIT {
     private PostgresExtension postgres;
     private PostgresServer standby;

@@ -19,7 +19,6 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.sink.SinkRecord;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -27,7 +26,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * A table follows another one: the records are those of Debezium's PostgreSQL connector after
  * {@code ExtractNewRecordState}, and the configuration is that of docs/guides/jdbc-tables.md.
  */
-@Tag("system")
 class FollowedTableIT {
     private static final String TOPIC = "rep.public.people";
     private static final String UNAVAILABLE = "__debezium_unavailable_value";

@@ -11,12 +11,10 @@ import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** MariaDB as a Galera cluster of one node, which refuses what larger ones refuse. */
-@Tag("system")
 class GaleraIT {
     @RegisterExtension
     static final MySqlExtension db = new MySqlExtension(

@@ -25,7 +25,6 @@ import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,7 +35,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Four tasks reduce the stock of 200 hot articles in random order, and a fifth of the events is delivered to another
  * task too. {@code -Dhot.events} is the number of events for each task.
  */
-@Tag("system")
 class HotKeysIT {
     private static final int TASKS = 4;
     private static final int ARTICLES = 200;

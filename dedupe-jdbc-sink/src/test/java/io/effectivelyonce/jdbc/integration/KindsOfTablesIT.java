@@ -15,12 +15,10 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.sink.SinkRecord;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Table mode with views, with columns that the server fills, and with names that the server doesn't accept. */
-@Tag("system")
 class KindsOfTablesIT {
     @RegisterExtension
     static final PostgresExtension postgres = new PostgresExtension();

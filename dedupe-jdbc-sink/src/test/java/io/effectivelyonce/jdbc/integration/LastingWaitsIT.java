@@ -22,7 +22,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rows of a copy whose wait would block what they wait for. */
-@Tag("system")
 class LastingWaitsIT {
     private static final int BATCH = 10;
 

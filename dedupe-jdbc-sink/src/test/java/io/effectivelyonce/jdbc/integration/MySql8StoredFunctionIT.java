@@ -2,10 +2,8 @@ package io.effectivelyonce.jdbc.integration;
 
 import io.effectivelyonce.localstack.MySqlExtension;
 import io.effectivelyonce.localstack.mysql.MySqlVersion;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-@Tag("system")
 class MySql8StoredFunctionIT extends AbstractStoredFunctionIT {
     @RegisterExtension
     static final MySqlExtension DATABASE = new MySqlExtension(MySqlVersion.MYSQL_8_4);

@@ -1,10 +1,8 @@
 package io.effectivelyonce.jdbc.integration;
 
 import io.effectivelyonce.localstack.PostgresExtension;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-@Tag("system")
 class PostgresStoredFunctionIT extends AbstractStoredFunctionIT {
     @RegisterExtension
     static final PostgresExtension DATABASE = new PostgresExtension();

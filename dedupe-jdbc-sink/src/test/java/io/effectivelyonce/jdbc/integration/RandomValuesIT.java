@@ -19,7 +19,6 @@ import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
-import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.BeforeContainer;
 import org.apache.kafka.connect.data.Schema;
@@ -33,7 +32,6 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * Sends random values of every source type, also as text, through a converter and the sink. In the database, they must
  * equal the same values written in SQL. The seed is printed with a failure.
  */
-@Tag("system")
 class RandomValuesIT {
     /** Fifty or more rows are written with COPY. */
     private static final int ROWS = 60;

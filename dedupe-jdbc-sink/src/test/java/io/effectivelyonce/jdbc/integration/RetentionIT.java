@@ -26,11 +26,9 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-@Tag("system")
 class RetentionIT {
     private static final LocalTime SHORTLY_BEFORE_MIDNIGHT = LocalTime.of(23, 56);
 

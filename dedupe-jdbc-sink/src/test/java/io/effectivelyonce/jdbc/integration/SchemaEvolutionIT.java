@@ -23,12 +23,10 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.sink.SinkRecord;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tables that the sink creates, columns that it adds, and tables that others alter in the meantime. */
-@Tag("system")
 class SchemaEvolutionIT {
     private static final Schema NARROW =
             SchemaBuilder.struct().field("v", Schema.OPTIONAL_STRING_SCHEMA).build();

@@ -19,14 +19,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.kafka.connect.sink.SinkRecord;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * A server that runs out of disk space or reaches a timeout: the task keeps running and waits, and nothing is rejected.
  */
-@Tag("system")
 class ServerLimitsIT {
     private static final int EVENTS = 1_000;
 

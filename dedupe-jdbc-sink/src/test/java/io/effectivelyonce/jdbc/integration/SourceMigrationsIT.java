@@ -17,14 +17,12 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.sink.SinkRecord;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A followed table changes, or its records lack something, and the copy is as it was. */
-@Tag("system")
 class SourceMigrationsIT {
     private static final SchemaAndValue MOMENT = micros("MicroTimestamp", 1_709_208_000_500_000L);
 

@@ -14,7 +14,6 @@ import java.util.List;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -22,7 +21,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * The handling of a batch with one event for which a trigger raises a given SQLSTATE, for all classes and with a real
  * server. The same table is in docs/reference/sqlstates.md.
  */
-@Tag("system")
 class SqlStatesIT {
     private static final List<String> OF_RECORDS = List.of(
             "22001", "22P02", "21000", "23001", "23502", "23503", "23505", "23514", "23P01", "27000", "42601", "44000",

@@ -21,7 +21,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,7 +28,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Errors of a table that look like errors of a record, for which the task waits; and the other way round. */
-@Tag("system")
 class TableFaultsIT {
     private static final String POSITIONS = "INSERT INTO notes VALUES (:event.id, :body)";
     private static final String NAMES = "INSERT INTO notes (event_id, body) VALUES (:event.id, :body)";

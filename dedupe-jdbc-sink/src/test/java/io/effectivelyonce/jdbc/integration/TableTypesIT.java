@@ -23,12 +23,10 @@ import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.data.Time;
 import org.apache.kafka.connect.data.Timestamp;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Values of structs and maps, in a single row and in many, are stored correctly in the column's type. */
-@Tag("system")
 class TableTypesIT {
     @RegisterExtension
     static final PostgresExtension postgres = new PostgresExtension();

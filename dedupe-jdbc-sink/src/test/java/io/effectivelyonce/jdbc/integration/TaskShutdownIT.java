@@ -16,13 +16,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.postgresql.PGConnection;
 
 /** A task is stopped, or loses a partition, at a bad moment. */
-@Tag("system")
 class TaskShutdownIT {
     private static final TopicPartition OTHER = new TopicPartition("orders", 1);
 

@@ -23,7 +23,6 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.storage.Converter;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,7 +30,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * Values are stored exactly as sent. If a value is ambiguous, the record is rejected with parameter, type and remedy.
  */
-@Tag("system")
 class ValuesIT {
     private static PostgresExtension postgres;
 

@@ -12,12 +12,10 @@ import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.kafka.connect.sink.SinkRecord;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The messages that the sink sends to the server. */
-@Tag("system")
 class WireProtocolIT {
     /** Only the careful claim contains this. */
     private static final String CAREFUL = "ON CONFLICT (event_id, consumer) DO NOTHING";

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.connect.sink.SinkRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A change of log, and the histories of one log that look like it, under Kafka's task runtime. */
 @ExtendWith(WithoutLog.class)
+@Tag("system")
 class LogChangeTest {
 
     private static final Duration HOUR = Duration.ofHours(1);

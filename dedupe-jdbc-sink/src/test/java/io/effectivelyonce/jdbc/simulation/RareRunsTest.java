@@ -6,11 +6,13 @@ import io.effectivelyonce.sink.simulation.SimulatedScheduler;
 import io.effectivelyonce.sink.simulation.Simulation;
 import io.effectivelyonce.sink.simulation.WithoutLog;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Runs that few seeds have. Each runs with many schedules, because a change to the sink moves its steps. */
 @ExtendWith(WithoutLog.class)
+@Tag("system")
 class RareRunsTest {
     private static void holds(int schedules, String text) {
         Simulation simulation = new Simulation(SimulatedScheduler.POOL);

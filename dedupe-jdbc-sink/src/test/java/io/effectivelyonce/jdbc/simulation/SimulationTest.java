@@ -10,10 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(WithoutLog.class)
+@Tag("system")
 class SimulationTest {
     static final long USUAL_SEED = 22;
     static final long SEEDS_APART = 1_000_000;

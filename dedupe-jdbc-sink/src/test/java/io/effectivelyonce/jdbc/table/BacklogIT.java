@@ -19,14 +19,12 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Large batches of table mode, which are sent as COPY or without locks, have the result of their events one by one. */
-@Tag("system")
 class BacklogIT {
     private static final int BATCH = OptimisticWrites.BACKLOG;
 

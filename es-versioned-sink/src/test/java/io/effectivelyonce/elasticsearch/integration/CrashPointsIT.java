@@ -21,7 +21,6 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,7 +30,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * then gets all records again, as if no offset had been committed. In the end the documents are the same as after a run
  * without crashes.
  */
-@Tag("system")
 class CrashPointsIT {
     private static final int NEVER = Integer.MAX_VALUE;
     private static final String INDEX = "crash-points";

@@ -15,14 +15,12 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.sink.SinkRecord;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Records whose schema differs from the fields that their index has. */
-@Tag("system")
 class FieldTypesIT {
     private static final Schema NUMERIC = SchemaBuilder.struct()
             .name("io.debezium.data.VariableScaleDecimal")

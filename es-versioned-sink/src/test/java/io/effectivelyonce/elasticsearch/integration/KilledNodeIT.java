@@ -15,7 +15,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +25,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * conflict. A node writes its translog to disk at the end of a request. To simulate a first request that is still in
  * progress when its operations are sent again, the index delays this until the second request arrives.
  */
-@Tag("system")
 class KilledNodeIT {
     private static final int PRODUCTS = 30;
 

@@ -30,7 +30,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Guarantee 1 if the node of the primary is lost: a record whose offset was committed is on the replica. */
 @Tag("compatibility")
-@Tag("system")
 class KilledPrimaryIT {
     private final SinkRecords topic = SinkRecords.newTopic();
     private final SinkRecords replayed = SinkRecords.newTopic();

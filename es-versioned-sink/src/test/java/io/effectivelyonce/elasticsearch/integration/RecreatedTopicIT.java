@@ -18,7 +18,6 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +25,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Ids and versions that are made of offsets, when the offsets begin at 0 again. */
-@Tag("system")
 class RecreatedTopicIT {
     private static final long OLD = Instant.parse("2024-11-30T10:00:00Z").toEpochMilli();
     private static final long NEW = OLD + Duration.ofHours(1).toMillis();

@@ -33,12 +33,10 @@ import javax.net.ssl.TrustManagerFactory;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Elasticsearch with its built-in security: TLS, users, API keys and privileges. */
-@Tag("system")
 class SecuredServerIT {
     private static final String PASSWORD = "a-good-password";
     private static final String BASIC =

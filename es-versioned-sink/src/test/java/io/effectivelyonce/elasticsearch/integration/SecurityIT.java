@@ -14,13 +14,11 @@ import java.util.Map;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** TLS and credentials, with a real server behind a proxy that terminates TLS and checks credentials. */
-@Tag("system")
 class SecurityIT {
     @TempDir
     private static Path folder;

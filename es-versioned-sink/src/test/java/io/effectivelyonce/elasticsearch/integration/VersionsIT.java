@@ -10,12 +10,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.connect.sink.SinkRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Guarantee 5: versions only increase. Guarantee 7: a duplicate is a success. */
+@Tag("smoke")
 class VersionsIT {
     @RegisterExtension
     static final ElasticsearchExtension server = new ElasticsearchExtension();

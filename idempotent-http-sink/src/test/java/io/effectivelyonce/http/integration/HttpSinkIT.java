@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 
+@Tag("smoke")
 class HttpSinkIT extends AbstractSinkIT {
     /** The path of each request that the receiver has not recognised by its key. */
     private final List<String> paths = new CopyOnWriteArrayList<>();

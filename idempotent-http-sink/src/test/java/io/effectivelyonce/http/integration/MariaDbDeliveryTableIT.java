@@ -4,7 +4,6 @@ import io.effectivelyonce.localstack.mysql.MySqlVersion;
 import org.junit.jupiter.api.Tag;
 
 @Tag("compatibility")
-@Tag("system")
 class MariaDbDeliveryTableIT extends AbstractMySqlDeliveryTableIT {
     MariaDbDeliveryTableIT() {
         super(MySqlVersion.MARIADB, "jdbc:mariadb:");

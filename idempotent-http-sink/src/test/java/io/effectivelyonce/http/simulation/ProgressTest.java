@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Good records keep flowing while faults last. All times are virtual. */
 @ExtendWith(WithoutLog.class)
+@Tag("system")
 class ProgressTest {
     private static final long SEED = Long.getLong("seed", 22);
     private static final Duration FOREVER = Duration.ofDays(1_000);

@@ -6,10 +6,12 @@ import io.effectivelyonce.sink.simulation.Simulation;
 import io.effectivelyonce.sink.simulation.WithoutLog;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(WithoutLog.class)
+@Tag("system")
 class SimulationTest {
     private static final long USUAL_SEED = 22;
     private static final long SEEDS_APART = 1_000_000;

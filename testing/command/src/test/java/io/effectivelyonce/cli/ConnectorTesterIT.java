@@ -7,14 +7,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests {@code effectively-once test} against real targets. The connectors' own addresses are references that have no
  * value.
  */
-@Tag("system")
 class ConnectorTesterIT extends AbstractCommandIT {
     private static final String UNSET = "${env:PRODUCTION_URL}";
     private static final String PAYMENTS = """

@@ -12,7 +12,6 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("system")
 class DatabaseCommandsIT extends AbstractOffsetsIT {
     @Test
     @Tag("slow")

@@ -19,13 +19,11 @@ import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What operators decide is kept, and never outranks what the database shows. */
-@Tag("system")
 class DecisionsIT extends AbstractCommandIT {
 
     private static final String APPLIED = "0197a3f0-7c1e-7d2a-9b44-3f5a6b7c8d01";

@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.localstack.proxy.TcpProxy;
 import java.net.URI;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What {@code status} says of an HTTP sink. */
-@Tag("system")
 class HttpStatusIT extends AbstractCommandIT {
 
     @Test

@@ -22,7 +22,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -36,7 +35,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * a plain build.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("system")
 class KafkaAclsIT {
 
     private static SecuredStack stack;

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A command that is killed after each of its steps, and run again, has the result of one whole run. */
-@Tag("system")
 class KilledCommandsIT extends AbstractCommandIT {
     private static final String CLAIMS_AND_ROWS =
             "select count(*) || ' claims ' || array(select amount from NAME order by 1)::text"

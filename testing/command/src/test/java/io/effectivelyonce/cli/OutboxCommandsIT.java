@@ -7,11 +7,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What {@code status} and {@code trace} say of an outbox that outbox-source polls. */
-@Tag("system")
 class OutboxCommandsIT extends AbstractCommandIT {
     @BeforeEach
     void configureSource() throws SQLException {

@@ -7,11 +7,9 @@ import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** No command makes a sink without a delivery table send a mail twice, unless it is forced. */
-@Tag("system")
 class ReadingAgainIT extends AbstractCommandIT {
 
     private Service service;

@@ -16,11 +16,9 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What {@code status} says of the things that Kafka forgets or holds back. */
-@Tag("system")
 class RetentionStatusIT extends AbstractOffsetsIT {
     @Test
     void reportsUnreadRecordsAroundRemoval() throws Exception {

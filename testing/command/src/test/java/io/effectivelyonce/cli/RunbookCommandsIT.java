@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs each command once: as the runbook prints it, but with the test's names. */
+@Tag("smoke")
 class RunbookCommandsIT extends AbstractCommandIT {
     private static final String TROUBLESHOOTING = "operating/troubleshooting.md";
     private static final String DEAD_LETTERS = "runbook/dead-letters.md";

@@ -14,14 +14,12 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs the shipped shell functions and the CLI with the runbook's {@code logins.sh}, on a secured worker and broker.
  */
-@Tag("system")
 class RunbookLoginsIT extends AbstractCommandIT {
     private static final Pattern LOGINS = Pattern.compile("### On a secured cluster.*?```sh\n(.*?)```", Pattern.DOTALL);
 

@@ -14,7 +14,6 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("system")
 class SearchCommandsIT extends AbstractVerifyIT {
     @Test
     @Tag("slow")

@@ -11,12 +11,10 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands on an SMTP sink, whose server knows only the recipients at example.com. */
-@Tag("system")
 class SmtpCommandsIT extends AbstractCommandIT {
     private Mailpit mailpit;
     private SmtpProxy proxy;

@@ -17,13 +17,11 @@ import java.util.Map;
 import java.util.UUID;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plants faults between an outbox and a sink. {@code verify} must find each, and its remedy must work. */
-@Tag("system")
 class VerifyIT extends AbstractVerifyIT {
     private static final long END_OF_TOPIC = -1;
 

@@ -32,7 +32,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares a table and an index with the table that they follow through Debezium. */
-@Tag("system")
 class VerifyRowsIT extends AbstractVerifyIT {
     private static final Map<String, String> WITH_SCHEMAS = Map.of(
             "key.converter", "org.apache.kafka.connect.json.JsonConverter",

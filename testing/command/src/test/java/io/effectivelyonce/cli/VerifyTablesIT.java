@@ -13,7 +13,6 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Compares equal tables of PostgreSQL and MariaDB, in both directions and in a small heap. There is no Kafka, so a row
  * that seems to differ fails the command. {@code -Dverify.rows} makes the tables larger.
  */
-@Tag("system")
 class VerifyTablesIT {
     private static final int ROWS = Integer.getInteger("verify.rows", 1_200);
 

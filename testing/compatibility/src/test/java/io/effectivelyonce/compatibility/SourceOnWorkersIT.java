@@ -44,7 +44,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ParameterizedClass
 @MethodSource("io.effectivelyonce.compatibility.VersionMatrix#workersOrDefault")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("system")
 class SourceOnWorkersIT {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final Path ROOT = Path.of(System.getProperty("project.root"));

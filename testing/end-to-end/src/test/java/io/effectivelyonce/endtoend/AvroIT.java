@@ -28,7 +28,6 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -37,7 +36,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * {@link ApicurioRegistryIT} uses the real registry.
  */
 @ExtendWith(SharedPipeline.class)
-@Tag("system")
 class AvroIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final String SCHEMA_ID = "apicurio.value.globalId";

@@ -27,7 +27,6 @@ import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,7 +34,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests what happens to invalid records, and to the other records of the same batch. */
 @ExtendWith(SharedPipeline.class)
-@Tag("system")
 class BadInputIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final String REASON = "__connect.errors.exception.message";

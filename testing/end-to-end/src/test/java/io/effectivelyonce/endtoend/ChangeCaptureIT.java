@@ -34,13 +34,11 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Copies tables to other tables and to indices, with the connectors of connect-configs. */
 @ExtendWith(SharedPipeline.class)
-@Tag("system")
 class ChangeCaptureIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final String SOURCE = "followed-source";

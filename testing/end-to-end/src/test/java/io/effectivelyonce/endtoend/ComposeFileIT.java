@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -17,7 +16,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Lets Docker Compose read docker-compose.yml, which needs no Docker engine. Skipped if micromamba isn't installed. */
 @Execution(ExecutionMode.CONCURRENT)
-@Tag("system")
 class ComposeFileIT {
     private static Path program;
 

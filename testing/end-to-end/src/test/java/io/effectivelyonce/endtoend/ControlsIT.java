@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -24,7 +23,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * same topics and must have no violations.
  */
 @ExtendWith(SharedPipeline.class)
-@Tag("system")
 class ControlsIT {
     private static Controls controls;
 

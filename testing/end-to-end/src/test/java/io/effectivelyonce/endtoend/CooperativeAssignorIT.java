@@ -16,13 +16,11 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The assignor of docs/reference/deployment.md, with which a running task gives up only some of its partitions. */
 @ExtendWith(SharedPipeline.class)
-@Tag("system")
 class CooperativeAssignorIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final String NAME = "cooperative";

@@ -38,7 +38,6 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -48,7 +47,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * large for the dead letter queue.
  */
 @ExtendWith(SharedPipeline.class)
-@Tag("system")
 class EveryRecordIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final String LARGE = "4194304";

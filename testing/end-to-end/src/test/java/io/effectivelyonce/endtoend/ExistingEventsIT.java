@@ -24,7 +24,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,7 +31,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Gives all three sinks the options that the guide's table has for a producer, and sends each event twice. */
 @ExtendWith(SharedPipeline.class)
-@Tag("system")
 class ExistingEventsIT {
     private static final String PAGE = "guides/existing-events.md";
     private static final String DATABASE = "existing_events";

@@ -19,13 +19,11 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Runs the samples of connect-configs/joined, which the commands of docs/recipes/joined-document.md set up. */
 @ExtendWith(SharedPipeline.class)
-@Tag("system")
 class JoinedDocumentIT {
     private static final String PAGE = "recipes/joined-document.md";
     private static final Duration LIMIT = Duration.ofMinutes(3);

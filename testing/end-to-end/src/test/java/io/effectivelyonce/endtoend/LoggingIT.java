@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,7 +29,6 @@ import org.junit.jupiter.params.provider.CsvSource;
  * value and secret contains the word "canary", and all three servers quote values in their errors.
  */
 @ExtendWith(SharedPipeline.class)
-@Tag("system")
 class LoggingIT {
     private static final String NAME = "logged";
     private static final String LOGGER = "io.effectivelyonce";

@@ -18,7 +18,6 @@ import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -28,7 +27,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * {@code -Doutage.max.poll.interval.ms}.
  */
 @ExtendWith(SharedPipeline.class)
-@Tag("system")
 class LongOutageIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final Duration MAX_POLL_INTERVAL =

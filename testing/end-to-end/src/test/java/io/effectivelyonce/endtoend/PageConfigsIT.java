@@ -34,7 +34,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  * and the first example for MySQL on the servers that {@code bin/stack} doesn't have.
  */
 @ExtendWith(SharedPipeline.class)
-@Tag("system")
 class PageConfigsIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final String PAYMENT = """

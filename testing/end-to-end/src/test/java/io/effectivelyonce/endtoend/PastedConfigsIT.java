@@ -11,7 +11,6 @@ import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,7 +20,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * unchanged or is refused with a message that names the choices. With one of these choices, the configuration is valid.
  */
 @ExtendWith(SharedPipeline.class)
-@Tag("system")
 class PastedConfigsIT {
     private final ObjectMapper json = new ObjectMapper();
 

@@ -9,13 +9,11 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.zip.ZipFile;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests the published archive, and the plugins that a worker finds in it. */
 @ExtendWith(SharedPipeline.class)
-@Tag("system")
 class PluginsIT {
     private static final Map<String, String> CLASSES = Map.of(
             "io.effectivelyonce.outbox.OutboxEventRouter",

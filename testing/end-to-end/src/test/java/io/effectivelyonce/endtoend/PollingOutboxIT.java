@@ -36,7 +36,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * Tests outbox-source on a worker with exactly-once support, with the table, configuration and cut-overs of the manual.
  */
 @ExtendWith(SharedPipeline.class)
-@Tag("system")
 class PollingOutboxIT {
     private static final String GUIDE = "guides/outbox-polling.md#Take over an existing outbox";
     private static final String TO_DEBEZIUM = "guides/outbox-debezium.md#Take over an existing outbox";

@@ -15,7 +15,6 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -24,7 +23,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * offset, and the table is named after the topic.
  */
 @ExtendWith(SharedPipeline.class)
-@Tag("system")
 class RedriveIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final String TOPIC = "redriven_payments";

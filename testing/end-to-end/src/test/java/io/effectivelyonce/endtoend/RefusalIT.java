@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,7 +20,6 @@ import org.junit.jupiter.params.provider.FieldSource;
 
 /** Tests that the REST API refuses an invalid configuration with an error for the wrong option. */
 @ExtendWith(SharedPipeline.class)
-@Tag("system")
 class RefusalIT {
     private final Checkout checkout = Checkout.find();
 

@@ -18,14 +18,12 @@ import java.util.Queue;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests how register.sh handles responses that a real worker gives only sometimes. {@link ScriptsIT} runs it with a
  * real worker.
  */
-@Tag("system")
 class RegisterScriptIT {
     private static final Answer BUSY = new Answer(
             409,

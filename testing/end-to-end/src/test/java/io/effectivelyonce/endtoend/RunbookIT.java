@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The pages about connectors, topics and indices. */
-@Tag("system")
 class RunbookIT extends Runbook {
 
     RunbookIT(Pipeline pipeline) {

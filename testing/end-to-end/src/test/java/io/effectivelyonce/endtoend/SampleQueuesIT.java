@@ -10,12 +10,10 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that every dead letter queue of the samples is created so that it keeps its letters. */
-@Tag("system")
 class SampleQueuesIT {
     private static final Pattern QUEUE = Pattern.compile("dead-letters\\.\\w+");
 

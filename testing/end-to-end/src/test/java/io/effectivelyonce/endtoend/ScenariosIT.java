@@ -13,7 +13,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The short run of the scenarios of {@code bin/chaos}. */
 @ExtendWith(SharedPipeline.class)
-@Tag("system")
 class ScenariosIT {
     private static final String LATE_WORK = "work finishes after its 504";
 

@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
  * installed.
  */
 @ExtendWith(SharedPipeline.class)
-@Tag("system")
 class ScriptsIT {
     private final Checkout checkout = Checkout.find();
     private final Pipeline pipeline;

@@ -45,7 +45,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ExtendWith(SharedPipeline.class)
 @Execution(ExecutionMode.CONCURRENT)
 @ResourceLock("SecuredWorker")
-@Tag("system")
 class SecuredWorkerIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
 

@@ -29,7 +29,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
@@ -37,7 +36,6 @@ import org.junit.jupiter.api.TestMethodOrder;
  * Replaces the relay and the listeners of a running Spring Boot application as the manual says. The test has its own
  * servers, because it kills the worker and uses the manual's names unchanged.
  */
-@Tag("system")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SpringShopIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);

@@ -12,12 +12,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the script that writes the checksums of the archives into the resource for Strimzi. */
-@Tag("system")
 class StrimziChecksumsIT {
     private final Checkout checkout = Checkout.find();
 

@@ -8,14 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs one round of the script in cli.yaml against a real worker, in folders like those of Strimzi's image. */
 @ExtendWith(SharedPipeline.class)
-@Tag("system")
 class StrimziCliIT {
     @Test
     void writesMetricsOfStatus(Pipeline pipeline, @TempDir Path home, @TempDir Path work) throws Exception {

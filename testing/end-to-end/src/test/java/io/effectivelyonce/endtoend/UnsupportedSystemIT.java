@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -21,7 +20,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the commands in bin with a {@code uname} that names another system. */
 @Execution(ExecutionMode.CONCURRENT)
-@Tag("system")
 class UnsupportedSystemIT {
     private static final List<String> WITHOUT_SERVERS = List.of("effectively-once", "simulate", "site");
     private static final ProgramOutput WENT_ON = new ProgramOutput(0, "went on\n");

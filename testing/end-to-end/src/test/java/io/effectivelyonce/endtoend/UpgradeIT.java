@@ -40,7 +40,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 @ExtendWith(SharedPipeline.class)
 @Execution(ExecutionMode.CONCURRENT)
 @ResourceLock("SpareCluster")
-@Tag("system")
 class UpgradeIT {
     /** Of its connectors, some of which run on the pipeline's worker while other tests use it. */
     static final String PREFIX = "upgrade-";

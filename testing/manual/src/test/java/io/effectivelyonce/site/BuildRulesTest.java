@@ -8,9 +8,11 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the rules of the build that a green run on Linux would not show to be broken. */
+@Tag("system")
 class BuildRulesTest {
     private static final Pattern VERSION = Pattern.compile("<([\\w.-]+\\.version)>([^<]+)<");
     private static final Pattern NEEDS_UNIX = Pattern.compile(

@@ -14,12 +14,14 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests that the classes and methods that the contributors' pages name exist, so that a rename can't leave a page
  * behind.
  */
+@Tag("system")
 class ClassesOnPagesTest {
     /**
      * Matches a class in backticks, optionally with one member. A word without a lower-case letter is SQL or a

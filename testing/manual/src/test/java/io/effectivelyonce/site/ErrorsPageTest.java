@@ -14,9 +14,11 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that an operator who searches the manual for a message finds it as the code writes it. */
+@Tag("system")
 class ErrorsPageTest {
     /** The first cell of a row: one message, or several that mean the same. */
     private static final Pattern CELL = Pattern.compile("(?m)^\\| (`.*?`) \\| ");

@@ -16,12 +16,14 @@ import org.commonmark.ext.gfm.tables.TableBlock;
 import org.commonmark.node.Image;
 import org.commonmark.node.Node;
 import org.commonmark.node.Paragraph;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests that figures and images match the run that {@code bin/bench all} has recorded. {@code -Ddocs.write} writes them
  * again.
  */
+@Tag("system")
 class FiguresTest {
     private static final Path DOCS = Sources.ROOT.resolve("docs");
     private static final Path TEMPLATE = Sources.ROOT.resolve("testing/benchmarks/figures.md");

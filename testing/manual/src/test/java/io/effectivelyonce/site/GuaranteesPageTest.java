@@ -8,9 +8,11 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the page lists an existing test for each guarantee. */
+@Tag("system")
 class GuaranteesPageTest {
     private static final Pattern PROOF = Pattern.compile("`([A-Z][A-Za-z0-9]*(?:Test|IT))(?:\\.([a-z][A-Za-z0-9]*))?`");
     private static final Pattern GUARANTEE = Pattern.compile("(?m)^(\\d+)\\. ");

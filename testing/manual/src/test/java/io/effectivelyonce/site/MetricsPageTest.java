@@ -16,9 +16,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the tables of the metrics page match the code. {@code -Ddocs.write} writes them. */
+@Tag("system")
 class MetricsPageTest {
     private static final Path PAGE = Path.of(System.getProperty("project.root"), "docs", "reference/metrics.md");
 

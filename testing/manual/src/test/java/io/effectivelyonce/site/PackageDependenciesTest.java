@@ -18,9 +18,11 @@ import java.sql.SQLException;
 import java.util.Map;
 import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.sink.SinkTaskContext;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the rules for the packages of the shipped modules. */
+@Tag("system")
 class PackageDependenciesTest {
     private static final int MOST_CLASSES = 30;
 

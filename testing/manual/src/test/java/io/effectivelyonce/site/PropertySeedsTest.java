@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.effectivelyonce.reporting.ConsoleReport;
 import java.io.IOException;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Without a seed, each run of a property test checks other cases, so a build could fail for a reason that is older than
  * the change.
  */
+@Tag("system")
 class PropertySeedsTest {
     private static final Pattern WITHOUT_SEED = Pattern.compile("(?m)^ *@Property(?!\\(.*\\bseed = )");
 

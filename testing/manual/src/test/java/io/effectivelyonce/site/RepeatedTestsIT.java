@@ -8,7 +8,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the build on planted tests that fail once or always. */
-@Tag("system")
 class RepeatedTestsIT {
     private static final String MAVEN = "./mvnw --batch-mode verify";
     private static final String SCRIPT = "bash .ci/run verify";

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("system")
 class SkippedTestsTest {
     private static final Pattern SKIP = Pattern.compile("(?m)^import .*\\.api\\.(Assumptions|Disabled|condition)\\b");
 

@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.sink.SinkRecord;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,7 +26,6 @@ import org.postgresql.PGConnection;
  * Seeded events leave the same rows and dead letters in large batches as with a transaction for each. {@code -Dseed}
  * tries others.
  */
-@Tag("system")
 class CombinedStatementsIT {
     private static final int BATCH = Comparison.BATCH;
 

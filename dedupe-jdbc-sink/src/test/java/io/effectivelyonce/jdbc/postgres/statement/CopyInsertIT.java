@@ -16,14 +16,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.apache.kafka.connect.sink.SinkRecord;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** COPY stores all rows, in the right order and with the current types of their columns. */
-@Tag("system")
 class CopyInsertIT {
     @RegisterExtension
     static final PostgresExtension postgres = new PostgresExtension();

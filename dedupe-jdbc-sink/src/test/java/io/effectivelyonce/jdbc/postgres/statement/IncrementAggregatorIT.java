@@ -23,7 +23,6 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.sink.SinkRecord;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,7 +30,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Adding a sum has the same result as adding one value after the other. */
-@Tag("system")
 class IncrementAggregatorIT {
     private static final String ADDING =
             "INSERT INTO stock (sku, reserved, worth) VALUES (:item.sku, :item.n, :item.worth)"

@@ -19,7 +19,6 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.ShrinkingMode;
-import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.BeforeContainer;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -27,7 +26,6 @@ import org.apache.kafka.connect.sink.SinkRecord;
 /**
  * Many runs in one statement have the same result as one by one: the same rows in the same order, and the same errors.
  */
-@Tag("system")
 class MultiRowInsertIT {
     /** Each type with strings that it accepts, and after the bar strings that it doesn't. */
     private static final String[][] COLUMNS = {

@@ -11,14 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The tables for which many plain inserts may be combined into one statement. */
-@Tag("system")
 class MultiRowInsertTableIT {
     @RegisterExtension
     static final PostgresExtension postgres = new PostgresExtension();

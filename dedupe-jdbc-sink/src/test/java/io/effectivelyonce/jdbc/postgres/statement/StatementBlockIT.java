@@ -19,7 +19,6 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,7 +26,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Executions in a statement block have the result of the events one by one. {@code -Dseed} tries other events. */
-@Tag("system")
 class StatementBlockIT {
     /** The arguments of a loop with at least one execution, in the server's log. */
     private static final Pattern LOOP = Pattern.compile("(?i)parameters: \\$1 = '\\{[0-9].*,end}'");

@@ -24,7 +24,6 @@ import org.apache.kafka.connect.json.JsonConverter;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -39,7 +38,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @ParameterizedClass
 @ValueSource(strings = {"cc7c8925", "5646f170"})
-@Tag("system")
 abstract class AbstractTablesIT {
     /** A time before the cutoffs. */
     static final long LONG_AGO = Instant.parse("2026-11-01T00:00:00Z").toEpochMilli();

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +21,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the Elasticsearch sink writes each of Debezium's types into the fields that the releases left. */
 @ExtendWith(SharedServers.class)
-@Tag("system")
 class ColumnsInIndicesIT {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final ReleasedFile FIRST = ReleasedFile.of("types/documents-3afc7f6.tsv");

@@ -6,14 +6,12 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the JDBC sink writes each of Debezium's types as the releases did, into the columns that they created. */
-@Tag("system")
 class ColumnsInTablesIT {
     @RegisterExtension
     static final PostgresExtension postgres = new PostgresExtension();

@@ -28,7 +28,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests that scripts get the exit codes and the JSON of the release from each subcommand, for sinks on a worker. */
 @ExtendWith(SharedServers.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("system")
 class CommandAnswersIT {
     private static final PackagedCommand command = PackagedCommand.SHARED;
 

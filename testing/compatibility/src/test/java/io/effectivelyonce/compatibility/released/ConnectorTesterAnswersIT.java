@@ -1,12 +1,10 @@
 package io.effectivelyonce.compatibility.released;
 
 import io.effectivelyonce.localstack.PostgresExtension;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests that the subcommand {@code test} still reads the release's files, and keeps its exit codes and its JSON. */
-@Tag("system")
 class ConnectorTesterAnswersIT {
     private static final PackagedCommand command = PackagedCommand.SHARED;
     private static final ReleasedFile FOLDER = ReleasedFile.of("786fdcd7/test");

@@ -10,14 +10,12 @@ import java.util.Map;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.sink.SinkRecord;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that a record gets the document id and version that 8f8ffecf gave it, because a replay relies on both. */
 @ExtendWith(SharedServers.class)
-@Tag("system")
 class DocumentIdentityIT {
     private final SearchServer search;
 

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -16,7 +15,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests the delivery table and format 2 of the offsets table as 20a29de4 left them, with a role that may not create or
  * alter tables.
  */
-@Tag("system")
 class RestrictedRoleIT {
     @RegisterExtension
     static final PostgresExtension postgres = new PostgresExtension();

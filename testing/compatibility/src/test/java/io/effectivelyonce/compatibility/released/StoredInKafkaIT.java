@@ -14,7 +14,6 @@ import java.util.Map;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * committed offsets.
  */
 @ExtendWith(SharedServers.class)
-@Tag("system")
 class StoredInKafkaIT {
     private static final PackagedCommand command = PackagedCommand.SHARED;
 

@@ -6,11 +6,9 @@ import io.effectivelyonce.localstack.DatabaseExtension;
 import io.effectivelyonce.localstack.MySqlExtension;
 import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.localstack.mysql.MySqlVersion;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("system")
 class StandbyIT {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
