@@ -109,6 +109,8 @@
     <!-- A failed integration test is repeated once. The profile tested reports and judges the repeats. -->
     <failsafe.rerunFailingTestsCount>1</failsafe.rerunFailingTestsCount>
     <failures.folder>${project.root}/target/failures/${build.time}/${project.artifactId}</failures.folder>
+    <!-- The build's progress and its totals are read from this folder. -->
+    <results.folder>${project.root}/target/results/${build.time}</results.folder>
     <maven.test.failure.ignore>false</maven.test.failure.ignore>
     <!-- false if tests are asked for by name -->
     <names.check.skip>true</names.check.skip>
@@ -513,6 +515,7 @@
             <excludedGroups>${excluded.unit.tags}</excludedGroups>
             <systemPropertyVariables>
               <project.root>${project.root}</project.root>
+              <results.folder>${results.folder}</results.folder>
             </systemPropertyVariables>
             <!-- over before the better compiler has paid off: half the processor time -->
             <argLine>${short-lived.jvm}</argLine>
@@ -529,6 +532,7 @@
               <failures.folder>${failures.folder}</failures.folder>
               <junit.jupiter.tempdir.cleanup.mode.default>ON_SUCCESS</junit.jupiter.tempdir.cleanup.mode.default>
               <project.root>${project.root}</project.root>
+              <results.folder>${results.folder}</results.folder>
             </systemPropertyVariables>
             <argLine>${short-lived.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>

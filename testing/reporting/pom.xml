@@ -13,7 +13,7 @@
   <artifactId>reporting</artifactId>
   <name>Effectively Once :: reporting</name>
   <!-- Every module with tests depends on this one, so its own tests are in the module manual. -->
-  <description>What all tests share: settings of the JDK, the seed, and the reports of failed and flaky tests.</description>
+  <description>What all tests share: settings of the JDK, the seed, the totals, and the reports of failed and flaky tests.</description>
 
   <properties>
     <!-- only used within this checkout -->
@@ -51,6 +51,19 @@
               <arguments>
                 <argument>${test},${it.test}</argument>
                 <argument>projects: ${session.projects}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>progress</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>java</goal>
+            </goals>
+            <configuration>
+              <mainClass>io.effectivelyonce.reporting.BuildProgress</mainClass>
+              <arguments>
+                <argument>${results.folder}</argument>
               </arguments>
             </configuration>
           </execution>

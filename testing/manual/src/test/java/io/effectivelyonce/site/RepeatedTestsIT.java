@@ -7,10 +7,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the build on planted tests that fail once or always. */
+/** Runs the build on planted tests that fail once or always, are skipped, or have tags. */
 class RepeatedTestsIT {
-    private static final String MAVEN = "./mvnw --batch-mode verify";
-    private static final String SCRIPT = "bash .ci/run verify";
+    private static final String MAVEN = "./mvnw --batch-mode -Psystem-tests verify";
+    private static final String SCRIPT = "bash .ci/run system-tests";
 
     private static final String FAILING_ONCE = """
             import org.junit.jupiter.api.*;
@@ -63,6 +63,28 @@ class RepeatedTestsIT {
 
                 @AfterAll static void end() { Assertions.fail(); }
             }
+
+            class PlantedSkipIT {
+                @BeforeAll static void start() { Assumptions.abort("a server is missing"); }
+
+                @Test void first() {}
+
+                @Test void second() {}
+            }
+            """;
+
+    private static final String TAGGED = """
+            import org.junit.jupiter.api.*;
+
+            class PlantedIT {
+                @Test @Tag("smoke") void smoke() {}
+
+                @Test @Tag("smoke") @Tag("system") void system() {}
+
+                @Test void untagged() {}
+
+                @Test @Tag("slow") void slow() { Assertions.fail(); }
+            }
             """;
 
     @TempDir
@@ -91,6 +113,7 @@ class RepeatedTestsIT {
                         "FLAKY in planted: PlantedIT Part nested has",
                         "FLAKY in planted: PlantedStartIT has")
                 .doesNotContain("passes", "cases #1");
+        assertThat(build.output()).contains("  building\n").endsWith("Tests: 7 passed, 0 failed, 0 skipped\n");
     }
 
     @Test
@@ -109,6 +132,9 @@ class RepeatedTestsIT {
 
         assertThat(build.exitCode()).as(build.output()).isOne();
         assertThat(build.output()).contains("[ERROR] PlantedIT plain needed its repeat");
+        if (command.equals(SCRIPT)) {
+            assertThat(build.output()).containsPattern("The slowest classes:\n +\\d+:\\d\\d  Planted");
+        }
     }
 
     @Test
@@ -120,6 +146,22 @@ class RepeatedTestsIT {
                 .contains(
                         "PlantedIT Part inherited has failed, and has passed no repeat",
                         "PlantedEndIT has failed, and has passed no repeat")
-                .doesNotContain("FLAKY");
+                .doesNotContain("FLAKY")
+                .endsWith("""
+                        Skipped 2 in PlantedSkipIT: a server is missing
+                        Tests: 2 passed, 2 failed, 2 skipped
+                        """);
+    }
+
+    @Test
+    void runsOtherTestsAsSystemTests() throws Exception {
+        PlantedBuild.Result build = new PlantedBuild(checkout, TAGGED).run("bash .ci/run");
+
+        assertThat(build.exitCode()).as(build.output()).isZero();
+        assertThat(build.output().lines().filter(line -> line.startsWith("Tests: ")))
+                .containsExactly(
+                        "Tests: 1 passed, 0 failed, 0 skipped",
+                        "Tests: 2 passed, 0 failed, 0 skipped",
+                        "Tests: 3 passed, 0 failed, 0 skipped");
     }
 }

@@ -9,7 +9,7 @@ import org.junit.platform.launcher.LauncherSession;
 import org.junit.platform.launcher.LauncherSessionListener;
 
 /**
- * Gives each JVM of the build's tests a {@link ConsoleReport}, its {@link FailureFiles}, and a folder for its servers'
+ * Gives each JVM of the build's tests a {@link ConsoleReport}, its {@link ResultFile} and {@link FailureFiles}, and a folder for its servers'
  * logs.
  */
 public final class ConsoleSessionListener implements LauncherSessionListener {
@@ -37,6 +37,10 @@ public final class ConsoleSessionListener implements LauncherSessionListener {
     public void launcherSessionOpened(LauncherSession session) {
         System.setProperty("servers.logs", SERVER_LOGS.toString());
         session.getLauncher().registerTestExecutionListeners(report);
+        String results = System.getProperty(ResultFile.PROPERTY);
+        if (results != null) {
+            session.getLauncher().registerTestExecutionListeners(new ResultFile(Path.of(results)));
+        }
         String failures = System.getProperty(FailureFiles.PROPERTY);
         if (failures != null) {
             session.getLauncher().registerTestExecutionListeners(new FailureFiles(Path.of(failures)));
