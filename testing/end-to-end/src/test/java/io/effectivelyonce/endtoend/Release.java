@@ -60,9 +60,14 @@ enum Release {
             "0.6.0",
             "common/core common/sink common/http common/database outbox-smt outbox-source dedupe-jdbc-sink es-versioned-sink"
                     + " idempotent-http-sink"),
-    LAST(
+    EIGHTH(
             "769836ce4957133315b6d9a5496025e4e9484592",
             "0.7.0",
+            "common/core common/sink common/http common/database common/delivery outbox-smt outbox-source dedupe-jdbc-sink"
+                    + " es-versioned-sink idempotent-http-sink smtp-sink"),
+    LAST(
+            "d038ef7aa1248255b4c5b8252a6da767c2cc9065",
+            "0.8.0",
             "common/core common/sink common/http common/database common/delivery outbox-smt outbox-source dedupe-jdbc-sink"
                     + " es-versioned-sink idempotent-http-sink smtp-sink");
 

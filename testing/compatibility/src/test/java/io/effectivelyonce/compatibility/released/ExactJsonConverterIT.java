@@ -27,6 +27,13 @@ class ExactJsonConverterIT {
                 .allSatisfy((json, value) -> assertThat(read(converter, json)).isEqualTo(value));
     }
 
+    @Test
+    void expandsJsonInText() throws Exception {
+        Converter converter = Plugin.JDBC.exactJsonConverter(Map.of("expand.json.fields", "payload"));
+
+        assertThat(read(converter, "{\"payload\": \"{\\\"amount\\\": 42.50}\"}")).endsWith(" {payload={amount=42.50}}");
+    }
+
     /** Kafka's converter reads a number that isn't finite as 0. */
     @Test
     void withSchemasItReadsDebeziumsRecordsAsKafkasConverterDoes() throws Exception {
