@@ -18,7 +18,7 @@ import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 
-/** Compares the quickstart's set-up for Docker Compose with docker-compose.yml, and with the steps that follow it. */
+/** Compares the quickstart's set-up for Docker Compose with docker-compose.yml, and with the page's steps. */
 class QuickstartComposeTest {
     private final JsonNode services;
     private final String setUp;
@@ -32,7 +32,7 @@ class QuickstartComposeTest {
         services = new ObjectMapper().valueToTree(compose).required("services");
         String page = Files.readString(root.resolve("docs/getting-started/quickstart.md"));
         setUp = section(page, "### With Docker Compose", "\n#");
-        steps = section(page, "## Build the pipeline", "\n## ");
+        steps = section(page, "## Write a payment once", "\n## Next steps");
         variables = matches("([A-Z_]+)=(\\S+)", setUp).collect(toMap(each -> each.group(1), each -> each.group(2)));
     }
 
@@ -85,6 +85,12 @@ class QuickstartComposeTest {
                 .isNotEmpty()
                 .allSatisfy(script -> assertThat(setUp)
                         .contains(script + "() { docker compose exec -T kafka /opt/kafka/bin/" + script));
+    }
+
+    @Test
+    void runsCliBesideWorker() {
+        assertThat(setUp).contains("effectively-once() { docker compose exec -T connect effectively-once \"$@\"; }");
+        assertThat(environment("connect", "EFFECTIVELY_ONCE_CONNECT")).isEqualTo(variables.get("CONNECT"));
     }
 
     private String publishedPort(String service) {

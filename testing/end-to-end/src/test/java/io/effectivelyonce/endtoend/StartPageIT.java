@@ -75,7 +75,7 @@ class StartPageIT {
      */
     @Test
     void runsQuickstartAndItsReplay() throws Exception {
-        List<Block> blocks = blocks("docs/getting-started/quickstart.md", "Build the pipeline");
+        List<Block> blocks = blocks("docs/getting-started/quickstart.md", "Write a payment once", "Next steps");
         int last = blocks.size() - 2;
         follow(blocks.subList(0, last));
 
@@ -103,11 +103,16 @@ class StartPageIT {
             if (at + 1 < blocks.size() && blocks.get(at + 1).language().equals("text")) {
                 String expected = blocks.get(++at).text();
                 await().atMost(LIMIT)
-                        .untilAsserted(() -> assertThat(typed(commands)).isEqualToIgnoringWhitespace(expected));
+                        .pollInterval(Duration.ofSeconds(1))
+                        .untilAsserted(() -> assertThat(withoutTimes(typed(commands))).isEqualToIgnoringWhitespace(withoutTimes(expected)));
             } else {
                 typed(commands);
             }
         }
+    }
+
+    private static String withoutTimes(String output) {
+        return output.replaceAll("\\d{4}-\\d\\d-\\d\\dT[\\d:]+Z", "TIME");
     }
 
     @Test
@@ -115,36 +120,31 @@ class StartPageIT {
         Matcher event = Pattern.compile("The record `(.*?)`")
                 .matcher(Files.readString(CHECKOUT.root().resolve("README.md")));
         assertThat(event.find()).isTrue();
-        typed("psql -c 'create table payments (order_id text, amount numeric)'\n"
+        List<Block> blocks = blocks("README.md", "A configuration", "What the demo prints");
+        assertThat(blocks).extracting(Block::language).containsExactly("sql", "json");
+        typed("psql -c 'create database shop'\npsql shop -c '" + blocks.get(0).text() + "'\n"
                 + "kafka-topics.sh --bootstrap-server $KAFKA --create --topic readme-payments\n"
                 + "printf '%s\\n' '" + event.group(1) + "' '" + event.group(1) + "' |"
                 + " kafka-console-producer.sh --bootstrap-server $KAFKA --topic readme-payments");
-        String config = blocks("README.md", "").stream()
-                .filter(block -> block.language().equals("json"))
-                .findFirst()
-                .orElseThrow()
+        String config = blocks.get(1)
                 .text()
                 // Another page has a topic of the same name, and its test uses the same broker.
                 .replace("\"topics\": \"payments\"", "\"topics\": \"readme-payments\"")
-                .replace("postgres:5432/shop", "$POSTGRES/$PGDATABASE")
+                .replace("postgres:5432", "$POSTGRES")
                 .replace("\"connect\"", "\"$PGUSER\"")
                 .replace("\"secret\"", "\"$PGPASSWORD\"");
 
         typed("curl -f -H 'Content-Type: application/json' --data @- $CONNECT/connectors <<END\n" + config + "END\n");
 
         new RawTopic(kafka, "readme-payments").awaitReadBy("payments");
-        assertThat(typed("psql -At -c 'select * from payments'")).isEqualTo("order-1|42.50\n");
+        assertThat(typed("psql shop -At -c 'select * from payments'")).isEqualTo("order-1|42.50\n");
     }
 
-    /** The code blocks below a heading, or of the whole page if the heading is empty. */
-    private static List<Block> blocks(String page, String heading) throws IOException {
-        String text = Files.readString(CHECKOUT.root().resolve(page));
-        if (!heading.isEmpty()) {
-            int from = text.indexOf("\n## " + heading + "\n");
-            assertThat(from).as(page + " has the heading " + heading).isNotNegative();
-            int until = text.indexOf("\n## ", from + 1);
-            text = text.substring(from, until < 0 ? text.length() : until);
-        }
+    /** The code blocks between two headings. */
+    private static List<Block> blocks(String page, String heading, String nextHeading) throws IOException {
+        String whole = Files.readString(CHECKOUT.root().resolve(page));
+        assertThat(whole).containsSubsequence("\n## " + heading, "\n## " + nextHeading);
+        String text = whole.substring(whole.indexOf("\n## " + heading), whole.indexOf("\n## " + nextHeading));
         List<Block> blocks = new ArrayList<>();
         Matcher matcher = BLOCK.matcher(text);
         while (matcher.find()) {
@@ -182,6 +182,9 @@ class StartPageIT {
                         "PGPASSWORD",
                         postgres.password()));
         CommandLineTools.equip(bash, CHECKOUT);
+        bash.environment().putAll(worker.commandEnvironment());
+        Path cli = CHECKOUT.root().resolve("cli/target/unpacked/unpacked/bin");
+        bash.environment().compute("PATH", (name, path) -> cli + ":" + path);
         Process typed = bash.start();
         if (!typed.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)) {
             typed.destroyForcibly().waitFor();
