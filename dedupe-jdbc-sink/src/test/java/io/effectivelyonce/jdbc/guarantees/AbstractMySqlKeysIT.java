@@ -7,18 +7,23 @@ import static io.effectivelyonce.sink.testing.SinkRecords.versionedRow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
+import io.effectivelyonce.jdbc.mysql.value.AsciiKeys;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Random;
 import java.util.stream.IntStream;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A change reaches the row with its key, and no other. */
@@ -131,6 +136,59 @@ abstract class AbstractMySqlKeysIT extends TableModePart {
         }
         assertThat(db.rows("SELECT id FROM orders"))
                 .containsExactlyInAnyOrderElementsOf(db.rows("SELECT id FROM model WHERE id <> 'mass'"));
+    }
+
+    /** Equal ranks mean equal keys, so the ranks show both the equality and the order. */
+    @Test
+    void ranksAsciiKeysLikeServer() {
+        String ofOtherServer = db.rows("SELECT version()").get(0).contains("MariaDB") ? "_0900_" : "_uca1400_";
+        List<String> keys = acceptedKeys(new Random(Long.getLong("seed", 22)));
+        List<String> sorted = keys.stream().map(AsciiKeys::normalized).distinct().sorted().toList();
+        List<String> ranks = keys.stream()
+                .map(key -> key + ":" + (1 + Collections.binarySearch(sorted, AsciiKeys.normalized(key))))
+                .toList();
+        db.run("CREATE TABLE orders (n int AUTO_INCREMENT PRIMARY KEY, id varchar(40))");
+        db.run("INSERT INTO orders (id) VALUES ('" + String.join("'), ('", keys) + "')");
+
+        assertThat(AsciiKeys.COLLATIONS)
+                .filteredOn(collation -> !collation.contains(ofOtherServer))
+                .allSatisfy(collation -> {
+                    db.run("ALTER TABLE orders MODIFY id varchar(40) COLLATE " + collation);
+                    assertThat(db.rows("SELECT concat(id, ':', dense_rank() OVER (ORDER BY id)) FROM orders ORDER BY n"))
+                            .as(collation)
+                            .isEqualTo(ranks);
+                });
+    }
+
+    /** Returns every key of up to two characters that needs no query, and random keys that continue each other. */
+    private static List<String> acceptedKeys(Random random) {
+        List<String> characters = IntStream.rangeClosed(0, Character.MAX_VALUE)
+                .mapToObj(Character::toString)
+                .filter(text -> AsciiKeys.canCompare(List.of(text), "utf8mb4_general_ci"))
+                .toList();
+        assertThat(characters).contains("-", "0", "A", "z");
+        List<String> keys = new ArrayList<>(characters);
+        keys.add("");
+        characters.forEach(first -> characters.forEach(second -> keys.add(first + second)));
+        for (int i = 0; i < 50; i++) {
+            StringBuilder key = new StringBuilder();
+            while (key.length() < 36) {
+                key.append(characters.get(random.nextInt(characters.size())));
+                keys.addAll(List.of(key.toString(), key + "-", key.toString().toUpperCase(Locale.ROOT)));
+            }
+        }
+        return keys;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"utf8mb4_general_ci, id-1, 1", "utf8mb4_general_ci, íd-1, 1", "utf8mb4_turkish_ci, id-1, 2", "utf8mb4_bin, id-1, 2"})
+    void comparesKeysWithinBatch(String collation, String laterKey, int rows) {
+        db.run("CREATE TABLE orders (id varchar(9) COLLATE " + collation + " PRIMARY KEY, n int UNIQUE, version bigint)");
+        try (SinkTaskHarness task = guarded("hard").set("batch.size", "2").set("linger.ms", "20000").start()) {
+            task.write(versionedRow(0, 2, "ID-1", fields()), versionedRow(1, 1, laterKey, fields()));
+            assertThat(task.deadLetters()).isEmpty();
+        }
+        assertThat(db.rows("SELECT count(*), max(version) FROM orders")).containsExactly(rows + " 2");
     }
 
     @ParameterizedTest

@@ -31,9 +31,12 @@ final class MySqlTextEncoder {
 
     private static final Pattern LATIN1_CONTROLS = Pattern.compile("[\\x81\\x8d\\x8f\\x90\\x9d]");
 
+    /** A number with fewer digits and points is never rounded. */
+    private static final int LONG_NUMBER = 17;
+
     /** Matches a JSON string, which is to be skipped, or a number that may have more digits than a double keeps. */
     private static final Pattern JSON_TOKEN =
-            Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"?|(?=[\\d.]{17})(\\d{1,99}(?:\\.\\d{1,99})?)");
+            Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"?|(?=[\\d.]{" + LONG_NUMBER + "})(\\d{1,99}(?:\\.\\d{1,99})?)");
 
     private MySqlTextEncoder() {}
 
@@ -103,6 +106,9 @@ final class MySqlTextEncoder {
     }
 
     private static String json(String text, Consumer<String> warnings) {
+        if (!mayHaveLongNumber(text)) {
+            return text;
+        }
         Matcher token = JSON_TOKEN.matcher(text);
         while (token.find()) {
             if (token.start(1) >= 0 && !isKeptInJson(new BigDecimal(token.group(1)))) {
@@ -112,6 +118,16 @@ final class MySqlTextEncoder {
             }
         }
         return text;
+    }
+
+    /** Looks for the digits and points that {@link #JSON_TOKEN} needs, which is much faster than that pattern. */
+    private static boolean mayHaveLongNumber(String text) {
+        int length = 0;
+        for (int i = 0; i < text.length() && length < LONG_NUMBER; i++) {
+            char c = text.charAt(i);
+            length = (c >= '0' && c <= '9') || c == '.' ? length + 1 : 0;
+        }
+        return length == LONG_NUMBER;
     }
 
     private static boolean isKeptInJson(BigDecimal number) {
