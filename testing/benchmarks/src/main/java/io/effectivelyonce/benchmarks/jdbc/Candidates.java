@@ -128,6 +128,7 @@ final class Candidates {
                 new BareLoop("bare-copy", length.events(), BareLoop.Way.COPY),
                 insert,
                 insertInto("orders_stamped", "ours-stamped-insert"),
+                badRecords(),
                 fewer(3, insertInto("orders_audited", "ours-audited-insert")),
                 sharedTransactions(insertInto("orders_audited", "ours-audited-insert-shared")),
                 WithTables.after(fillStock("stock"), plain),
@@ -204,7 +205,9 @@ final class Candidates {
                 fewer(4, table("ours-table-upsert", "orders", Map.of())),
                 fewer(4, peer("debezium-upsert", 1, rewriteUpserts)),
                 WithTables.mostlyExisting(fewer(4, table("ours-table-upsert-existing", "orders", Map.of()))),
+                WithTables.mostlyExisting(fewer(4, writers(table("ours-table-upsert-existing-2-writers", "orders", Map.of()), 2))),
                 WithTables.mostlyExisting(fewer(4, table("ours-keyed-upsert", "orders_keyed", Map.of()))),
+                WithTables.mostlyExisting(fewer(4, writers(table("ours-keyed-upsert-2-writers", "orders_keyed", Map.of()), 2))),
                 WithTables.mostlyExisting(
                         fewer(4, into("orders_keyed", peer("debezium-keyed-upsert", 1, rewriteUpserts)))),
                 new Redelivery("ours-redelivery", insert),
@@ -283,6 +286,12 @@ final class Candidates {
         SinkConnector sink = follow(name);
         sink.config().put("session.replication.role", "replica");
         return sink;
+    }
+
+    private Candidate badRecords() {
+        SinkConnector sink = fewer(8, insertInto(BadRecords.TABLE, "ours-bad-records"));
+        sink.config().putAll(BadRecords.QUEUE);
+        return new BadRecords(sink);
     }
 
     private SinkConnector insertInto(String table, String name) {

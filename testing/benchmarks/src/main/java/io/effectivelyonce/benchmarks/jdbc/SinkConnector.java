@@ -40,11 +40,16 @@ record SinkConnector(String name, String table, Topic topic, int roundTripMillis
     }
 
     double deliver(BenchmarkEnvironment environment, String connector) throws Exception {
+        return deliver(environment, connector, events());
+    }
+
+    /** Runs the connector until its table has this number of rows, and returns the rows per second. */
+    double deliver(BenchmarkEnvironment environment, String connector, long rows) throws Exception {
         ConnectRest rest = environment.workers().of(config).rest();
         rest.put(connector, whole(environment));
         try {
             rest.awaitRunning(connector, START);
-            awaitRows(environment, connector);
+            awaitRows(environment, connector, rows);
             return environment.ratePerSecond(table);
         } finally {
             rest.delete(connector);
@@ -65,13 +70,13 @@ record SinkConnector(String name, String table, Topic topic, int roundTripMillis
      * Waits until all rows are written. The rows are only counted when the table has stopped growing, because counting
      * would slow down the sink.
      */
-    private void awaitRows(BenchmarkEnvironment environment, String connector) throws Exception {
+    private void awaitRows(BenchmarkEnvironment environment, String connector, long rows) throws Exception {
         long end = System.nanoTime() + LIMIT.toNanos();
         long before = -1;
         while (true) {
             long size = environment.growth(table);
             if (size == before) {
-                if (environment.number("select count(*) from " + table) >= events()) {
+                if (environment.number("select count(*) from " + table) >= rows) {
                     return;
                 }
                 // This ends the run at once if a task has failed.
