@@ -304,8 +304,6 @@ final class TransactionWriter {
         Optional<DatabaseException> altered = session.changes().judgesByCachedTypes() && session.rollback()
                 ? SingleRecordFailureCheck.altered(session, event)
                 : Optional.empty();
-        return altered.isPresent()
-                ? classify(altered.get())
-                : new RecordFailed(error);
+        return altered.isPresent() ? classify(altered.get()) : new RecordFailed(error);
     }
 }

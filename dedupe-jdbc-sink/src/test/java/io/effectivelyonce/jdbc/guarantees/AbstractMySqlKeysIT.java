@@ -143,7 +143,8 @@ abstract class AbstractMySqlKeysIT extends TableModePart {
     void ranksAsciiKeysLikeServer() {
         String ofOtherServer = db.rows("SELECT version()").get(0).contains("MariaDB") ? "_0900_" : "_uca1400_";
         List<String> keys = acceptedKeys(new Random(Long.getLong("seed", 22)));
-        List<String> sorted = keys.stream().map(AsciiKeys::normalized).distinct().sorted().toList();
+        List<String> sorted =
+                keys.stream().map(AsciiKeys::normalized).distinct().sorted().toList();
         List<String> ranks = keys.stream()
                 .map(key -> key + ":" + (1 + Collections.binarySearch(sorted, AsciiKeys.normalized(key))))
                 .toList();
@@ -154,7 +155,8 @@ abstract class AbstractMySqlKeysIT extends TableModePart {
                 .filteredOn(collation -> !collation.contains(ofOtherServer))
                 .allSatisfy(collation -> {
                     db.run("ALTER TABLE orders MODIFY id varchar(40) COLLATE " + collation);
-                    assertThat(db.rows("SELECT concat(id, ':', dense_rank() OVER (ORDER BY id)) FROM orders ORDER BY n"))
+                    assertThat(db.rows(
+                                    "SELECT concat(id, ':', dense_rank() OVER (ORDER BY id)) FROM orders ORDER BY n"))
                             .as(collation)
                             .isEqualTo(ranks);
                 });
@@ -181,10 +183,17 @@ abstract class AbstractMySqlKeysIT extends TableModePart {
     }
 
     @ParameterizedTest
-    @CsvSource({"utf8mb4_general_ci, id-1, 1", "utf8mb4_general_ci, íd-1, 1", "utf8mb4_turkish_ci, id-1, 2", "utf8mb4_bin, id-1, 2"})
+    @CsvSource({
+        "utf8mb4_general_ci, id-1, 1",
+        "utf8mb4_general_ci, íd-1, 1",
+        "utf8mb4_turkish_ci, id-1, 2",
+        "utf8mb4_bin, id-1, 2"
+    })
     void comparesKeysWithinBatch(String collation, String laterKey, int rows) {
-        db.run("CREATE TABLE orders (id varchar(9) COLLATE " + collation + " PRIMARY KEY, n int UNIQUE, version bigint)");
-        try (SinkTaskHarness task = guarded("hard").set("batch.size", "2").set("linger.ms", "20000").start()) {
+        db.run("CREATE TABLE orders (id varchar(9) COLLATE " + collation
+                + " PRIMARY KEY, n int UNIQUE, version bigint)");
+        try (SinkTaskHarness task =
+                guarded("hard").set("batch.size", "2").set("linger.ms", "20000").start()) {
             task.write(versionedRow(0, 2, "ID-1", fields()), versionedRow(1, 1, laterKey, fields()));
             assertThat(task.deadLetters()).isEmpty();
         }

@@ -104,7 +104,8 @@ class StartPageIT {
                 String expected = blocks.get(++at).text();
                 await().atMost(LIMIT)
                         .pollInterval(Duration.ofSeconds(1))
-                        .untilAsserted(() -> assertThat(withoutTimes(typed(commands))).isEqualToIgnoringWhitespace(withoutTimes(expected)));
+                        .untilAsserted(() -> assertThat(withoutTimes(typed(commands)))
+                                .isEqualToIgnoringWhitespace(withoutTimes(expected)));
             } else {
                 typed(commands);
             }

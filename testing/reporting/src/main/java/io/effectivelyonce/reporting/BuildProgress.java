@@ -10,8 +10,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs in Maven's JVM, where it prints the progress of the tests, and their totals when Maven exits. A last module could
- * not print the totals, because Maven skips it after a failure.
+ * Runs in Maven's JVM, where it prints the progress of the tests, and their totals when Maven exits. A last module
+ * could not print the totals, because Maven skips it after a failure.
  */
 public final class BuildProgress {
     private static final int INTERVAL_SECONDS = 15;

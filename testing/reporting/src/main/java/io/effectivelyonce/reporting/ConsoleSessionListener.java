@@ -9,8 +9,8 @@ import org.junit.platform.launcher.LauncherSession;
 import org.junit.platform.launcher.LauncherSessionListener;
 
 /**
- * Gives each JVM of the build's tests a {@link ConsoleReport}, its {@link ResultFile} and {@link FailureFiles}, and a folder for its servers'
- * logs.
+ * Gives each JVM of the build's tests a {@link ConsoleReport}, its {@link ResultFile} and {@link FailureFiles}, and a
+ * folder for its servers' logs.
  */
 public final class ConsoleSessionListener implements LauncherSessionListener {
     /** Maven sends {@code System.err} to a file, but shows what is written to the descriptor itself. */

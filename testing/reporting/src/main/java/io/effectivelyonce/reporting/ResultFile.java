@@ -48,8 +48,8 @@ final class ResultFile implements TestExecutionListener {
     public synchronized void executionSkipped(TestIdentifier test, String reason) {
         // A parameterized test that is skipped has no cases, so it counts as one test.
         Stream.concat(Stream.of(test), plan.getDescendants(test).stream())
-                .forEach(each ->
-                        append(each, plan.getChildren(each).isEmpty() ? Kind.TEST : kindOf(each), Status.SKIPPED, reason));
+                .forEach(each -> append(
+                        each, plan.getChildren(each).isEmpty() ? Kind.TEST : kindOf(each), Status.SKIPPED, reason));
     }
 
     @Override

@@ -27,9 +27,11 @@ final class KeyNormalizer {
 
     /** Returns keys that mostly need no query. They can only be compared with each other, and must not be stored. */
     static List<List<String>> withinBatch(SqlRunner runner, List<EncodedChange> rows) throws SQLException {
-        return normalize(rows, (texts, type) -> AsciiKeys.canCompare(texts, type.collation())
-                ? AsciiKeys::normalized
-                : runner.collations().comparable(texts, type)::get);
+        return normalize(
+                rows,
+                (texts, type) -> AsciiKeys.canCompare(texts, type.collation())
+                        ? AsciiKeys::normalized
+                        : runner.collations().comparable(texts, type)::get);
     }
 
     private static List<List<String>> normalize(List<EncodedChange> rows, TextForm form) throws SQLException {
@@ -42,7 +44,8 @@ final class KeyNormalizer {
                     first.definition().column(first.keyNames().get(column)).type();
             if (type.family() == MySqlType.Family.TEXT) {
                 int index = column;
-                UnaryOperator<String> normalizer = form.of(keys.stream().map(key -> key.get(index)).toList(), type);
+                UnaryOperator<String> normalizer =
+                        form.of(keys.stream().map(key -> key.get(index)).toList(), type);
                 keys.forEach(key -> key.set(index, normalizer.apply(key.get(index))));
             }
         }

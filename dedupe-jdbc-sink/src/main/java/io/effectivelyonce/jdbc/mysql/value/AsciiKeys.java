@@ -10,8 +10,8 @@ import java.util.Set;
  */
 public final class AsciiKeys {
     /**
-     * These collations put the hyphen before the digits, and those before the 26 letters, whose case they ignore. Others
-     * don't: Turkish tells {@code I} from {@code i}, and Czech takes {@code ch} for one letter.
+     * These collations put the hyphen before the digits, and those before the 26 letters, whose case they ignore.
+     * Others don't: Turkish tells {@code I} from {@code i}, and Czech takes {@code ch} for one letter.
      */
     public static final Set<String> COLLATIONS = Set.of(
             "ascii_general_ci",

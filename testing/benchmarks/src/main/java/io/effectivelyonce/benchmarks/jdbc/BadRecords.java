@@ -31,7 +31,8 @@ record BadRecords(SinkConnector sink) implements Candidate {
         environment.clear();
         Random random = new Random(OrderEvents.SEED);
         long valid = IntStream.range(0, sink.events())
-                .filter(i -> OrderEvents.order(OrderEvents.Form.SCHEMA, random, i).customer() % 100 != 0)
+                .filter(i ->
+                        OrderEvents.order(OrderEvents.Form.SCHEMA, random, i).customer() % 100 != 0)
                 .count();
         return sink.deliver(environment, name() + "-" + round, valid);
     }

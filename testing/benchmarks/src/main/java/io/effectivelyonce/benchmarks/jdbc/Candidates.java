@@ -205,9 +205,11 @@ final class Candidates {
                 fewer(4, table("ours-table-upsert", "orders", Map.of())),
                 fewer(4, peer("debezium-upsert", 1, rewriteUpserts)),
                 WithTables.mostlyExisting(fewer(4, table("ours-table-upsert-existing", "orders", Map.of()))),
-                WithTables.mostlyExisting(fewer(4, writers(table("ours-table-upsert-existing-2-writers", "orders", Map.of()), 2))),
+                WithTables.mostlyExisting(
+                        fewer(4, writers(table("ours-table-upsert-existing-2-writers", "orders", Map.of()), 2))),
                 WithTables.mostlyExisting(fewer(4, table("ours-keyed-upsert", "orders_keyed", Map.of()))),
-                WithTables.mostlyExisting(fewer(4, writers(table("ours-keyed-upsert-2-writers", "orders_keyed", Map.of()), 2))),
+                WithTables.mostlyExisting(
+                        fewer(4, writers(table("ours-keyed-upsert-2-writers", "orders_keyed", Map.of()), 2))),
                 WithTables.mostlyExisting(
                         fewer(4, into("orders_keyed", peer("debezium-keyed-upsert", 1, rewriteUpserts)))),
                 new Redelivery("ours-redelivery", insert),

@@ -31,7 +31,8 @@ class ExactJsonConverterIT {
     void expandsJsonInText() throws Exception {
         Converter converter = Plugin.JDBC.exactJsonConverter(Map.of("expand.json.fields", "payload"));
 
-        assertThat(read(converter, "{\"payload\": \"{\\\"amount\\\": 42.50}\"}")).endsWith(" {payload={amount=42.50}}");
+        assertThat(read(converter, "{\"payload\": \"{\\\"amount\\\": 42.50}\"}"))
+                .endsWith(" {payload={amount=42.50}}");
     }
 
     /** Kafka's converter reads a number that isn't finite as 0. */

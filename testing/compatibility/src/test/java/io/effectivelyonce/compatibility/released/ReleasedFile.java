@@ -34,7 +34,16 @@ record ReleasedFile(Path path) {
 
     /** The same if there may be none. */
     static List<ReleasedFile> existingOfEachRelease(String name) {
-        return Stream.of("", "20a29de4/", "cc7c8925/", "5646f170/", "786fdcd7/", "8f8ffecf/", "b561a45f/", "769836ce/", "d038ef7a/")
+        return Stream.of(
+                        "",
+                        "20a29de4/",
+                        "cc7c8925/",
+                        "5646f170/",
+                        "786fdcd7/",
+                        "8f8ffecf/",
+                        "b561a45f/",
+                        "769836ce/",
+                        "d038ef7a/")
                 .map(folder -> of(folder + name))
                 .filter(file -> Files.exists(file.path()))
                 .toList();
