@@ -113,7 +113,8 @@ class RepeatedTestsIT {
                         "FLAKY in planted: PlantedIT Part nested has",
                         "FLAKY in planted: PlantedStartIT has")
                 .doesNotContain("passes", "cases #1");
-        assertThat(build.output()).contains("  building\n").endsWith("Tests: 7 passed, 0 failed, 0 skipped\n");
+        assertThat(build.output())
+                .containsSubsequence("  building\n", "BUILD SUCCESS", "Tests: 7 passed, 0 failed, 0 skipped\n");
     }
 
     @Test
@@ -147,7 +148,7 @@ class RepeatedTestsIT {
                         "PlantedIT Part inherited has failed, and has passed no repeat",
                         "PlantedEndIT has failed, and has passed no repeat")
                 .doesNotContain("FLAKY")
-                .endsWith("""
+                .containsSubsequence("BUILD FAILURE", """
                         Skipped 2 in PlantedSkipIT: a server is missing
                         Tests: 2 passed, 2 failed, 2 skipped
                         """);
