@@ -3,7 +3,6 @@ package io.effectivelyonce.smtp.template;
 import io.effectivelyonce.delivery.template.PercentEncoding;
 import io.effectivelyonce.delivery.template.ValueWriter;
 import io.effectivelyonce.sink.RecordException;
-import io.effectivelyonce.sink.selector.Placeholder;
 import io.effectivelyonce.sink.selector.RecordTemplate;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -23,6 +22,11 @@ public final class LinkHeaders {
     /** These would end or change a parameter. A percent sign stays, because the producer may have encoded the value. */
     private static final Pattern NOT_IN_PARAMETER = Pattern.compile("[+&#<>]");
 
+    private static final Pattern ANGLE_BRACKET = Pattern.compile("[<>]");
+
+    /** Matches whole links, comments and separators. Only a placeholder after such text stands for whole links. */
+    private static final Pattern WHOLE_LINKS = Pattern.compile("(?:<[^>]*+>|\\([^)]*+\\)|[,\\s])*+");
+
     private static final int MAX_LINE_LENGTH = 998;
 
     private LinkHeaders() {}
@@ -37,15 +41,7 @@ public final class LinkHeaders {
      * @throws RecordException if it would have no usable link
      */
     static String render(HeaderTemplate header, SinkRecord record, ValueWriter values) {
-        StringBuilder filled = new StringBuilder();
-        for (RecordTemplate.Part part : header.value().parts()) {
-            String text =
-                    values.render(new RecordTemplate(List.of(part)), record).orElse("");
-            boolean isParameter =
-                    part instanceof Placeholder && filled.toString().endsWith("=");
-            filled.append(isParameter ? encode(NOT_IN_PARAMETER, text) : text);
-        }
-        String links = HOST.matcher(HeaderText.requireValid(filled.toString()))
+        String links = HOST.matcher(HeaderText.requireValid(fill(header.value(), record, values)))
                 .replaceAll(found -> Matcher.quoteReplacement(found.group(1) + asciiHost(header, found.group(2))));
         links = LINK.matcher(links)
                 .replaceAll(found -> Matcher.quoteReplacement(
@@ -58,6 +54,25 @@ public final class LinkHeaders {
                     + " characters; shorten it");
         }
         return links;
+    }
+
+    /** Fills the template so that a value within a link can neither end that link nor begin another. */
+    private static String fill(RecordTemplate template, SinkRecord record, ValueWriter values) {
+        StringBuilder filled = new StringBuilder();
+        StringBuilder constantText = new StringBuilder();
+        for (RecordTemplate.Part part : template.parts()) {
+            String text =
+                    values.render(new RecordTemplate(List.of(part)), record).orElse("");
+            if (part instanceof RecordTemplate.Text) {
+                constantText.append(text);
+            } else if (filled.toString().endsWith("=")) {
+                text = encode(NOT_IN_PARAMETER, text);
+            } else if (!WHOLE_LINKS.matcher(constantText).matches()) {
+                text = encode(ANGLE_BRACKET, text);
+            }
+            filled.append(text);
+        }
+        return filled.toString();
     }
 
     private static String asciiHost(HeaderTemplate header, String host) {
