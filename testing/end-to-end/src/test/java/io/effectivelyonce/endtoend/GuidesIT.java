@@ -80,7 +80,7 @@ class GuidesIT {
             shell.paste("cp -R " + KafkaScripts.quoted(CHECKOUT.configs().toString()) + " .");
             shell.paste(Files.readString(ManualStack.variablesFile(FOLDER)));
 
-            shell.follow(text);
+            shell.follow(page.equals(RECEIPT) ? ReceiptFormats.forThisJdk(text) : text);
             if (page.equals(MYSQL)) {
                 assertMySqlSamplesApplyOrder(shell);
             } else if (page.equals("guides/jdbc-tables.md")) {
