@@ -1,5 +1,6 @@
 package io.effectivelyonce.http.config;
 
+import io.effectivelyonce.delivery.template.TemplateEncoding;
 import io.effectivelyonce.http.config.RequestConfig.BodyFormat;
 import io.effectivelyonce.http.template.BodyTemplate;
 import io.effectivelyonce.http.template.FormTemplate;
@@ -17,8 +18,8 @@ final class BodyTemplates {
      */
     static BodyTemplate parse(BodyFormat format, String template) {
         return switch (format) {
-            case JSON -> JsonTemplate.parse(template);
-            case FORM -> FormTemplate.parse(template);
+            case JSON -> JsonTemplate.parse(TemplateEncoding.withoutByteOrderMark(template));
+            case FORM -> FormTemplate.parse(TemplateEncoding.withoutByteOrderMark(template));
             case STRING -> {
                 RecordTemplate text = RecordTemplate.parse(template);
                 yield (record, values) -> values.render(text, record).orElse("");

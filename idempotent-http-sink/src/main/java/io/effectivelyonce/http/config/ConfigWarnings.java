@@ -3,6 +3,7 @@ package io.effectivelyonce.http.config;
 import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.delivery.config.DeliveryOptions;
 import io.effectivelyonce.delivery.template.FormatOptions;
+import io.effectivelyonce.delivery.template.TemplateEncoding;
 import io.effectivelyonce.http.auth.CredentialOptions;
 import io.effectivelyonce.http.config.RequestConfig.BodyFormat;
 import io.effectivelyonce.http.config.RequestConfig.NullValues;
@@ -64,14 +65,15 @@ final class ConfigWarnings {
             warnings.add(CredentialOptions.BEARER_TOKEN
                     + " begins with the word Bearer, which the sink adds itself; remove it");
         }
-        warnings.addAll(aboutPlaceholders(values));
+        warnings.addAll(aboutTemplates(values));
         warnings.addAll(aboutDeduplication(config, values));
         return warnings;
     }
 
-    private static List<String> aboutPlaceholders(OptionValues values) {
+    private static List<String> aboutTemplates(OptionValues values) {
         List<String> warnings = new ArrayList<>();
         for (String option : TemplateOptions.withPlaceholders(values)) {
+            TemplateEncoding.warning(option, values.text(option)).ifPresent(warnings::add);
             foreignPlaceholder(option, values.text(option)).ifPresent(warnings::add);
         }
         for (String option : List.of(RequestOptions.PREFIX, RequestOptions.SUFFIX)) {

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.json.ExactJsonConverter;
+import io.effectivelyonce.sink.testing.LogCapture;
 import java.math.BigDecimal;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -20,10 +22,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Templates format values, and choose their language. One test changes the JVM's own locale and zone. */
 @Isolated
 class FormatsTest {
+    private static final JdkFormats US = JdkFormats.of("en-US");
+    private static final JdkFormats GERMAN = JdkFormats.of("de");
+
     private final Map<String, String> options = new HashMap<>(
             Map.of("request.body.format", "string", "request.body", "${template.text}", "template.currency", "USD"));
 
@@ -35,9 +41,8 @@ class FormatsTest {
                 .value();
     }
 
-    /** The versions of the JDK differ in the kinds of spaces that they write. */
     private String body(Object value) {
-        return TemplatesTest.body(value, options).replaceAll("\\h", " ");
+        return TemplatesTest.body(value, options);
     }
 
     /** Renders a value within sections, of which the innermost is named first. */
@@ -52,39 +57,119 @@ class FormatsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            money       | en-US | USD | 19.9                    | $19.90
-            money       | de    | eur | "1234567.89"            | 1.234.567,89 €
-            money       | de_CH | CHF | 1234.5                  | CHF 1’234.50
-            money       | en-US | USD | 12345678901234567890.12 | $12,345,678,901,234,567,890.12
-            money       | en-US | USD | 1.005                   | $1.01
-            money       | en-US | USD | -0.001                  | $0.00
-            money       | ja-JP | USD | 19.9                    | $19.90
-            money       | en-US | JPY | 1E+3                    | ¥1,000
-            cents money | de    | EUR | -4250                   | -42,50 €
-            cents money | en-US | JPY | 4250                    | ¥4,250
-            cents money | de    | KWD | 4250                    | 4,250 KWD
-            cents       | de    | JPY | 4250                    | 42.50
-            number      | de    | EUR | 1234.567890             | 1.234,56789
-            number url  | de    | EUR | 1.5                     | 1%2C5
+            money       | en-US | USD | 19.9                    | 19.90
+            money       | de    | eur | "1234567.89"            | 1234567.89
+            money       | de-CH | CHF | 1234.5                  | 1234.50
+            money       | en-US | USD | 12345678901234567890.12 | 12345678901234567890.12
+            money       | en-US | USD | 1.005                   | 1.01
+            money       | en-US | USD | -0.001                  | 0.00
+            money       | ja-JP | USD | 19.9                    | 19.90
+            money       | en-US | JPY | 1E+3                    | 1000
+            cents money | de    | EUR | -4250                   | -42.50
+            cents money | en-US | JPY | 4250                    | 4250
+            cents money | de    | KWD | 4250                    | 4.250
             """)
     void formatsAmount(String sections, String locale, String currency, String value, String expected) {
         options.putAll(Map.of("template.locale", locale, "template.currency", currency));
-        assertThat(format(sections, value)).isEqualTo(expected);
+        assertThat(format(sections, value)).isEqualTo(JdkFormats.of(locale).money(expected, currency));
+    }
+
+    @Test
+    void formatsNumber() {
+        options.putAll(Map.of("template.locale", "de", "template.currency", "JPY"));
+        assertThat(format("cents", "4250")).isEqualTo("42.50");
+        assertThat(format("number", "1234.567890")).isEqualTo(GERMAN.number("1234.56789"));
+        assertThat(format("number url", "1.5"))
+                .isEqualTo(URLEncoder.encode(GERMAN.number("1.5"), StandardCharsets.UTF_8));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ISK", "UGX"})
+    void readsHundredthsWithExponent(String currency) {
+        options.putAll(Map.of("template.currency", currency, "template.text", within("money", "{{amount}}e-2")));
+        assertThat(body(Map.of("amount", 500))).isEqualTo(US.money("5", currency));
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            datetime | "2026-03-04T08:00:45.545606Z" | 03.03.2026, 22:00
-            date     | "2026-03-04T09:00:00+01:00"   | 03.03.2026
-            datetime | 1772611200000                 | 03.03.2026, 22:00
-            datetime | 1772611200.000000000          | 03.03.2026, 22:00
-            date     | "2026-03-04"                  | 04.03.2026
-            datetime | "2026-03-04"                  | 04.03.2026
-            date     | [2026, 3, 4]                  | 04.03.2026
+            datetime | "2026-03-04T08:00:45.545606Z"           | 2026-03-03T22:00
+            date     | "2026-03-04T09:00:00+01:00"             | 2026-03-03
+            datetime | "2026-03-04T08:00:00.000+0000"          | 2026-03-03T22:00
+            datetime | "2026-03-04 09:00:00+01"                | 2026-03-03T22:00
+            datetime | "2026-03-04 09:00:00 +0100"             | 2026-03-03T22:00
+            datetime | "2026-03-04 08:00:00 UTC"               | 2026-03-03T22:00
+            datetime | "2026-03-04T09:00+01:00[Europe/Berlin]" | 2026-03-03T22:00
+            datetime | "2026-03-04T09:00[Europe/Berlin]"       | 2026-03-03T22:00
+            datetime | 1772611200000                           | 2026-03-03T22:00
+            datetime | 1772611200.000000000                    | 2026-03-03T22:00
+            datetime | 1772611200                              | 2026-03-03T22:00
+            datetime | "1772611200"                            | 2026-03-03T22:00
+            date     | 10000000000                             | 1970-04-26
+            date     | -8640000000                             | 1969-09-22
+            datetime | "2026-03-04T00:30:00.123456"            | 2026-03-04T00:30
+            datetime | "2026-03-04 00:30"                      | 2026-03-04T00:30
+            datetime | [2026, 3, 4, 0, 30]                     | 2026-03-04T00:30
+            date     | [2026, 3, 4, 0, 30, 1, 123456000]       | 2026-03-04
+            date     | "2026-03-04"                            | 2026-03-04
+            datetime | "2026-03-04"                            | 2026-03-04
+            date     | [2026, 3, 4]                            | 2026-03-04
             """)
     void formatsTime(String section, String value, String expected) {
         options.putAll(Map.of("template.locale", "de", "template.timezone", "${zone ?? Pacific/Honolulu}"));
-        assertThat(format(section, value)).isEqualTo(expected);
+        assertThat(format(section, value)).isEqualTo(GERMAN.time(expected));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"tl", "pt-FR", "es-JP", "de-US", "de-Latn-CH", "zh-Hant-US", "no-SE"})
+    void formatsLocaleThatJdkDoesNotList(String locale) {
+        options.put("template.locale", locale);
+        assertThat(format("date", "[2026, 4, 1]"))
+                .isEqualTo(JdkFormats.of(locale).time("2026-04-01"));
+        assertThat(format("money", "1234.5")).isEqualTo(JdkFormats.of(locale).money("1234.50", "USD"));
+    }
+
+    @Test
+    void keepsLocalTimeThatZoneSkips() {
+        options.put("template.timezone", "Europe/Berlin");
+        assertThat(format("datetime", "[2026, 3, 29, 2, 30]")).isEqualTo(US.time("2026-03-29T02:30"));
+    }
+
+    @Test
+    void replacesUnknownZoneWithDefault() {
+        options.put("template.timezone", "${zone ?? Europe/Berlin}");
+        options.put("template.text", within("datetime", "{{at}}").repeat(2));
+
+        String log = LogCapture.during(() -> assertThat(body(Map.of("at", 1772580600, "zone", "Etc/Unknown")))
+                .isEqualTo(US.time("2026-03-04T00:30").repeat(2)));
+
+        assertThat(log).containsOnlyOnce("default in template.timezone").doesNotContain("Etc/Unknown");
+    }
+
+    @Test
+    void keepsDirectionMarksOnlyForArabicText() {
+        String section = within("date", "2026-04-01");
+        String date = JdkFormats.of("ar-MA").time("2026-04-01");
+        Map<String, String> order = Map.of("locale", "ar-MA");
+        options.putAll(Map.of("template.locale", "${locale}", "template.text", "Paid on " + section));
+        assertThat(body(order)).isEqualTo("Paid on " + date.replaceAll("\\p{Cf}", ""));
+
+        String arabic = "تاريخ";
+        options.put("template.text", arabic + section);
+        assertThat(body(order)).isEqualTo(arabic + date);
+
+        options.putAll(Map.of("template.text", "Paid", "template.text.ar", section));
+        assertThat(body(order)).isEqualTo(date);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            json | ["${template.json}"] | [7]
+            form | a=${template.json}   | a=7
+            """)
+    void ignoresByteOrderMark(String format, String template, String expected) {
+        options.putAll(Map.of("request.body.format", format, "request.body", "\uFEFF" + template));
+        options.put("template.json", "\uFEFF{{x}}");
+        assertThat(body(Map.of("x", 7))).isEqualTo(expected);
     }
 
     @Test
@@ -118,7 +203,9 @@ class FormatsTest {
                         within("date", "{{seconds}}"),
                         within("money", "{{total}}")));
 
-        assertThat(body(order)).isEqualTo("Jan 2, 1970|Mar 3, 2026|Mar 3, 2026|$19.90");
+        assertThat(body(order).split("\\|", -1))
+                .containsExactly(
+                        US.time("1970-01-02"), US.time("2026-03-03"), US.time("2026-03-03"), US.money("19.90", "USD"));
     }
 
     @Test
@@ -129,8 +216,8 @@ class FormatsTest {
             Locale.setDefault(Locale.forLanguageTag("tr-TR"));
             TimeZone.setDefault(TimeZone.getTimeZone("Asia/Tokyo"));
             options.putAll(Map.of("template.locale", "${locale}", "template.currency", "inr"));
-            assertThat(format("datetime", "1772611200000")).isEqualTo("Mar 4, 2026, 8:00 AM");
-            assertThat(format("money", "1234.5")).isEqualTo("₹1,234.50");
+            assertThat(format("datetime", "1772611200000")).isEqualTo(US.time("2026-03-04T08:00"));
+            assertThat(format("money", "1234.5")).isEqualTo(US.money("1234.50", "INR"));
         } finally {
             Locale.setDefault(locale);
             TimeZone.setDefault(zone);
@@ -148,10 +235,16 @@ class FormatsTest {
             date        | "secret"
             date        | "2026-02-30"
             date        | 1E+999999999
-            datetime    | "2026-03-04T08:00:00"
+            datetime    | "2026-02-30T08:00:00"
+            datetime    | "2026-03-04T08:00[secret]"
             datetime    | 1772611200000000
-            datetime    | 1772611200
-            datetime    | [2026, 3, 4, 8, 0]
+            date        | 20516
+            date        | "20260304"
+            date        | 0
+            date        | -3000
+            datetime    | 999999999
+            datetime    | [2026, 3, 4, 8]
+            datetime    | [2026, 3, 4, 24, 0]
             datetime    | 9223372036854775807
             """)
     void namesTagOfInvalidValue(String sections, String value) {
@@ -162,10 +255,14 @@ class FormatsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"template.currency, money", "template.timezone, date"})
-    void rejectsUnknownCurrencyOrZone(String option, String section) {
-        options.put(option, "${x}");
-        assertThatThrownBy(() -> format(section, "1"))
+    @CsvSource({
+        "template.currency, ${x ?? EUR}, money",
+        "template.timezone, ${x}, date",
+        "template.timezone, UTC${x?}, date"
+    })
+    void rejectsUnknownCurrencyOrZone(String option, String template, String section) {
+        options.put(option, template);
+        assertThatThrownBy(() -> format(section, "1772611200"))
                 .isInstanceOf(RecordException.class)
                 .hasMessageContaining(option);
     }
@@ -183,7 +280,7 @@ class FormatsTest {
         assertThatThrownBy(() -> format("money", "1")).hasMessageContaining("${code ?? EUR}");
 
         options.put("template.currency", "${code ?? EUR}");
-        assertThat(format("money", "1")).isEqualTo("€1.00");
+        assertThat(format("money", "1")).isEqualTo(US.money("1.00", "EUR"));
     }
 
     @Test
@@ -203,7 +300,7 @@ class FormatsTest {
     void addsNoElementToJson() {
         options.putAll(Map.of("request.body.format", "json", "request.body", "{\"a\": \"${template.json}\"}"));
         options.put("template.json", "[\"" + within("number", "{{x}}") + "\"]");
-        assertThat(body(Map.of("x", 1234))).isEqualTo("{\"a\":[\"1,234\"]}");
+        assertThat(body(Map.of("x", 1234))).isEqualTo("{\"a\":[\"" + US.number("1234") + "\"]}");
 
         options.put("template.json", "[" + within("number", "{{x}}") + "]");
         assertThatThrownBy(() -> body(Map.of("x", 1234))).hasMessageContaining("valid JSON");
@@ -218,7 +315,7 @@ class FormatsTest {
         assertThatThrownBy(() -> body(Map.of())).hasMessageContaining("{{format.url}} is missing");
 
         options.put("template.text", "{{format}} " + within("money", "{{x}}"));
-        assertThat(body(Map.of("format", "A4", "x", 1))).isEqualTo("A4 $1.00");
+        assertThat(body(Map.of("format", "A4", "x", 1))).isEqualTo("A4 " + US.money("1.00", "USD"));
     }
 
     @ParameterizedTest

@@ -6,6 +6,8 @@ import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.http.config.HttpSinkOptions;
 import io.effectivelyonce.http.testing.Records;
 import io.effectivelyonce.sink.testing.LogCapture;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +31,21 @@ class TemplateWarningsTest {
             """)
     void warnsOnceWithTheRightForm(String option, String text, String advice) {
         assertThat(log(option, text)).containsOnlyOnce(advice).doesNotContain("secret");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Windows-1252, ANSI", "x-UTF-16LE-BOM, UTF-16", "UTF-16BE, UTF-16"})
+    void namesEncodingOfFile(Charset encoding, String name) {
+        String template = new String("Grüße, secret".getBytes(encoding), StandardCharsets.UTF_8);
+
+        assertThat(log("template.html", template))
+                .containsOnlyOnce("saved as " + name)
+                .doesNotContain("secret");
+    }
+
+    @Test
+    void acceptsUtf8() {
+        assertThat(log("template.html", "\uFEFFGrüße")).doesNotContain("saved as");
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.effectivelyonce.delivery.template.FormatOptions;
 import io.effectivelyonce.delivery.template.LocalizedOption;
 import io.effectivelyonce.delivery.template.Markup;
 import io.effectivelyonce.delivery.template.MustacheTemplate;
+import io.effectivelyonce.delivery.template.TemplateEncoding;
 import io.effectivelyonce.httpcommon.TlsOptions;
 import io.effectivelyonce.sink.event.EventIdOptions;
 import io.effectivelyonce.sink.selector.ForeignPlaceholders;
@@ -81,11 +82,13 @@ public final class SmtpSinkOptions extends SinkOptions {
     protected List<String> ownWarnings(OptionValues values) {
         List<String> warnings = new ArrayList<>();
         for (String option : MailOptions.withPlaceholders(values)) {
+            TemplateEncoding.warning(option, values.text(option)).ifPresent(warnings::add);
             ForeignPlaceholders.TEXT
                     .warningForSecret(option, values.text(option))
                     .ifPresent(warnings::add);
         }
         for (String option : MustacheTemplate.keys(values)) {
+            TemplateEncoding.warning(option, values.text(option)).ifPresent(warnings::add);
             ForeignPlaceholders.MUSTACHE.warning(option, values.text(option)).ifPresent(warnings::add);
         }
         EventIdOptions.placeholderWarning(values, DeliveryOptions.CONSUMER).ifPresent(warnings::add);

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.effectivelyonce.sink.RecordConverter;
 import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
+import io.effectivelyonce.smtp.SmtpSinkConnector;
 import io.effectivelyonce.smtp.TestConfigs;
 import io.effectivelyonce.smtp.config.SmtpSinkConfig;
 import jakarta.mail.MessagingException;
@@ -19,6 +21,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -265,12 +268,30 @@ class MailConverterTest {
             <https://x.test/u?e=${x}> | r%2B1                     | <https://x.test/u?e=r%2B1>
             <https://x.test/u?e=${x}> | a>, <b                    | <https://x.test/u?e=a%3E,%20%3Cb>
             <${x}>, <mailto:u@x.test> | https://müller.test/ü?a&b | <https://xn--mller-kva.test/%C3%BC?a&b>, <mailto:u@x.test>
+            <https://x.test/u/${x}>   | a>, <https://y.test/      | <https://x.test/u/a%3E,%20%3Chttps://y.test/>
+            <https://x.test/u/${x}>   | a/b+c?d&e                 | <https://x.test/u/a/b+c?d&e>
+            <mailto:u-${x}@x.test>    | a>,<b                     | <mailto:u-a%3E,%3Cb@x.test>
+            <${x}>                    | https://x.test/>,<b       | <https://x.test/%3E,%3Cb>
+            <https://x.test> (${x})   | ), <b>                    | <https://x.test> (), %3Cb%3E)
+            ${x}                      | <https://x.test>, <b:c>   | <https://x.test>, <b:c>
+            <mailto:u@x.test>, ${x}   | <https://x.test>          | <mailto:u@x.test>, <https://x.test>
             """)
     void writesUsableLink(String template, String text, String expected) throws MessagingException {
         config.put("mail.headers", "List-Unsubscribe:" + template);
         value.put("x", text);
         assertThat(MimeUtility.unfold(parse(convert()).getHeader("List-Unsubscribe", null)))
                 .isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"template.text, UTF-16", "template.text.en, Windows-1252", "mail.subject, Windows-1252"})
+    void warnsOfEncoding(String option, Charset encoding) {
+        config.put("connection.validate", "false");
+        config.put(option, new String("Grüße".getBytes(encoding), StandardCharsets.UTF_8));
+
+        assertThat(LogCapture.during(() -> new SmtpSinkConnector().validate(config)))
+                .contains(option + " has")
+                .containsIgnoringCase(encoding.name());
     }
 
     @Test

@@ -42,6 +42,7 @@ public final class FormatOptions {
     private final Optional<Locale> fallback;
 
     private boolean hasLoggedUnknownLocale;
+    private boolean hasLoggedUnknownZone;
 
     /** Reads valid options. */
     public FormatOptions(OptionValues values) {
@@ -64,7 +65,8 @@ public final class FormatOptions {
                         TIMEZONE,
                         "UTC",
                         Importance.MEDIUM,
-                        "The time zone for format.date and format.datetime, such as Europe/Berlin or ${timezone ?? UTC}.")
+                        "The time zone for format.date and format.datetime, such as Europe/Berlin or ${timezone ?? UTC}."
+                                + " A missing or unknown zone gets the default after ??. A time without an offset is shown as it stands.")
                 .text(CURRENCY, Importance.MEDIUM, "The currency that format.money needs, such as EUR or ${currency}.");
     }
 
@@ -123,7 +125,25 @@ public final class FormatOptions {
 
     ZoneId zone(SinkRecord record, ValueWriter values) {
         String text = render(TIMEZONE, timezone, record, values);
-        return text.isEmpty() ? ZoneOffset.UTC : parseZone(text).orElseThrow(() -> invalid(TIMEZONE, A_TIMEZONE));
+        return text.isEmpty() ? ZoneOffset.UTC : parseZone(text).orElseGet(() -> defaultZone(record));
+    }
+
+    /** Only a default that the user has given replaces an unknown zone, because UTC could show another day. */
+    private ZoneId defaultZone(SinkRecord record) {
+        boolean hasDefaults = timezone.placeholders().noneMatch(each -> each.isRequired() || each.isOptional());
+        Optional<ZoneId> zone = parseZone(withDefaults(timezone));
+        if (!hasDefaults || zone.isEmpty()) {
+            throw new RecordException(TIMEZONE + " doesn't give " + A_TIMEZONE
+                    + "; correct the record, or add a default, as in ${zone ?? Europe/Berlin}");
+        }
+        if (!hasLoggedUnknownZone) {
+            hasLoggedUnknownZone = true;
+            LOG.warn(
+                    "{}: the record's time zone is unknown, so it gets the default in {}. Further such records are not logged.",
+                    Coordinates.of(record),
+                    TIMEZONE);
+        }
+        return zone.get();
     }
 
     Currency currency(SinkRecord record, ValueWriter values) {

@@ -10,7 +10,6 @@ import java.io.Writer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -42,10 +41,7 @@ final class FormatSection implements Mustache.InvertibleLambda {
         tags.add(tag);
         SelectedValue value = UnionStructs.unwrap(tag.found());
         if ((format == Format.DATE || format == Format.DATETIME) && value.value() instanceof List<?> parts) {
-            // Jackson writes a LocalDate as [2026, 11, 30] by default. The section refuses other lists as no time.
-            boolean isDate = parts.size() == 3
-                    && parts.stream().allMatch(part -> part instanceof Long || part instanceof Integer);
-            return isDate ? String.format(Locale.ROOT, "%04d-%02d-%02d", parts.toArray()) : "[]";
+            return TemplateTimes.textOf(parts);
         }
         String text = tag.text(context.formatter().values().readable());
         valuesByText.put(text, value);

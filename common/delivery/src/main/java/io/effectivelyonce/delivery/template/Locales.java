@@ -8,7 +8,6 @@ import java.util.ResourceBundle;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Reads locales as applications store them. */
 final class Locales {
@@ -48,10 +47,7 @@ final class Locales {
     }
 
     private static boolean isKnown(String language) {
-        return ISO_LANGUAGES.contains(language)
-                || Stream.of(Locale.getAvailableLocales())
-                        .map(Locale::getLanguage)
-                        .anyMatch(language::equals);
+        return ISO_LANGUAGES.contains(language) || AvailableLocales.hasLanguage(language);
     }
 
     /** Returns the locale and then the more general ones, in the order in which Java searches resource bundles. */

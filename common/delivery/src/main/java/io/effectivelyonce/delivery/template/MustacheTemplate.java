@@ -25,11 +25,13 @@ public final class MustacheTemplate {
     private final Markup markup;
     private final LocalizedOption<Template> variants;
     private final FormatOptions formats;
+    private final TextDirection directionWithoutSuffix;
 
     private MustacheTemplate(Markup markup, OptionValues values, FormatOptions formats) {
         this.markup = markup;
         this.variants = new LocalizedOption<>(values, markup.option(), text -> parse(markup, text));
         this.formats = formats;
+        this.directionWithoutSuffix = TextDirection.of(values.text(markup.option()));
     }
 
     /** Checks the option of a template, and its variants for locales. */
@@ -52,13 +54,15 @@ public final class MustacheTemplate {
     private static Template parse(Markup markup, String text) {
         MustacheNames names = new MustacheNames(markup);
         TagWriter tags = new TagWriter(markup);
+        // A byte order mark is invisible in text and in HTML, but invalid in JSON.
+        String source = markup == Markup.JSON ? TemplateEncoding.withoutByteOrderMark(text) : text;
         try {
             Template template = Mustache.compiler()
                     .standardsMode(true)
                     .withCollector(names)
                     .withFormatter(tags)
                     .withEscaper(tags)
-                    .compile(text);
+                    .compile(source);
             template.visit(new MustacheValidator(names));
             return template;
         } catch (MustacheException e) {
@@ -72,8 +76,10 @@ public final class MustacheTemplate {
     public SelectedValue render(SinkRecord record, ValueWriter values) {
         Optional<Locale> locale = formats.locale(record, values);
         LocalizedOption.Variant<Template> variant = variants.choose(locale);
+        TextDirection direction =
+                variant.option().equals(markup.option()) ? directionWithoutSuffix : TextDirection.OF_LOCALE;
         RecordFormatter formatter =
-                new RecordFormatter(record, values, formats, locale.orElse(FormatOptions.DEFAULT_LOCALE));
+                new RecordFormatter(record, values, formats, locale.orElse(FormatOptions.DEFAULT_LOCALE), direction);
         try {
             String text = variant.value().execute(MustacheValue.of(formatter));
             return markup == Markup.JSON ? SelectedValue.of(null, JsonObjects.value(text)) : SelectedValue.ofText(text);

@@ -1,33 +1,26 @@
 package io.effectivelyonce.delivery.template;
 
 import io.effectivelyonce.sink.RecordException;
-import io.effectivelyonce.sink.event.EventTimes;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.text.NumberFormat;
-import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
 import java.time.format.FormatStyle;
+import java.time.temporal.Temporal;
 import java.util.Currency;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /** Formats amounts and times in the locale, the time zone and the currency of one record. */
-record RecordFormatter(SinkRecord record, ValueWriter values, FormatOptions options, Locale locale) {
+record RecordFormatter(
+        SinkRecord record, ValueWriter values, FormatOptions options, Locale locale, TextDirection direction) {
     private static final Pattern WHOLE_NUMBER = Pattern.compile("-?\\d{1,30}");
 
     /** The lengths are limited, because a short text such as 1E+999999999 would fill the heap with zeros. */
     private static final Pattern DECIMAL = Pattern.compile("[-+]?\\d{1,100}(\\.\\d{1,100})?([eE][-+]?\\d{1,2})?");
-
-    private static final Pattern PLAIN_DATE = Pattern.compile("\\d{4}-\\d\\d-\\d\\d");
-
-    /** Whole seconds would be read as milliseconds, and the reader would get a day in 1970. */
-    private static final Pattern WHOLE_SECONDS = Pattern.compile("\\d{10}");
-
-    private static final int LAST_YEAR = 9999;
 
     static final DateTimeFormatter DATE = DateTimeFormatter.ofLocalizedDate(FormatStyle.MEDIUM);
     static final DateTimeFormatter DATE_AND_TIME =
@@ -47,7 +40,7 @@ record RecordFormatter(SinkRecord record, ValueWriter values, FormatOptions opti
 
     String money(String text) {
         Currency currency = currency();
-        NumberFormat format = NumberFormat.getCurrencyInstance(locale);
+        NumberFormat format = NumberFormat.getCurrencyInstance(AvailableLocales.closestTo(locale));
         format.setCurrency(currency);
         // The format would keep the decimal places of the locale's own currency.
         format.setMinimumFractionDigits(currency.getDefaultFractionDigits());
@@ -57,7 +50,7 @@ record RecordFormatter(SinkRecord record, ValueWriter values, FormatOptions opti
 
     String number(String text) {
         BigDecimal number = decimal(text);
-        NumberFormat format = NumberFormat.getNumberInstance(locale);
+        NumberFormat format = NumberFormat.getNumberInstance(AvailableLocales.closestTo(locale));
         format.setMaximumFractionDigits(number.scale());
         return format.format(number);
     }
@@ -77,25 +70,9 @@ record RecordFormatter(SinkRecord record, ValueWriter values, FormatOptions opti
      * @param value the text's value with its type, which decides the unit of a number
      */
     String time(String text, SelectedValue value, DateTimeFormatter format) {
-        try {
-            if (PLAIN_DATE.matcher(text).matches()) {
-                return DATE.withLocale(locale).format(LocalDate.parse(text));
-            }
-            return EventTimes.read(value)
-                    .map(instant -> instant.atZone(options.zone(record, values)))
-                    .filter(time -> time.getYear() >= 1 && time.getYear() <= LAST_YEAR)
-                    .filter(time -> time.getYear() != LocalDate.EPOCH.getYear()
-                            || !WHOLE_SECONDS.matcher(text).matches())
-                    .map(format.withLocale(locale)::format)
-                    .orElseThrow(RecordFormatter::noTime);
-        } catch (DateTimeException | ArithmeticException e) {
-            throw noTime();
-        }
-    }
-
-    private static RecordException noTime() {
-        return new RecordException(
-                "the value is neither a date such as 2026-11-30, a time with an offset such as 2026-11-30T10:00:00Z,"
-                        + " nor milliseconds since 1970; let the producer write one of these instead of a local time or whole seconds");
+        Temporal time = TemplateTimes.read(text, value, () -> options.zone(record, values));
+        DateTimeFormatter chosen = time instanceof LocalDate ? DATE : format;
+        return direction.adapt(
+                chosen.withLocale(AvailableLocales.closestTo(locale)).format(time));
     }
 }
