@@ -35,7 +35,10 @@ public enum AttemptOutcome {
     BLOCKED,
     /** An outage for which all records wait at once. */
     PAUSED,
-    /** The receiver works, and wants fewer requests. All records wait, also if their attempts are limited. */
+    /**
+     * The receiver works, and wants fewer requests. All records wait, also if their attempts are limited, unless
+     * {@link ReceiverHealth} finds that only this record is throttled.
+     */
     THROTTLED;
 
     public boolean isSuccess() {

@@ -19,6 +19,8 @@ public final class Delivery<R extends Request> {
     /** Things that can happen to a record repeatedly, but that the sink counts or reacts to only the first time. */
     public enum Once {
         FAILURE,
+        /** The receiver was busy or has requested a pause, which the first time is taken to concern all records. */
+        THROTTLING,
         TOO_OLD,
         /**
          * The outcome of the request was unknown. This is counted once, although the sink may have to query
@@ -50,6 +52,7 @@ public final class Delivery<R extends Request> {
     private int attempt;
     private int reportedAttempt = -1;
     private boolean attempted;
+    private boolean waitsAlone;
 
     /** Whether an attempt of this task has ended in doubt since the last report. */
     private boolean isOwnDoubt;
@@ -145,6 +148,15 @@ public final class Delivery<R extends Request> {
 
     void retryAt(long nanos) {
         due = nanos;
+    }
+
+    /** Whether throttling of this record pauses only its key. */
+    boolean waitsAlone() {
+        return waitsAlone;
+    }
+
+    void letWaitAlone() {
+        waitsAlone = true;
     }
 
     /** Lengthens the pause between the record's attempts, and returns it. */

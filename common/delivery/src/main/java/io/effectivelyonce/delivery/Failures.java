@@ -34,7 +34,7 @@ final class Failures {
         boolean suspectsRecord = !health.allFail() || firstErrorSent.stream().anyMatch(health::succeededAfter);
         boolean isRefusal = switch (outcome) {
             case REFUSED -> true;
-            case MISCONFIGURED, FORBIDDEN -> failsAlone;
+            case MISCONFIGURED, FORBIDDEN -> failsAlone && !result.isThrottling();
             default -> false;
         };
         boolean isError = suspectsRecord

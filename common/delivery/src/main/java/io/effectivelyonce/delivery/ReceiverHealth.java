@@ -30,6 +30,9 @@ final class ReceiverHealth {
     private final RepeatedWarning limitWarning = new RepeatedWarning(InstantSource.system());
     private int failedInRow;
 
+    /** Whether a request has succeeded since a pause was last requested, except for records that wait alone. */
+    private boolean hasJustSucceeded;
+
     private boolean probing;
     private long pauseBegan;
     private long pausedUntil;
@@ -91,6 +94,7 @@ final class ReceiverHealth {
     void succeeded(Optional<Duration> requested, long sent, long now) {
         lastSuccess = sent - lastSuccess > 0 ? sent : lastSuccess;
         failedInRow = 0;
+        hasJustSucceeded = true;
         pauses.reset();
         probing = false;
         if (requested.isPresent()) {
@@ -119,6 +123,12 @@ final class ReceiverHealth {
         }
         boolean isRequested =
                 outcome == AttemptOutcome.THROTTLED || result.pause().isPresent();
+        if (isRequested || outcome == AttemptOutcome.PAUSED) {
+            decideWhoWaits(delivery);
+            if (delivery.waitsAlone()) {
+                return;
+            }
+        }
         boolean isOutage = outcome == AttemptOutcome.PAUSED || allFail();
         if (isRequested || (isOutage && waitsOutOutages)) {
             pause(result.pause(), sent, now);
@@ -136,6 +146,23 @@ final class ReceiverHealth {
                     result.cause(),
                     DeliveryOptions.RULES);
         }
+    }
+
+    /**
+     * A record that is throttled again just after another has succeeded pauses only its key from then on, because the
+     * limit may be its recipient's. A success counts for only one record. Otherwise a quota of the whole server would
+     * let every record that it has ever throttled repeat its request on its own.
+     */
+    private void decideWhoWaits(Delivery<?> delivery) {
+        if (delivery.waitsAlone()) {
+            return;
+        }
+        boolean isFirst = delivery.markHappened(Delivery.Once.THROTTLING);
+        if (!isFirst && hasJustSucceeded) {
+            LOG.debug("Throttling of {} pauses only its key from now on: other requests succeed", delivery);
+            delivery.letWaitAlone();
+        }
+        hasJustSucceeded = false;
     }
 
     /**

@@ -13,6 +13,7 @@ import io.effectivelyonce.sink.simulation.SimulatedConnect;
 import io.effectivelyonce.sink.simulation.SimulatedScheduler;
 import io.effectivelyonce.sink.simulation.SimulatedSink;
 import io.effectivelyonce.sink.testing.FakeCluster;
+import java.net.http.HttpHeaders;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -43,6 +44,12 @@ final class ProgressRun implements SimulatedSink {
 
     /** The status that the receiver gives to an attempt for an event which doesn't fail by itself. */
     Supplier<Integer> status = () -> 200;
+
+    /** The status for the events that fail by themselves. */
+    int failingStatus = 500;
+
+    /** The seconds in the header Retry-After of each failure; 0 leaves the header out. */
+    int retryAfter;
 
     Duration latency = Duration.ofMillis(10);
     int attempts;
@@ -86,7 +93,7 @@ final class ProgressRun implements SimulatedSink {
         IntStream.range(0, count).forEach(n -> unsentGood.add(add()));
     }
 
-    /** Adds records that get status 500 for this time. */
+    /** Adds records that get {@link #failingStatus} for this time. */
     void addFailing(int count, Duration time) {
         IntStream.range(0, count).forEach(n -> failsUntil.put(add(), scheduler.now() + time.toNanos()));
     }
@@ -144,14 +151,21 @@ final class ProgressRun implements SimulatedSink {
             respond.accept(
                     answer == DOWN
                             ? new HttpResult.NoResponse(HttpResult.Failure.NOT_CONNECTED, "no connection")
-                            : Receiver.status(answer, ""));
+                            : response(answer));
         });
+    }
+
+    private HttpResult response(int answer) {
+        Map<String, List<String>> headers = answer == 200 || retryAfter == 0
+                ? Map.of()
+                : Map.of("Retry-After", List.of(Integer.toString(retryAfter)));
+        return new HttpResult.Response(answer, HttpHeaders.of(headers, (name, value) -> true), new byte[0], true);
     }
 
     private int answer(String event) {
         attempts++;
         int ofAll = status.get();
-        return ofAll == 200 && scheduler.now() < failsUntil.getOrDefault(event, 0L) ? 500 : ofAll;
+        return ofAll == 200 && scheduler.now() < failsUntil.getOrDefault(event, 0L) ? failingStatus : ofAll;
     }
 
     @Override

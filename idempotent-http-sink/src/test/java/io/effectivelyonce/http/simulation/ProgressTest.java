@@ -105,6 +105,76 @@ class ProgressTest {
         run.run(() -> run.requireGoodSentWithin(Duration.ofMinutes(rules.startsWith("delay") ? 10 : 1)));
     }
 
+    /** Such a record pauses the others at first, and again after a restart, but not on a topic that has been quiet. */
+    @ParameterizedTest
+    @CsvSource({
+        "KEYS, 16, 1, 429, 30, -1",
+        "KEYS, 1, 1, 429, 30, 4",
+        "KEYS, 16, 10, 429, 30, -1",
+        "KEYS, 16, 3, 429, 0, -1",
+        "KEYS, 4, 1, 403, 30, 4",
+        "KEYS, 4, 1, 500, 30, -1",
+        "KEYS, 4, 1, 502, 30, -1",
+        "KEYS, 4, 3, 503, 0, -1",
+        "TABLE, 4, 1, 503, 30, 4",
+        "KEYS_AND_TABLE, 16, 3, 429, 30, 4",
+        "LATE_CLAIMS, 4, 3, 429, 0, 4"
+    })
+    void passesThrottledRecords(
+            Protection protection, int inFlight, int throttled, int status, int retryAfter, String maxAttempts) {
+        ProgressRun run = new ProgressRun(SEED, protection, 1, inFlight);
+        run.config.put("record.max.attempts", maxAttempts);
+        run.failingStatus = status;
+        run.retryAfter = retryAfter;
+        run.addFailing(throttled, FOREVER);
+        run.run(() -> {
+            for (int start = 0; start < 2; start++) {
+                run.addGood(300);
+                run.requireGoodSentWithin(Duration.ofSeconds(70L * throttled));
+                for (int n = 0; n < 5; n++) {
+                    run.pass(Duration.ofSeconds(100));
+                    run.addGood(1);
+                    run.requireGoodSentWithin(Duration.ofSeconds(2));
+                }
+                run.inject(ConnectFault.RESTART);
+            }
+        });
+    }
+
+    /**
+     * The limits on requests are about a quarter above what the server would get if every refusal paused all records.
+     */
+    @ParameterizedTest
+    @CsvSource({
+        "KEYS, 16, 429, 1, 20, 1, 300, 590",
+        "KEYS, 16, 429, 0, 20, 1, 300, 890",
+        "KEYS, 16, 429, 30, 1, 30, 16, 117",
+        "KEYS, 1, 429, 30, 1, 30, 30, 73",
+        "KEYS, 16, 403, 30, 2, 30, 100, 1090",
+        "KEYS, 16, 429, 30, 20, 3600, 70, 550",
+        "TABLE, 16, 503, 10, 5, 10, 100, 370",
+        "LATE_CLAIMS, 4, 429, 0, 30, 60, 150, 277",
+        "LATE_CLAIMS, 4, 429, 0, 1, 60, 20, 282"
+    })
+    void pausesAllAtLimitOfServer(
+            Protection protection,
+            int inFlight,
+            int status,
+            int retryAfter,
+            int quota,
+            int seconds,
+            int records,
+            int maxRequests) {
+        ProgressRun run = new ProgressRun(22, protection, 1, inFlight);
+        run.config.putAll(Map.of("record.max.attempts", "4", "record.retry.timeout.ms", "1000"));
+        Map<Long, Integer> byPeriod = new HashMap<>();
+        run.status = () -> byPeriod.merge(run.second() / seconds, 1, Integer::sum) > quota ? status : 200;
+        run.retryAfter = retryAfter;
+        run.addGood(records);
+        run.run(() -> run.requireGoodSentWithin(Duration.ofSeconds(2L * seconds * records / quota)));
+        assertThat(run.attempts).isLessThanOrEqualTo(maxRequests);
+    }
+
     /** Eight attempts are made before five have failed, and then one after each pause. That makes about 27. */
     @ParameterizedTest
     @CsvSource({"LATE_CLAIMS, 0", "LATE_CLAIMS, 500", "KEYS, 0", "TABLE, 500", "TABLE, 400", "KEYS_AND_TABLE, 503"})
