@@ -120,18 +120,51 @@ class ServerTroubleIT {
     @CsvSource({
         "CONNECT, 421 4.7.0 Too many connections",
         "AUTH, 454 4.7.0 Too many login attempts",
+        "AUTH, 451 Authentication failed: Maximum credits exceeded",
+        "RCPT, 450 4.7.1 Error: too many recipients from 192.0.2.1",
+        "RCPT, '450-Requested mail action not taken: mailbox unavailable\r\n450 Mail send limit exceeded.'",
+        "., 451 4.7.1 Ratelimit \"user\" exceeded",
+        "., 554 5.2.2 mailbox full; STOREDRV.Submission.Exception:QuotaExceededException",
         "., 432 4.3.2 Concurrent connections limit exceeded"
     })
     void countsNoThrottledAttempt(String command, String reply) {
-        config.put("record.max.attempts", "2");
+        config.putAll(Map.of("record.max.attempts", "2", "record.retry.timeout.ms", "1"));
         server.reply(command, reply);
         try (SinkTaskHarness task = start()) {
             task.put(TestConfigs.mails(topic, 3));
-            Waiting.await().until(() -> server.count(command) > 12);
+            Waiting.await()
+                    .until(() -> server.count(command) > 12
+                            || !task.poll().deadLetters().isEmpty());
             server.replyAsUsual();
             assertThat(task.awaitOutcomes().deadLetters()).isEmpty();
         }
         assertThat(server.subjects()).hasSize(3).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void waitsAtUnknownLimitByRule() {
+        config.putAll(Map.of("record.max.attempts", "2", "response.rules", "wait:550:Try again later"));
+        server.reply("RCPT", "550 Failure sending mail. Try again later");
+        try (SinkTaskHarness task = start()) {
+            task.put(TestConfigs.mails(topic, 3));
+            Waiting.await().until(() -> server.count("RCPT") > 12);
+            server.replyAsUsual();
+            assertThat(task.awaitOutcomes().count(Outcome.APPLIED)).isEqualTo(3);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "RCPT, 452 4.2.2 Mailbox is over quota",
+        "RCPT, 552 5.2.2 Mailbox full",
+        "., 554 5.2.2 mailbox full; STOREDRV.Deliver.Exception:QuotaExceededException"
+    })
+    void rejectsMailToFullMailbox(String command, String reply) {
+        config.put("record.retry.timeout.ms", "1");
+        server.reply(command, reply);
+        try (SinkTaskHarness task = start()) {
+            assertThat(task.write(TestConfigs.mail(topic, "ann")).deadLetters()).hasSize(1);
+        }
     }
 
     @Test

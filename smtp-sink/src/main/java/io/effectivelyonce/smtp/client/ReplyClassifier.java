@@ -41,7 +41,14 @@ final class ReplyClassifier implements Statuses {
     private static final Pattern TOO_LARGE = Pattern.compile("5\\.3\\.4|5\\.2\\.3");
     private static final Pattern MAILBOX_FULL = Pattern.compile("[45]\\.2\\.2");
     private static final Pattern QUOTA_TEXT = Pattern.compile(
-            "(?i)quota|\\blimit|throttl|too (many (?!recipients|hops)|much)|rate exceeded|server busy|slow down");
+            "(?i)quota|\\b(rate)?limit|throttl|too (many (?!recipients|hops)|much)|rate exceeded|server busy|slow down");
+
+    /**
+     * These limits are the sender's, even if the reply also speaks of a mailbox, of recipients or of the login.
+     * Exchange Online stores each submitted mail in the sender's mailbox, which can be full.
+     */
+    private static final Pattern LIMIT_OF_SENDER_TEXT = Pattern.compile("(?i)submission\\.exception:quotaexceeded"
+            + "|sender throttled|too many recipients from|(send(ing)? (limit|quota)|credits) exceeded");
 
     /** The statuses for a limit on one mail's recipients or content, which no waiting lifts. */
     private static final Pattern LIMIT_OF_MAIL = Pattern.compile("[45]\\.5\\.3|5\\.6\\.\\d+");
@@ -91,7 +98,15 @@ final class ReplyClassifier implements Statuses {
     }
 
     static boolean namesQuota(Reply reply) {
-        return QUOTA_TEXT.matcher(reply.words()).find()
+        return namesLimit(QUOTA_TEXT, reply) || namesLimitOfSender(reply);
+    }
+
+    static boolean namesLimitOfSender(Reply reply) {
+        return namesLimit(LIMIT_OF_SENDER_TEXT, reply);
+    }
+
+    private static boolean namesLimit(Pattern text, Reply reply) {
+        return text.matcher(reply.words()).find()
                 && !LIMIT_OF_MAIL.matcher(reply.status()).matches();
     }
 
@@ -122,6 +137,13 @@ final class ReplyClassifier implements Statuses {
                     AttemptOutcome.INVALID,
                     reply,
                     "the mail is too large; make it smaller, or raise the server's limit");
+        }
+        if (namesLimitOfSender(reply)) {
+            return result(
+                    AttemptOutcome.THROTTLED,
+                    BUSY,
+                    reply,
+                    "the sender has reached a limit; wait, raise the limit, or make room if its own mailbox is full");
         }
         boolean isFull = reply.step() == Step.RECIPIENT
                 && (MAILBOX_FULL.matcher(reply.status()).matches()

@@ -148,6 +148,10 @@ final class SessionOpener {
                     "the mail server refuses the sink's greeting (" + last + "); see its log, and set "
                             + ServerOptions.EHLO_NAME + " to a name that it accepts");
         }
+        return connectionFailure(last);
+    }
+
+    static ConnectionException connectionFailure(Reply last) {
         return new ConnectionException(
                 ServerOptions.HOST,
                 last.code() < 500 ? ReplyClassifier.BUSY : ReplyClassifier.RELAY,
@@ -173,7 +177,15 @@ final class SessionOpener {
                         + ServerOptions.SECURITY + ", and whether the server requires a client certificate");
     }
 
-    private static ConnectionException loginFailure(Reply last, Login login) {
+    static ConnectionException loginFailure(Reply last, Login login) {
+        if (ReplyClassifier.namesLimitOfSender(last)) {
+            return new ConnectionException(
+                    ServerOptions.USER,
+                    ReplyClassifier.BUSY,
+                    AttemptOutcome.THROTTLED,
+                    "the mail server refuses the login (" + last
+                            + ") because the account has reached a limit on its mails; wait, or raise the limit");
+        }
         if (last.code() / 100 == 4 && ReplyClassifier.namesQuota(last)) {
             return new ConnectionException(
                     ServerOptions.USER,

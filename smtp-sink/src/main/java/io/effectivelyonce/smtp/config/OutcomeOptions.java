@@ -74,7 +74,8 @@ final class OutcomeOptions {
                         Range.atLeast(-1),
                         Importance.MEDIUM,
                         "How long the server may defer or refuse one mail before its record is rejected, in milliseconds; -1 sets no"
-                                + " limit. Time during an outage, a quota or a refusal to relay doesn't count.")
+                                + " limit. Time during an outage, a quota or a refusal to relay doesn't count. Time also doesn't"
+                                + " count while the last five different mails have all failed.")
                 .add(
                         DeliveryOptions.RULES,
                         ConfigDef.Type.STRING,
