@@ -100,6 +100,7 @@ nav:
           - reference/mysql-rules.md
           - reference/elasticsearch-rules.md
           - reference/http-rules.md
+          - reference/retries.md
       - Operations:
           - reference/cli.md
           - reference/rest-api.md

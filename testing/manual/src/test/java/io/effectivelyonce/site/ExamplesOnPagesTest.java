@@ -20,6 +20,7 @@ class ExamplesOnPagesTest {
     private static final Pattern SPRING_OR_JPA =
             Pattern.compile("@(Transactional|Entity|Version|Lock)\\b|[eE]ntityManager|[jJ]dbc(Template|Client)");
     private static final Pattern EVENT_ID = Pattern.compile("event\\.id\\.from\"?\\s*[:=]\\s*(\\S+)");
+    private static final Pattern HTTP_OR_SMTP_SINK = Pattern.compile("class\"?: \\S*(IdempotentHttp|Smtp)Sink");
     private static final Path EXAMPLE = Sources.ROOT.resolve("examples/spring-orders");
     private static final Path SAMPLES = Sources.ROOT.resolve("connect-configs");
 
@@ -77,6 +78,38 @@ class ExamplesOnPagesTest {
         }
 
         assertThat(firstIds).hasSizeGreaterThan(5).noneMatch(id -> id.contains("offset\"") || id.contains(",offset"));
+    }
+
+    /** With counted attempts, a short outage or a rate limit in unknown words would reject good records. */
+    @Test
+    void limitsRetriesByTime() throws IOException {
+        List<Path> files = new ArrayList<>(pages());
+        for (Path folder : List.of(SAMPLES, EXAMPLE.resolve("connectors"))) {
+            try (Stream<Path> samples = Files.walk(folder)) {
+                samples.filter(file -> file.toString().matches(".*\\.(json|yaml)"))
+                        .forEach(files::add);
+            }
+        }
+        int checked = 0;
+        for (Path file : files) {
+            for (String connector : httpAndSmtpConnectors(file)) {
+                assertThat(connector)
+                        .as("a connector in %s", file)
+                        .contains("record.retry.timeout.ms", "errors.tolerance", "errors.deadletterqueue.topic.name")
+                        .doesNotContain("record.max.attempts");
+                checked++;
+            }
+        }
+        assertThat(checked).isGreaterThan(10);
+    }
+
+    /** All code of a page counts as one connector, because a page can put it together from several commands. */
+    private static List<String> httpAndSmtpConnectors(Path file) throws IOException {
+        String text = Files.readString(file);
+        Stream<String> connectors = file.toString().endsWith(".md")
+                ? Stream.of(String.join("\n", blocks(text, "json|diff|sh|yaml")))
+                : Stream.of(text.split("(?m)^---$", -1));
+        return connectors.filter(HTTP_OR_SMTP_SINK.asPredicate()).toList();
     }
 
     /** Each block must be one piece of one file. Only its line breaks and its indentation may differ. */
