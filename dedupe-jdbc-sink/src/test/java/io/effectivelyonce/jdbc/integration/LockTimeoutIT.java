@@ -318,6 +318,18 @@ class LockTimeoutIT {
                 .containsExactly("4 1");
     }
 
+    @ParameterizedTest
+    @CsvSource({"give-way, 0, 100ms", "give-way, 50ms, 50ms", "wait, 0, 10s", "wait, 11min, 10s", "wait, 3s, 3s"})
+    void limitsPlainBatch(String behavior, String ofDatabase, String expected) {
+        postgres.run("ALTER DATABASE " + postgres.name() + " SET lock_timeout = '" + ofDatabase + "'");
+        try (SinkTaskHarness task = statement("INSERT INTO seen VALUES (current_setting('lock_timeout'))")
+                .set("behavior.on.lock", behavior)
+                .start()) {
+            task.write(batch(0));
+        }
+        assertThat(postgres.rows("SELECT DISTINCT timeout FROM seen")).containsExactly(expected);
+    }
+
     @Test
     void warnsOfLastingGivingWay() throws SQLException {
         SteppedClock clock = new SteppedClock(Duration.ZERO);
@@ -339,7 +351,7 @@ class LockTimeoutIT {
     }
 
     private static void assertUsualTimeout() {
-        assertThat(postgres.rows("SELECT DISTINCT timeout FROM seen")).containsExactly("10s");
+        assertThat(postgres.rows("SELECT DISTINCT timeout FROM seen")).containsExactly("0");
     }
 
     private static JdbcSinkProperties statement(String sql) {

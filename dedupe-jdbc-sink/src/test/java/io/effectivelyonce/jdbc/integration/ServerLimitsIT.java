@@ -227,7 +227,7 @@ class ServerLimitsIT {
                 .start()) {
             task.write(notes(0, 1));
         }
-        assertThat(postgres.rows("SELECT * FROM notes")).containsExactly("on 7s 10s 1min");
+        assertThat(postgres.rows("SELECT * FROM notes")).containsExactly("on 7s 11min 1min");
     }
 
     @Test

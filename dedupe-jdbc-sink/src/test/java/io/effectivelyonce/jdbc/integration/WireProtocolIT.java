@@ -45,7 +45,7 @@ class WireProtocolIT {
                     .isNotEmpty()
                     .allMatch(message -> message.contains("BEGIN")
                             && message.contains("READ COMMITTED")
-                            && message.contains("lock_timeout")
+                            && message.contains("statement_timeout")
                             && message.contains("INSERT INTO \"processed_events\""));
             assertThat(wire.sent()).noneMatch(message -> message.contains("SET SESSION"));
         }

@@ -27,12 +27,15 @@ public final class TransactionSettings {
      * stricter timeout of the role or the server is kept. An existing statement timeout is never lowered, because a
      * statement that needs longer would never succeed. Without synchronous_commit, a crash of the server could lose a
      * transaction whose offsets were already committed to Kafka.
+     *
+     * <p>There is no lock timeout among them, because a user's function or trigger could catch its error and skip its
+     * work. {@code WHEN OTHERS} doesn't catch a statement timeout.
      */
     private static final String SETTINGS = """
             SELECT name, setting, CASE
                 WHEN name = 'synchronous_commit' THEN CASE setting WHEN 'off' THEN 'on' END
                 WHEN setting = '0' OR name <> 'statement_timeout' AND setting::bigint > most THEN most::text END
-            FROM (VALUES ('lock_timeout', 10000), ('statement_timeout', 60000), ('idle_in_transaction_session_timeout', 60000),
+            FROM (VALUES ('statement_timeout', 60000), ('idle_in_transaction_session_timeout', 60000),
                          ('synchronous_commit', NULL)) AS limits (name, most) JOIN pg_settings USING (name)
             ORDER BY name""";
 

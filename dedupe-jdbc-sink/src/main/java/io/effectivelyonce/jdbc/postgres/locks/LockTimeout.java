@@ -10,27 +10,32 @@ import java.util.Optional;
  * application that single events would not disturb, and the server ends whichever session first waits for
  * {@code deadlock_timeout}. With the short timeout, the batch fails before that. Each connection has one instance.
  *
- * <p>The timeout may be short only while the transaction runs forms that are proved harmless. A user's trigger or
+ * <p>The sink may set a timeout only while the transaction runs forms that are proved harmless. A user's trigger or
  * function could catch the timeout's error and skip its work. If a migration adds such code, the comparison of the
- * catalog before the commit rolls the batch back.
+ * catalog before the commit rolls the batch back. Claims, single events and the commit loop have no such comparison, so
+ * they keep the usual timeout, which is that of the role.
  */
 public final class LockTimeout {
-    /** Returns the current timeout, and sets it to at most 100 ms for the rest of the transaction. */
+    /** Returns the current timeout, and lowers it for the rest of the transaction. A timeout of 0 means none. */
     private static final String SHORTEN = """
             SELECT usual, set_config('lock_timeout', ceil(1000 * extract(epoch FROM
-                least('100 ms', usual::interval, current_setting('deadlock_timeout')::interval / 2)))::text, true)
+                least(nullif(usual::interval, '0'), %s)))::text, true)
             FROM current_setting('lock_timeout') AS usual""";
 
-    private final Connection connection;
-    private final boolean mayShorten;
+    private static final String TO_GIVE_WAY =
+            SHORTEN.formatted("'100 ms', current_setting('deadlock_timeout')::interval / 2");
+    private static final String TO_WAIT = SHORTEN.formatted("'10 s'");
 
-    /** Holds the timeout to restore while the short one applies. */
+    private final Connection connection;
+    private final boolean givesWay;
+
+    /** Holds the timeout to restore while the sink's own applies. */
     private Optional<String> usual = Optional.empty();
 
-    /** @param mayShorten false if {@link #shorten} is to leave the usual timeout */
-    public LockTimeout(Connection connection, boolean mayShorten) {
+    /** @param givesWay false if {@link #shorten} is to let a batch wait for ten seconds */
+    public LockTimeout(Connection connection, boolean givesWay) {
         this.connection = connection;
-        this.mayShorten = mayShorten;
+        this.givesWay = givesWay;
     }
 
     /** Notes that a transaction begins, which has the usual timeout. */
@@ -38,18 +43,19 @@ public final class LockTimeout {
         usual = Optional.empty();
     }
 
+    /** Returns whether the transaction has the timeout after which a batch gives way. */
     public boolean isShort() {
-        return usual.isPresent();
+        return givesWay && usual.isPresent();
     }
 
     public void shorten() throws SQLException {
-        if (mayShorten && !isShort()) {
-            usual = Sql.text(connection, SHORTEN);
+        if (usual.isEmpty()) {
+            usual = Sql.text(connection, givesWay ? TO_GIVE_WAY : TO_WAIT);
         }
     }
 
     public void restore() throws SQLException {
-        if (isShort()) {
+        if (usual.isPresent()) {
             Sql.text(connection, "SELECT set_config('lock_timeout', ?, true)", usual.orElseThrow());
             reset();
         }

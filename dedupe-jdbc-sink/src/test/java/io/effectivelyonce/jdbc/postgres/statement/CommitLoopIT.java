@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CommitLoopIT {
     private static final int EVENTS = 60;
 
-    /** The event at which the loop waits while a test holds the lock. The sink's lock timeout doesn't end that wait. */
+    /** The event at which the loop waits while a test holds the lock. */
     private static final int HELD = 7;
 
     /** The code by which the protocol marks a request to cancel a statement. */
@@ -44,7 +44,7 @@ class CommitLoopIT {
                 flushes text DEFAULT current_setting('synchronous_commit'),
                 settings text DEFAULT concat_ws(' ', current_setting('transaction_isolation'), current_setting('TimeZone'),
                     current_setting('lock_timeout')));
-            CREATE FUNCTION wait_if_held(int) RETURNS void LANGUAGE sql SET lock_timeout = 0 AS 'SELECT pg_advisory_xact_lock_shared($1)';
+            CREATE FUNCTION wait_if_held(int) RETURNS void LANGUAGE sql AS 'SELECT pg_advisory_xact_lock_shared($1)';
             CREATE FUNCTION seen() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
                 PERFORM wait_if_held(new.amount); INSERT INTO seen VALUES (new.amount); RETURN NULL; END $$;
             CREATE TRIGGER seen AFTER INSERT ON payments FOR EACH ROW EXECUTE FUNCTION seen()""");
@@ -85,7 +85,7 @@ class CommitLoopIT {
 
         assertAppliedOnceInOrder(IntStream.range(0, EVENTS));
         assertThat(postgres.rows("SELECT count(DISTINCT tx), count(DISTINCT at), settings FROM seen GROUP BY settings"))
-                .containsExactly(EVENTS + " " + EVENTS + " read committed Asia/Tokyo 10s");
+                .containsExactly(EVENTS + " " + EVENTS + " read committed Asia/Tokyo 0");
         assertThat(postgres.count("seen WHERE flushes = 'off'")).isGreaterThan(EVENTS / 2);
         assertThat(postgres.rows("SELECT next_offset FROM processed_offsets WHERE topic = 'orders'"))
                 .containsExactly(Integer.toString(EVENTS));
