@@ -217,7 +217,8 @@ final class MySqlErrorCodes {
                     List.of(1399),
                     FailureCause.MISCONFIGURED,
                     "the statement would end the transaction",
-                    "remove COMMIT, ROLLBACK, START TRANSACTION and DDL from the procedure"),
+                    "remove COMMIT, ROLLBACK, START TRANSACTION, SET autocommit and DDL from the procedure,"
+                            + " and end its handlers for SQLEXCEPTION with RESIGNAL"),
             new Row(
                     List.of(4091),
                     FailureCause.MISCONFIGURED,

@@ -11,7 +11,9 @@ import java.util.stream.Stream;
 
 /** Gives every MySQL session the same modes, isolation level and timeouts, whatever the server's defaults are. */
 public final class MySqlSessions {
-    private static final Duration LOCK_WAIT = Duration.ofSeconds(10);
+    /** How long a statement of a new session waits for a lock. */
+    public static final Duration LOCK_WAIT = Duration.ofSeconds(10);
+
     private static final Duration IDLE = Duration.ofSeconds(60);
 
     /** The longest timeout that MySQL and MariaDB accept for all the settings that this class changes. */
@@ -72,9 +74,18 @@ public final class MySqlSessions {
     public static void limit(Connection connection, Duration lock, Duration idle) throws SQLException {
         Sql.run(
                 connection,
-                "SET innodb_lock_wait_timeout = " + seconds(lock) + ", lock_wait_timeout = " + seconds(lock) + ", "
+                setLockWaits(lock) + ", "
                         + (isMariaDb(connection) ? "idle_transaction_timeout" : "wait_timeout") + " = "
                         + seconds(idle));
+    }
+
+    /** Sets only the timeouts for locks; see {@link #limit}. */
+    public static void limitLockWaits(Connection connection, Duration lock) throws SQLException {
+        Sql.run(connection, setLockWaits(lock));
+    }
+
+    private static String setLockWaits(Duration lock) {
+        return "SET innodb_lock_wait_timeout = " + seconds(lock) + ", lock_wait_timeout = " + seconds(lock);
     }
 
     private static long seconds(Duration limit) {

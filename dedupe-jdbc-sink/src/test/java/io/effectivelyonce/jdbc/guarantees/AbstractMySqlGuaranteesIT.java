@@ -12,6 +12,13 @@ abstract class AbstractMySqlGuaranteesIT extends AbstractGuaranteesIT {
     }
 
     @Nested
+    class MySqlHandlers extends AbstractMySqlHandlersIT {
+        MySqlHandlers() {
+            super(server());
+        }
+    }
+
+    @Nested
     class MySqlStatements extends AbstractMySqlStatementsIT {
         MySqlStatements() {
             super(server());

@@ -1,5 +1,8 @@
 package io.effectivelyonce.jdbc.mysql.statement;
 
+import io.effectivelyonce.database.DatabaseException.Kind;
+import io.effectivelyonce.database.DatabaseKind;
+import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.mysql.value.ServerWarnings;
 import io.effectivelyonce.jdbc.statement.AffectedRows;
 import java.sql.Connection;
@@ -7,9 +10,12 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 
 /** Executes statements with a time limit, and lets another thread cancel them. The class is thread-safe. */
 public final class CancellableStatements {
+    private static final int STATEMENT_TIMEOUT = 1969;
+
     private final Map<Connection, Statement> running = new ConcurrentHashMap<>();
 
     /** Executes one statement, and returns the number of rows that it has affected or returned. */
@@ -28,12 +34,34 @@ public final class CancellableStatements {
 
     public int run(Connection connection, String sql, Execution execution) throws SQLException {
         try (Statement statement = connection.createStatement()) {
-            statement.setQueryTimeout(seconds(connection));
+            int limit = seconds(connection);
+            statement.setQueryTimeout(limit);
             statement.setEscapeProcessing(false);
             running.put(connection, statement);
-            return execution.of(statement, sql);
+            long begin = System.nanoTime();
+            int affected;
+            try {
+                affected = execution.of(statement, sql);
+            } catch (SQLException e) {
+                if (SqlStateClassifier.causeOf(DatabaseKind.MYSQL, e).kind() != Kind.ENVIRONMENT) {
+                    requireInTime(begin, limit);
+                }
+                throw e;
+            }
+            requireInTime(begin, limit);
+            return affected;
         } finally {
             running.remove(connection);
+        }
+    }
+
+    /**
+     * Treats a late response as a timeout, because MariaDB lets a routine's handler hide the timeout or replace it with
+     * another error. A hundredth of the limit allows for a server whose clock runs faster.
+     */
+    private static void requireInTime(long begin, int seconds) throws SQLException {
+        if (seconds > 0 && System.nanoTime() - begin >= TimeUnit.SECONDS.toNanos(seconds) / 100 * 99) {
+            throw new SQLException("the response came after the time limit", "70100", STATEMENT_TIMEOUT);
         }
     }
 

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -39,6 +40,7 @@ public final class MySqlStatements implements Statements {
     private final Map<TableName, String> versions = new HashMap<>();
     private final PacketLimit packets;
     private final MultiStatementSender sender;
+    private final ProcedureGuard procedures;
     private final Optional<BatchRestriction> restriction;
     private final IndependentStatementGroups groups;
     private final boolean seesAllTriggers;
@@ -54,6 +56,7 @@ public final class MySqlStatements implements Statements {
         try {
             this.packets = PacketLimit.read(connection);
             this.sender = new MultiStatementSender(connection, packets, running);
+            this.procedures = new ProcedureGuard(connection);
             MySqlGrants grants = new MySqlGrants(connection);
             List<MySqlStatementFootprint> footprints = new ArrayList<>();
             for (StatementConfig statement : config.statements()) {
@@ -96,11 +99,15 @@ public final class MySqlStatements implements Statements {
                 restriction.isPresent() ? BatchOrder.EVENT : order,
                 inEventOrder,
                 statement -> byPosition.get(statement.position()).sortTypes());
+        String calls = byPosition.stream()
+                .filter(each -> each.isCall() && runs.stream().anyMatch(run -> statementOf(run) == each))
+                .map(MySqlStatement::toString)
+                .collect(Collectors.joining(" or "));
         try {
-            if (alone) {
-                sender.sendEach(singly(runs));
+            if (calls.isEmpty()) {
+                send(runs, alone);
             } else {
-                sender.sendTogether(restriction.isPresent() ? singly(runs) : combined(groups.arranged(runs)));
+                procedures.run(calls, () -> send(runs, alone));
             }
         } catch (RecordException e) {
             requireUnaltered(inEventOrder);
@@ -108,6 +115,14 @@ public final class MySqlStatements implements Statements {
         }
         if (alone) {
             requireUnaltered(inEventOrder);
+        }
+    }
+
+    private void send(List<StatementRun> runs, boolean alone) throws DatabaseException {
+        if (alone) {
+            sender.sendEach(singly(runs));
+        } else {
+            sender.sendTogether(restriction.isPresent() ? singly(runs) : combined(groups.arranged(runs)));
         }
     }
 

@@ -1,0 +1,119 @@
+package io.effectivelyonce.jdbc.mysql.statement;
+
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.DatabaseKind;
+import io.effectivelyonce.database.Sql;
+import io.effectivelyonce.database.SqlStateClassifier;
+import io.effectivelyonce.mysql.MySqlSessions;
+import io.effectivelyonce.sink.RecordException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.apache.kafka.connect.errors.ConnectException;
+
+/**
+ * Keeps a procedure's handlers from hiding two errors that the sink itself causes. Either would leave an event claimed
+ * without its whole effect.
+ *
+ * <ul>
+ *   <li>The sink's XA transaction refuses commands that would end it. The session's status counts those commands even
+ *       if they are refused, so the guard compares the counters before and after the calls.
+ *   <li>The sink's session has a lock timeout. The guard lifts it during the calls, so that the statement timeout ends
+ *       a wait, which {@link CancellableStatements} notices despite any handler.
+ * </ul>
+ */
+final class ProcedureGuard {
+    /** Matches the counters of the commands that begin or end a transaction, also by an implicit commit. */
+    private static final Pattern ENDS_TRANSACTION = Pattern.compile("Com_(begin|commit|rollback|xa_(?!recover).*"
+            + "|(alter|create|drop|rename)_(?!temporary).*|truncate|lock_tables"
+            + "|analyze|check|optimize|repair|flush|grant.*|revoke.*)");
+
+    private final Connection connection;
+
+    /** Holds the counters that also rise for commands which the server accepts. */
+    private final Set<String> ambiguous;
+
+    /** Sends statements of which at least one is a CALL. */
+    interface Calls {
+        void send() throws DatabaseException;
+    }
+
+    ProcedureGuard(Connection connection) throws SQLException {
+        this.connection = connection;
+        // MySQL counts temporary tables together with permanent ones, and refuses both only with this setting.
+        boolean countsOnlyRefusedTables = MySqlSessions.isMariaDb(connection)
+                || Sql.query(connection, "SHOW VARIABLES LIKE 'xa_detach_on_prepare'", row -> row.getString(2))
+                        .contains("ON");
+        this.ambiguous = countsOnlyRefusedTables ? Set.of() : Set.of("Com_create_table", "Com_drop_table");
+    }
+
+    /**
+     * Sends the calls in the current transaction.
+     *
+     * @param names the calling statements, for error messages
+     * @throws ConnectException if a procedure has tried to begin or end a transaction; the caller must roll back
+     */
+    void run(String names, Calls calls) throws DatabaseException {
+        try {
+            MySqlSessions.limitLockWaits(connection, Duration.ZERO);
+            Map<String, Long> before = readCounters();
+            try {
+                calls.send();
+            } catch (DatabaseException | RecordException e) {
+                finishFailed(names, before);
+                throw e;
+            }
+            finish(names, before);
+        } catch (SQLException e) {
+            throw SqlStateClassifier.ofStatement(DatabaseKind.MYSQL, names, e);
+        }
+    }
+
+    /** A handler may have answered the refusal with an error of its own, which must not reject a valid record. */
+    private void finishFailed(String names, Map<String, Long> before) {
+        try {
+            finish(names, before);
+        } catch (SQLException e) {
+            // The calls' own error says why the session doesn't respond, and nothing is committed after it.
+        }
+    }
+
+    private void finish(String names, Map<String, Long> before) throws SQLException {
+        MySqlSessions.limitLockWaits(connection, MySqlSessions.LOCK_WAIT);
+        List<String> refused = readCounters().entrySet().stream()
+                .filter(counter -> counter.getValue() > before.get(counter.getKey()))
+                .map(counter -> commandOf(counter.getKey()))
+                .toList();
+        if (!refused.isEmpty()) {
+            throw new ConnectException("The procedure of " + names + " tried to run " + String.join(", ", refused)
+                    + ", which the server refuses in the sink's transaction (error 1399, or 4091 for a temporary"
+                    + " table). Nothing of the batch was committed. Remove START TRANSACTION, COMMIT, ROLLBACK and DDL"
+                    + " from the procedure and from those that it calls, and use permanent tables. End each handler"
+                    + " that led to a ROLLBACK with RESIGNAL, and replace any other ROLLBACK with SIGNAL SQLSTATE"
+                    + " '45000', or a failed event keeps a part of its effect. Then restart the task");
+        }
+    }
+
+    private Map<String, Long> readCounters() throws SQLException {
+        Map<String, Long> counters = new TreeMap<>();
+        Sql.forEach(connection, "SHOW SESSION STATUS LIKE 'Com%'", row -> {
+            String name = row.getString(1);
+            if (ENDS_TRANSACTION.matcher(name).matches() && !ambiguous.contains(name)) {
+                counters.put(name, row.getLong(2));
+            }
+        });
+        return counters;
+    }
+
+    private static String commandOf(String counter) {
+        return counter.equals("Com_begin")
+                ? "START TRANSACTION"
+                : counter.substring("Com_".length()).replace('_', ' ').toUpperCase(Locale.ROOT);
+    }
+}
