@@ -95,8 +95,10 @@ public final class BatchOptions {
                 Importance.LOW,
                 "How long a record may wait for the change of another row, in milliseconds. A record waits if it"
                         + " violates a foreign key or, when table mode updates a row, a second unique key; other"
-                        + " partitions continue meanwhile. The record is rejected when the sink has made no progress for"
-                        + " this time, and at the latest after 60 times this time. With 0 it is rejected immediately.");
+                        + " partitions continue meanwhile. The record is rejected when there has been no progress for"
+                        + " this time, and at the latest after 60 times this time. With 0 it is rejected immediately."
+                        + " Except in table mode with versions, only the backlog that the record's own task writes"
+                        + " counts as progress. So use tasks.max=1 if the other row may be in another partition's backlog.");
         group.add(
                 MAX_RETRIES,
                 ConfigDef.Type.INT,
