@@ -112,7 +112,18 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
 
     /** Returns the reason for each failure of the connector or its tasks, without the contents of any record. */
     public List<String> failures() {
-        return traces().map(Connector::failureIn).toList();
+        return traces().map(trace -> sendFailureIn(trace).map(SendFailure::reason).orElseGet(() -> failureIn(trace)))
+                .toList();
+    }
+
+    /** Returns the first of the failures, if the connector is a source that could not write a record to Kafka. */
+    public Optional<SendFailure> sendFailure() {
+        return traces().findFirst().flatMap(this::sendFailureIn);
+    }
+
+    private Optional<SendFailure> sendFailureIn(String trace) {
+        boolean isSource = status.orElseThrow().path("type").asText().equals("source");
+        return isSource && !isRefusedByKafka() ? SendFailure.in(trace) : Optional.empty();
     }
 
     private static String failureIn(String trace) {

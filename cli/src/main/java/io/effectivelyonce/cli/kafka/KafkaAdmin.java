@@ -94,6 +94,14 @@ public final class KafkaAdmin implements AutoCloseable {
                 "Describe on topic " + topic);
     }
 
+    /** Kafka doesn't list a topic that this principal may not describe, so such a topic doesn't count as missing. */
+    public List<String> missingAmong(Collection<String> topics) {
+        Set<String> listed = topics();
+        return topics.stream()
+                .filter(topic -> !listed.contains(topic) && mayDescribe(topic))
+                .toList();
+    }
+
     /** Returns whether this principal may read the topics. Of an absent topic, only Describe can be checked. */
     public boolean mayRead(Collection<String> topics) {
         Set<String> existing = topics();

@@ -18,6 +18,8 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
  * row.
  */
 public record OutboxTopics(Connector connector, Map<String, String> router, Cluster cluster) {
+    public static final String QUARANTINE_PAGE = "docs/runbook/dead-letters.md#quarantined-outbox-rows";
+
     public OutboxTopics(Connector connector, Cluster cluster) {
         this(connector, cluster.worker().resolve(connector.outboxRouter().orElse(Map.of())), cluster);
     }

@@ -61,8 +61,7 @@ final class ConnectHealth {
             return "see: effectively-once unknown list " + connector;
         }
         if (connector.failedWith(MessageParts.INVALID_ROW)) {
-            return "correct the transform's option if it names the wrong column; if only this row is wrong, set its"
-                    + " options behavior.on.invalid.row=quarantine and quarantine.topic, and create that topic";
+            return SourceRemedies.ofInvalidRow(connector);
         }
         boolean isSink = connector.status().orElseThrow().path("type").asText().equals("sink");
         boolean atRecord = connector.failedBeforeTheSink()
@@ -71,6 +70,10 @@ final class ConnectHealth {
         String restart = "POST " + path + String.join(" and " + path, connector.restarts());
         if (connector.isRefusedByKafka()) {
             return "check its Kafka login and its grants (" + ClientSettings.GRANTS_PAGE + "), and " + restart;
+        }
+        Optional<String> repair = connector.sendFailure().map(SourceRemedies::of);
+        if (repair.isPresent()) {
+            return repair.get() + ". Then " + restart;
         }
         return "repair the cause and " + restart
                 + (isSink && atRecord ? ", or see: effectively-once skip " + connector : "");

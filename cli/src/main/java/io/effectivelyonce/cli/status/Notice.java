@@ -15,11 +15,13 @@ public record Notice(Kind kind, String text, boolean urgent) {
      */
     public enum Kind {
         RATE,
+        STALLED,
         TRANSACTION,
         LOST,
         EXPIRES,
         OFFSETS,
         REJECTED,
+        QUARANTINED,
         SKIPPED,
         UNKNOWN,
         SHARED,

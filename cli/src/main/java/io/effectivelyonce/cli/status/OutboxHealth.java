@@ -2,7 +2,6 @@ package io.effectivelyonce.cli.status;
 
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.Polling;
-import io.effectivelyonce.cli.kafka.KafkaAdmin;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Cluster;
@@ -13,10 +12,8 @@ import io.effectivelyonce.source.table.LeftAlone;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Diagnoses the polling outbox source from its table. The source counts as moving only if the CLI has seen it publish a
@@ -96,7 +93,7 @@ record OutboxHealth(OutboxInspector outbox, OutboxStatus rows, Connector connect
             return Health.stuck(stall.reason() + "; " + rows.line(), "repair that; the task continues by itself");
         }
         // If Kafka can't be queried, no topic counts as missing, and the task's own note is the best explanation.
-        List<String> missing = CommandException.valueOr(() -> missingAmong(stall.topics()), List.of());
+        List<String> missing = CommandException.valueOr(() -> cluster.admin(cluster.logins().producer(connector)).missingAmong(stall.topics()), List.of());
         if (missing.isEmpty()) {
             return Health.stuck(
                     stall.reason() + "; " + rows.line(),
@@ -105,15 +102,6 @@ record OutboxHealth(OutboxInspector outbox, OutboxStatus rows, Connector connect
         return Health.stuck(
                 "the topic " + String.join(", ", missing) + " doesn't exist; " + rows.line(),
                 "create it, or set topic.creation.default.partitions and topic.creation.default.replication.factor");
-    }
-
-    /** Kafka doesn't list a topic that this principal may not describe, so such a topic doesn't count as missing. */
-    private List<String> missingAmong(Collection<String> topics) {
-        KafkaAdmin admin = cluster.admin(cluster.logins().producer(connector));
-        Set<String> listed = admin.topics();
-        return topics.stream()
-                .filter(topic -> !listed.contains(topic) && admin.mayDescribe(topic))
-                .toList();
     }
 
     /**

@@ -23,6 +23,8 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unsettle
     /** Resumed tasks get this much time to start and to join their consumer group. */
     private static final Duration TASK_START = Duration.ofSeconds(30);
 
+    private static final String INDEX_TIMEOUT = "unavailable.index.timeout.ms";
+
     Health diagnose() {
         return ConnectHealth.of(sink.connector())
                 .or(this::notedWait)
@@ -75,7 +77,7 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unsettle
                 Health.stuck(
                         "a table or index takes no writes"
                                 + serverProblem().map(": "::concat).orElse(""),
-                        "repair it; the worker's log has the server's response");
+                        "repair it; the worker's log has the server's response" + indexAdvice());
             case RECONCILE ->
                 new Health(
                         Health.State.BEHIND,
@@ -83,6 +85,13 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unsettle
                         "wait until reconcile.settle.ms is over; if the task still waits then, see the worker's log");
             case OTHER -> Health.stuck("writes fail and are retried", "the worker's log has the server's response");
         };
+    }
+
+    private String indexAdvice() {
+        return sink.isOption(INDEX_TIMEOUT)
+                ? ". The waiting records can hold up other indices. If the index is to stay read-only or closed, set "
+                        + INDEX_TIMEOUT + ", with errors.tolerance=all and a dead letter queue, which then gets them"
+                : "";
     }
 
     /** A task can't connect to a running server either if TLS fails, which only validation tells apart. */

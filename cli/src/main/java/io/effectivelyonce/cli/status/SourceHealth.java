@@ -6,8 +6,13 @@ import io.effectivelyonce.cli.connect.WorkerConfig;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Cluster;
+import io.effectivelyonce.core.connector.ServerCheck;
+import io.effectivelyonce.database.ConnectionConfig;
+import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseException;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.KafkaException;
 
@@ -19,26 +24,62 @@ final class SourceHealth {
     private SourceHealth() {}
 
     static Health of(ConnectorStatus status, Cluster cluster) {
+        QuarantinedRows.addTo(status, cluster);
+        Health health = diagnose(status, cluster);
+        boolean isHeldUp = health.state() == Health.State.STUCK || health.state() == Health.State.BEHIND;
+        if (isHeldUp && status.connector.is("RUNNING") && !status.connector.pollsOutbox()) {
+            // Alerts follow the lines and not the state. The polling source has an alert of its own.
+            status.add(Notice.Kind.STALLED, "Connect reports no failure, but changes may not be reaching Kafka", true);
+        }
+        return health;
+    }
+
+    private static Health diagnose(ConnectorStatus status, Cluster cluster) {
         WorkerConfig worker = cluster.worker();
         Connector connector = status.connector;
         Optional<Health> reported = ConnectHealth.of(connector);
         if (cluster.hasOwnLogin()
                 && connector.status().isPresent()
                 && CommandException.fails(() -> SourceDatabase.login(connector, worker))) {
-            status.addUnchecked("its database");
+            status.addUnchecked("its progress and its database");
             return reported.orElse(new Health(Health.State.RUNNING, "", ""));
         }
         try {
             if (connector.pollsOutbox()) {
                 return OutboxHealth.of(status, cluster, reported);
             }
-            return DebeziumHealth.of(connector, worker, reported);
+            Health health = DebeziumHealth.of(connector, worker, reported);
+            return health.state() == Health.State.RUNNING && connector.status().isPresent()
+                    ? checkProgress(status, cluster).orElse(health)
+                    : health;
         } catch (SQLException e) {
             return reported.orElseGet(() -> explain(e, connector, worker));
         } catch (CommandException | KafkaException e) {
             String why = "its database could not be checked: " + Texts.messageOf(e);
             String remedy = "check the database, or ask from a worker's machine";
             return reported.orElse(new Health(Health.State.CANNOT_KNOW, why, remedy));
+        }
+    }
+
+    private static Optional<Health> checkProgress(ConnectorStatus status, Cluster cluster) throws SQLException {
+        Optional<ConnectionConfig> login = SourceDatabase.login(status.connector, cluster.worker());
+        if (login.isEmpty()) {
+            return Optional.empty();
+        }
+        Map<String, String> options = cluster.worker().resolve(status.connector.config());
+        Optional<Heartbeats> heartbeats = Heartbeats.of(options, cluster.worker());
+        if (heartbeats.isEmpty()) {
+            String text = "status can't tell whether this connector publishes; see " + DebeziumProgress.PAGE;
+            status.add(Notice.Kind.ADVICE, text, false);
+            return Optional.empty();
+        }
+        try (Connection database = ConnectionFactory.connect(login.get().within(ServerCheck.STEP_SECONDS))) {
+            return new DebeziumProgress(status.connector, cluster, heartbeats.get())
+                    .check(database, DebeziumHealth.slot(options));
+        } catch (CommandException | KafkaException e) {
+            status.add(Notice.Kind.STALLED, "no recent offset of the connector was found", true);
+            String remedy = "repair that, and ask again; see also " + DebeziumProgress.PAGE;
+            return Optional.of(new Health(Health.State.CANNOT_KNOW, Texts.messageOf(e), remedy));
         }
     }
 

@@ -184,6 +184,17 @@ class KafkaAclsIT {
 
     @Test
     @Order(4)
+    void countsQuarantinedRows() throws Exception {
+        stack.database.run("insert into acl_outbox (aggregatetype, aggregateid, payload) values ('a b', 'k', '{}')");
+
+        String status = "status " + SOURCE;
+        AbstractCommandIT.awaitCommand().untilAsserted(() -> pipeline.onWorker(status).exits(1).prints("hours: 1;"));
+        pipeline.run(status + pipeline.as(LOOKS)).exits(1).prints("hours: 1;");
+        pipeline.run(status + pipeline.as(STRANGER)).exits(1).prints("Read on topic " + LockedDownPipeline.QUARANTINE);
+    }
+
+    @Test
+    @Order(5)
     void namesTopicThatTaskMayNotWrite() throws Exception {
         stack.database.run("insert into acl_outbox (aggregatetype, aggregateid, payload) values ('other', 'k', '{}')");
         // Connect shows the failure only after it has waited for the task's producer, which always takes 30 seconds.

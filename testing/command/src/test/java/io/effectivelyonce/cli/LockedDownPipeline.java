@@ -28,6 +28,7 @@ final class LockedDownPipeline implements AutoCloseable {
     static final String SEARCH = "acl-search";
     static final String HTTP = "acl-http";
     static final String TOPIC = "acl.events";
+    static final String QUARANTINE = "acl.quarantine";
     static final String LOOKS = "ann";
     static final String REPAIRS = "bob";
 
@@ -76,12 +77,16 @@ final class LockedDownPipeline implements AutoCloseable {
             acls.addAll(table.of("person who looks", LOOKS, names));
             acls.addAll(table.of("person who repairs", REPAIRS, names));
         }
+        names.put("TOPIC", QUARANTINE);
+        acls.addAll(table.of("source", SOURCE, names));
+        acls.addAll(table.of("person who looks", LOOKS, names));
         stack.admin.createAcls(acls).all().get();
     }
 
     /** The broker applies its metadata in order, so it knows the users and their grants once these topics are ready. */
     private void createTopics() {
         stack.servers.kafka().createTopic(TOPIC, 1);
+        stack.servers.kafka().createTopic(QUARANTINE, 1);
         SINKS.forEach(sink -> stack.servers.kafka().createTopic(queue(sink), 1));
         for (String kind : List.of("config", "offset", "status")) {
             stack.servers.kafka().createTopic("acl." + kind, 1, Map.of("cleanup.policy", "compact"));
@@ -136,6 +141,10 @@ final class LockedDownPipeline implements AutoCloseable {
             config.put(prefix + "url", stack.database.jdbcUrl());
             config.put(prefix + "user", stack.servers.postgres().user());
             config.put(prefix + "password", stack.secret("database"));
+        }
+        if (name.equals(SOURCE)) {
+            config.put("transforms.outbox.behavior.on.invalid.row", "quarantine");
+            config.put("transforms.outbox.quarantine.topic", QUARANTINE);
         }
         if (SINKS.contains(name)) {
             config.put("topics", TOPIC);

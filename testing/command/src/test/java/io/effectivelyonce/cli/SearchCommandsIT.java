@@ -161,6 +161,29 @@ class SearchCommandsIT extends AbstractVerifyIT {
         run("verify NAME").exits(0);
     }
 
+    @Test
+    @Tag("system")
+    void advisesTimeLimitForReadOnlyIndex() throws Exception {
+        searchSink();
+        set("index.name.format=NAME-${value.day}", "batch.size=2", "max.buffered.records=10", "consumer.override.max.poll.records=2");
+        inIndex("PUT", "-monday", "{\"settings\":{\"index.blocks.write\":true}}");
+        send("first", "{\"v\":1,\"day\":\"tuesday\"}");
+        for (int late = 0; late < 20; late++) {
+            send("late" + late, "{\"v\":1,\"day\":\"monday\"}");
+        }
+        send("last", "{\"v\":1,\"day\":\"tuesday\"}");
+        deploy();
+        awaitStatus("stuck", "set unavailable.index.timeout.ms");
+        assertThat(get(name + "-tuesday/_doc/last")).doesNotContain("\"found\":true");
+
+        set("unavailable.index.timeout.ms=1000");
+        useQueue();
+        deploy();
+
+        awaitStatus("idle", "open dead letters: 20");
+        assertThat(get(name + "-tuesday/_doc/last")).contains("\"found\":true");
+    }
+
     /** Like a snapshot, a clone has the documents and their versions, but has forgotten the deletes. */
     private void cloneIndex(String fromSuffix, String toSuffix) throws Exception {
         inIndex("POST", fromSuffix + "/_clone/" + name + toSuffix + "?wait_for_active_shards=1", "");

@@ -184,7 +184,7 @@ final class SecuredStack implements AutoCloseable {
         ShippedModules.plugins().forEach(module -> settings.plugin(archive(module, ".zip")));
     }
 
-    private static Path archive(String module, String suffix) {
+    static Path archive(String module, String suffix) {
         return ROOT.resolve(
                 module + "/target/effectivelyonce-" + module + "-" + System.getProperty("project.version") + suffix);
     }

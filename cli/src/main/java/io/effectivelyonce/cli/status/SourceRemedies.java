@@ -1,0 +1,55 @@
+package io.effectivelyonce.cli.status;
+
+import io.effectivelyonce.cli.connect.Connector;
+import io.effectivelyonce.cli.connect.SendFailure;
+import io.effectivelyonce.core.config.RawOptions;
+import java.util.Map;
+
+/**
+ * The remedies for a source that has failed at a row. None of them changes the row, because Debezium would still read
+ * the original from the database's log.
+ */
+final class SourceRemedies {
+    private static final String MAX_BYTES = "event.max.bytes";
+    private static final String WITHOUT_KEY = "correct the option that names the key if it is wrong; if only this row"
+            + " has no key, give the topic cleanup.policy=delete together with retention.ms=-1";
+
+    private SourceRemedies() {}
+
+    static String of(SendFailure failure) {
+        return switch (failure.kind()) {
+            case TOO_LARGE_FOR_PRODUCER ->
+                "raise the topic's max.message.bytes and the connector's producer.override.max.request.size above that"
+                        + " size";
+            case TOO_LARGE_FOR_TOPIC ->
+                "raise max.message.bytes of the topic that the worker's log names after \"failed to send record to\"";
+            case NO_KEY -> WITHOUT_KEY;
+            case INVALID_BATCH ->
+                "the worker's log has the topic and the reason after \"failed to send record to\". If the topic is"
+                        + " compacted, " + WITHOUT_KEY;
+            case INVALID_TIMESTAMP ->
+                "raise the topic's message.timestamp.after.max.ms, or message.timestamp.before.max.ms for an old event";
+            case ILLEGAL_TOPIC -> "correct the option that makes this name, or add a RegexRouter that renames the topic";
+            case MISSING_PARTITION -> "add that partition to the topic, or correct the option that chooses it";
+            case MISSING_TOPIC -> "create the topic; if it exists, check the brokers";
+            case UNCONFIRMED -> "create the topic again if one of the connector's was deleted; otherwise check the brokers";
+        };
+    }
+
+    static String ofInvalidRow(Connector connector) {
+        if (connector.failedWith("'op' should be an operation that ")) {
+            return "if that operation was intended, set that option of the transform to drop, or to warn for an update;"
+                    + " a quarantine doesn't apply to it";
+        }
+        Map<String, String> router = connector.outboxRouter().orElse(Map.of());
+        boolean quarantines = RawOptions.text(router, "behavior.on.invalid.row").equalsIgnoreCase("quarantine");
+        // An oversized row that is also invalid for another reason fails with that reason.
+        if (connector.failedWith("(" + MAX_BYTES + ")") || (quarantines && router.containsKey(MAX_BYTES))) {
+            return "raise the transform's " + MAX_BYTES + " above the row's size, because no quarantine takes a larger"
+                    + " row. The topic's max.message.bytes and the connector's producer.override.max.request.size must"
+                    + " be higher still";
+        }
+        return "correct the transform's option if it names the wrong column; if only this row is wrong, set its"
+                + " options behavior.on.invalid.row=quarantine and quarantine.topic, and create that topic";
+    }
+}

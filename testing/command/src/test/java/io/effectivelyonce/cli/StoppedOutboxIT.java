@@ -1,0 +1,346 @@
+package io.effectivelyonce.cli;
+
+import static io.effectivelyonce.cli.DeployedOutbox.Setup.GUIDE;
+import static io.effectivelyonce.cli.DeployedOutbox.Setup.GUIDE_EXACTLY_ONCE;
+import static io.effectivelyonce.cli.DeployedOutbox.Setup.POLLING_SAMPLE;
+import static io.effectivelyonce.cli.DeployedOutbox.Setup.SAMPLE;
+import static io.effectivelyonce.cli.DeployedOutbox.patiently;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.effectivelyonce.cli.DeployedOutbox.Setup;
+import io.effectivelyonce.database.Sql;
+import io.effectivelyonce.localstack.LocalStack;
+import io.effectivelyonce.localstack.connect.WorkerSettings;
+import io.effectivelyonce.localstack.server.ManagedServer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
+
+/**
+ * Stops outboxes in the ordinary ways and follows the remedies that {@code status} prints. It also runs healthy outboxes
+ * that could look stopped. The cases run at the same time, because most of them wait for an offset to become old.
+ */
+@Tag("system")
+class StoppedOutboxIT {
+    /** With the intervals of these tests, {@code status} regards an offset as old after 67 seconds. */
+    private static final Duration BEYOND_LIMIT = Duration.ofSeconds(75);
+
+    private static final String RUNBOOK = "docs/runbook/dead-letters.md";
+
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final List<DynamicTest> tests = new ArrayList<>();
+    private LocalStack stack;
+    private Admin admin;
+
+    private interface Case {
+        void run(DeployedOutbox outbox) throws Exception;
+    }
+
+    @BeforeEach
+    void startServers() throws IOException {
+        stack = LocalStack.in(Files.createTempDirectory(SecuredStack.ROOT.resolve("testing/command/target"), "outboxes"))
+                .postgres(postgres -> postgres.set("fsync", "off")
+                        .set("max_connections", 300)
+                        .set("max_wal_senders", 60)
+                        .set("max_replication_slots", 60))
+                .kafka()
+                .connect(StoppedOutboxIT::configure)
+                .connect(worker -> configure(worker.properties(SecuredStack.ROOT.resolve("connect-configs/worker.properties"))))
+                .start();
+        admin = stack.kafka().admin();
+    }
+
+    private static void configure(WorkerSettings worker) {
+        worker.plugin("debezium-postgres").set("session.timeout.ms", 60_000).set("offset.flush.interval.ms", 1_000);
+        Stream.of("outbox-smt", "outbox-source").forEach(module -> worker.plugin(SecuredStack.archive(module, ".zip")));
+    }
+
+    @AfterEach
+    void stopServers() {
+        threads.shutdownNow();
+        admin.close(Duration.ZERO);
+        stack.servers().forEach(ManagedServer::kill);
+    }
+
+    /** {@code -Doutbox.cases=REGEX} selects cases by their names. */
+    @TestFactory
+    List<DynamicTest> tellsStoppedFromHealthy() throws Exception {
+        start("reports a deleted topic", this::reportsDeletedTopic, GUIDE, GUIDE_EXACTLY_ONCE, SAMPLE);
+        start("reports a missing topic", this::reportsMissingTopic, GUIDE, GUIDE_EXACTLY_ONCE, SAMPLE);
+        start("reports a blocked snapshot", this::reportsBlockedSnapshot, GUIDE);
+        start("accepts a quiet database", this::acceptsQuiet, GUIDE, SAMPLE);
+        start("accepts rare heartbeats", outbox -> acceptsQuiet(outbox, "heartbeat.interval.ms=3600000"), GUIDE, SAMPLE);
+        start("accepts no heartbeats", outbox -> acceptsQuiet(outbox, "heartbeat.interval.ms=0"), GUIDE, SAMPLE);
+        start("accepts a long snapshot", this::acceptsLongSnapshot, GUIDE, SAMPLE);
+        start("accepts a pause", this::acceptsPause, GUIDE, SAMPLE);
+        start("accepts a late start", this::acceptsLateStart, GUIDE, SAMPLE);
+        start("accepts a backlog", this::acceptsBacklog, GUIDE, SAMPLE);
+        start("explains sizes", this::explainsSizes, GUIDE, SAMPLE, POLLING_SAMPLE);
+        start("explains keys and names", this::explainsKeysAndNames, GUIDE, SAMPLE, POLLING_SAMPLE);
+        start("explains times and partitions", this::explainsTimesAndPartitions, SAMPLE);
+        start("explains a refused operation", this::explainsRefusedOperation, SAMPLE);
+        start("counts quarantined rows", this::countsQuarantinedRows, GUIDE, SAMPLE, POLLING_SAMPLE);
+        return tests;
+    }
+
+    private void start(String title, Case test, Setup... setups) throws Exception {
+        for (Setup setup : setups) {
+            String name = title.replace(' ', '_') + setup.ordinal();
+            if (name.matches(System.getProperty("outbox.cases", ".*"))) {
+                DeployedOutbox outbox = new DeployedOutbox(stack, setup, name);
+                Future<?> result = threads.submit(() -> {
+                    test.run(outbox);
+                    return null;
+                });
+                tests.add(DynamicTest.dynamicTest(title + " with " + setup, result::get));
+            }
+        }
+    }
+
+    private void reportsDeletedTopic(DeployedOutbox outbox) throws Exception {
+        if (outbox.setup != GUIDE) {
+            // An open transaction in the worker's offsets topic would delay the starts of the other cases.
+            outbox.set("offsets.storage.topic=NAME.offsets");
+        }
+        outbox.insert("parcel", 1, 0);
+        outbox.start();
+        outbox.awaitPublished("parcel");
+        admin.deleteTopics(List.of(outbox.name + ".parcel")).all().get();
+        patiently().until(() -> !admin.listTopics().names().get().contains(outbox.name + ".parcel"));
+        outbox.database.run("delete from outbox where aggregatetype = 'parcel'");
+        outbox.insert("parcel", 1, 0);
+        createTopicAsAdvised(outbox, outbox.name + ".parcel doesn't exist");
+    }
+
+    private void reportsMissingTopic(DeployedOutbox outbox) throws Exception {
+        createTopicsBeforehand(outbox);
+        outbox.start();
+        outbox.insert("parcel", 1, 0);
+        createTopicAsAdvised(outbox, "offset");
+    }
+
+    private void reportsBlockedSnapshot(DeployedOutbox outbox) throws Exception {
+        createTopicsBeforehand(outbox);
+        outbox.insert("parcel", 100, 0);
+        outbox.deploy("max.batch.size=5", "max.queue.size=10");
+        createTopicAsAdvised(outbox, "no offset");
+    }
+
+    private void createTopicsBeforehand(DeployedOutbox outbox) {
+        outbox.remove("topic.creation.");
+        stack.kafka().createTopic(outbox.name + ".order", 1);
+        stack.kafka().createTopic("__debezium-heartbeat." + outbox.name, 1);
+    }
+
+    private void createTopicAsAdvised(DeployedOutbox outbox, String finding) throws Exception {
+        outbox.insert("order", 3, 0);
+        if (outbox.setup == SAMPLE) {
+            outbox.awaitFailure().prints("TimeoutException", "create the topic", "/tasks/0/restart");
+        } else {
+            outbox.awaitStatus(1, "stuck", finding, "create it before any restart");
+            outbox.run("status", "--prometheus").prints("kind=\"stalled\"} 1");
+        }
+        stack.kafka().createTopic(outbox.name + ".parcel", 1);
+        if (outbox.setup == SAMPLE) {
+            outbox.connect().restartFailed(outbox.name);
+        } else if (outbox.setup == GUIDE_EXACTLY_ONCE) {
+            // The task fails if its transaction has expired meanwhile.
+            patiently().pollInterval(Duration.ofSeconds(4)).untilAsserted(() -> {
+                outbox.connect().restartFailed(outbox.name);
+                outbox.run("status").exits(0);
+            });
+        }
+        outbox.awaitPublishedOnce("parcel");
+        outbox.awaitPublishedOnce("order");
+        outbox.awaitStatus(0, "running");
+    }
+
+    private void acceptsQuiet(DeployedOutbox outbox, String... options) throws Exception {
+        outbox.start(options);
+        holdsBeyondLimit(() -> outbox.run("status").exits(0));
+        outbox.statusWithoutWorkerConfig().exits(0);
+    }
+
+    private void acceptsLongSnapshot(DeployedOutbox outbox) throws Exception {
+        outbox.insert("order", 3, 0);
+        try (Connection other = outbox.database.connection()) {
+            Sql.text(other, "select pg_advisory_lock(1)");
+            outbox.deploy(
+                    "snapshot.select.statement.overrides=public.outbox",
+                    "snapshot.select.statement.overrides.public.outbox=select outbox.* from outbox, pg_advisory_lock(1)");
+            outbox.connect().awaitRunning(outbox.name, AbstractCommandIT.LIMIT);
+            holdsBeyondLimit(() -> outbox.run("status").exits(0));
+        }
+        outbox.run("status").exits(0);
+        outbox.awaitPublishedOnce("order");
+        outbox.run("status").exits(0);
+    }
+
+    private void acceptsPause(DeployedOutbox outbox) throws Exception {
+        outbox.start();
+        outbox.connect().pause(outbox.name);
+        resumeBeyondLimit(outbox, "paused");
+    }
+
+    private void acceptsLateStart(DeployedOutbox outbox) throws Exception {
+        outbox.start();
+        outbox.connect().stop(outbox.name);
+        resumeBeyondLimit(outbox, "stopped");
+    }
+
+    private static void resumeBeyondLimit(DeployedOutbox outbox, String state) {
+        holdsBeyondLimit(() -> outbox.run("status").prints(state).hides("stalled", "stuck"));
+        outbox.connect().resume(outbox.name);
+        outbox.run("status").hides("stalled", "stuck");
+        outbox.awaitStatus(0, "running");
+    }
+
+    private void acceptsBacklog(DeployedOutbox outbox) throws Exception {
+        outbox.start("max.batch.size=10", "max.queue.size=20", "producer.override.client.id=NAME");
+        ClientQuotaEntity producer = new ClientQuotaEntity(Map.of(ClientQuotaEntity.CLIENT_ID, outbox.name));
+        List<ClientQuotaAlteration.Op> rate = List.of(new ClientQuotaAlteration.Op("producer_byte_rate", 10_000.0));
+        admin.alterClientQuotas(List.of(new ClientQuotaAlteration(producer, rate))).all().get();
+        outbox.insert("order", 5_000, 1_000);
+
+        holdsBeyondLimit(() -> outbox.run("status").hides("stuck"));
+        outbox.awaitStatus(1, "behind", "catching up");
+    }
+
+    /** Repeats the check until one has begun after the limit. The first failure ends the test. */
+    private static void holdsBeyondLimit(Runnable check) {
+        Instant end = Instant.now().plus(BEYOND_LIMIT);
+        patiently().pollInterval(BEYOND_LIMIT.dividedBy(5)).until(() -> {
+            boolean isLast = Instant.now().isAfter(end);
+            check.run();
+            return isLast;
+        });
+    }
+
+    private void explainsSizes(DeployedOutbox outbox) throws Exception {
+        outbox.start("transforms.outbox.event.max.bytes=900000");
+        outbox.insert("order", 1, 1_200_000);
+        outbox.insert("order", 3, 0);
+        outbox.awaitFailure().prints("raise the transform's event.max.bytes").hides("=quarantine");
+
+        // The limits that this remedy names are raised one by one, so that each of them refuses the row.
+        outbox.deploy("transforms.outbox.event.max.bytes=1500000");
+        outbox.awaitStatus(1, "bytes when serialized", "producer.override.max.request.size");
+        outbox.deploy("producer.override.max.request.size=2000000");
+        outbox.awaitStatus(1, "the server will accept", "raise max.message.bytes");
+        outbox.awaitFailure().prints("/tasks/0/restart");
+        configureTopic(outbox, Map.of("max.message.bytes", "2000000"));
+        outbox.connect().restartFailed(outbox.name);
+        awaitRepaired(outbox);
+    }
+
+    private void explainsKeysAndNames(DeployedOutbox outbox) throws Exception {
+        stack.kafka().createTopic(outbox.name + ".order", 1, Map.of("cleanup.policy", "compact"));
+        outbox.insert("order", "nullif(n, 3)", 5, 0);
+        outbox.deploy(
+                "transforms=outbox,rename",
+                "transforms.rename.type=org.apache.kafka.connect.transforms.RegexRouter",
+                "transforms.rename.regex=.*order",
+                "transforms.rename.replacement=our orders");
+        outbox.awaitFailure().prints("InvalidTopicException", "our orders", "correct the option that makes this name");
+
+        outbox.deploy("transforms.rename.replacement=NAME.order");
+        outbox.awaitStatus(1, "cleanup.policy=delete together with retention.ms=-1");
+        outbox.awaitFailure().prints("/tasks/0/restart");
+        configureTopic(outbox, Map.of("cleanup.policy", "delete", "retention.ms", "-1"));
+        outbox.connect().restartFailed(outbox.name);
+        awaitRepaired(outbox);
+    }
+
+    private void explainsTimesAndPartitions(DeployedOutbox outbox) throws Exception {
+        outbox.insert("order", 1, 0);
+        outbox.database.run("update outbox set created_at = now() + interval '1 day'; alter table outbox add part int default 1");
+        outbox.deploy(
+                "transforms.outbox.table.field.event.timestamp=created_at",
+                "transforms.outbox.table.fields.additional.placement=part:partition");
+        outbox.awaitFailure().prints("Partition 1", "correct the option that chooses it");
+
+        outbox.remove("transforms.outbox.table.fields.additional.placement");
+        outbox.deploy();
+        outbox.awaitStatus(1, "out of range", "message.timestamp.after.max.ms");
+        configureTopic(outbox, Map.of("message.timestamp.after.max.ms", "172800000"));
+        outbox.connect().restartFailed(outbox.name);
+        awaitRepaired(outbox);
+    }
+
+    private void explainsRefusedOperation(DeployedOutbox outbox) throws Exception {
+        outbox.database.run("alter publication outbox_publication set (publish = 'insert, update')");
+        outbox.start("transforms.outbox.table.op.invalid.behavior=fatal");
+        outbox.database.run("update outbox set type = 'Refunded'");
+        outbox.awaitFailure().prints("table.op.invalid.behavior", "warn for an update");
+
+        outbox.deploy("transforms.outbox.table.op.invalid.behavior=warn");
+        awaitRepaired(outbox);
+    }
+
+    /** Without exactly-once support, a restart repeats the records that the failed task had sent. */
+    private static void awaitRepaired(DeployedOutbox outbox) throws SQLException {
+        outbox.insert("order", 1, 0);
+        List<String> ids = outbox.awaitPublished("order");
+        if (outbox.setup != GUIDE) {
+            assertThat(ids).doesNotHaveDuplicates();
+        }
+        outbox.awaitStatus(0, outbox.name);
+    }
+
+    private void configureTopic(DeployedOutbox outbox, Map<String, String> settings) throws Exception {
+        List<AlterConfigOp> changes = settings.entrySet().stream()
+                .map(each -> new AlterConfigOp(new ConfigEntry(each.getKey(), each.getValue()), AlterConfigOp.OpType.SET))
+                .toList();
+        ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, outbox.name + ".order");
+        admin.incrementalAlterConfigs(Map.of(topic, changes)).all().get();
+    }
+
+    private void countsQuarantinedRows(DeployedOutbox outbox) throws Exception {
+        String topic = outbox.name + ".quarantine";
+        stack.kafka().createTopic(topic, 2);
+        try (KafkaProducer<String, String> producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", stack.kafka().bootstrapServers()), new StringSerializer(), new StringSerializer())) {
+            long yesterday = Instant.now().minus(Duration.ofHours(25)).toEpochMilli();
+            ProducerRecord<String, String> old = new ProducerRecord<>(topic, 0, yesterday, "k", "{}");
+            old.headers().add("outbox.fault.reason", new byte[] {'x'});
+            producer.send(old).get();
+        }
+        outbox.start("transforms.outbox.behavior.on.invalid.row=quarantine", "transforms.outbox.quarantine.topic=" + topic);
+        outbox.awaitStatus(0, outbox.name);
+
+        outbox.insert("sales order", "n", 300, 0);
+        outbox.insert("order", 300, 0);
+        outbox.awaitStatus(1, "quarantined: rows sent to " + topic + " in the last 24 hours: 300;", RUNBOOK);
+        outbox.run("status", "--prometheus").prints("kind=\"quarantined\"} 1");
+        outbox.awaitPublishedOnce("order");
+        outbox.run("verify").exits(0).prints("300 quarantined");
+
+        String repair = outbox.setup == POLLING_SAMPLE ? "update outbox set .*?;" : "begin;.*?drop table repaired;";
+        outbox.database.run(DeployedOutbox.excerpt(RUNBOOK, repair));
+        assertThat(outbox.awaitPublished("order")).hasSize(601);
+    }
+}
