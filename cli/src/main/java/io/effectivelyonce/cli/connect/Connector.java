@@ -112,7 +112,8 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
 
     /** Returns the reason for each failure of the connector or its tasks, without the contents of any record. */
     public List<String> failures() {
-        return traces().map(trace -> sendFailureIn(trace).map(SendFailure::reason).orElseGet(() -> failureIn(trace)))
+        return traces().map(
+                        trace -> sendFailureIn(trace).map(SendFailure::reason).orElseGet(() -> failureIn(trace)))
                 .toList();
     }
 

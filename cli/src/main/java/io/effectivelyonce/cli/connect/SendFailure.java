@@ -1,6 +1,7 @@
 package io.effectivelyonce.cli.connect;
 
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -10,6 +11,14 @@ import java.util.stream.Stream;
  * @param reason Kafka's exception with its message, which names sizes, times and topics, but no key or value
  */
 public record SendFailure(Kind kind, String reason) {
+    private static final String KAFKA = "org\\.apache\\.kafka\\.common\\.(?:errors\\.)?";
+
+    /** Unlike a value in a message, a cause follows a frame, or one of Kafka's exceptions, which may have no frames. */
+    private static final String BEFORE_CAUSE = "(?m)(?:\\A|^(?:\t|Caused by: " + KAFKA + ").*\\RCaused by: )";
+
+    /** If Connect creates the topics, only its own exception names an illegal one. */
+    private static final Pattern TOPIC = Pattern.compile("\\A\\S+: Error while attempting to \\S+ topic\\S* ('.*')");
+
     /** The known failures. If a stack trace matches several, the first one counts. */
     public enum Kind {
         TOO_LARGE_FOR_PRODUCER("RecordTooLargeException: The message is \\d+ bytes"),
@@ -20,21 +29,24 @@ public record SendFailure(Kind kind, String reason) {
         INVALID_TIMESTAMP("InvalidTimestampException: "),
         ILLEGAL_TOPIC("InvalidTopicException: "),
         MISSING_PARTITION("TimeoutException: Partition \\d+ of topic "),
-        MISSING_TOPIC("TimeoutException: Topic \\S+ not present in metadata"),
-        UNCONFIRMED("TimeoutException: (?:Expiring \\d+ record|Timeout expired .*awaiting EndTxn)");
+        MISSING_TOPIC("TimeoutException: Topic \\S+ not present in metadata");
 
         private final Pattern cause;
 
         Kind(String beginning) {
-            // A cause follows a frame, which a value in another exception's message doesn't.
-            cause = Pattern.compile("(?m)(?:\\A|^\t.*\\RCaused by: )org\\.apache\\.kafka\\.common\\.(?:errors\\.)?("
-                    + beginning + ".*)");
+            cause = Pattern.compile(BEFORE_CAUSE + KAFKA + "(" + beginning + ".*)");
         }
     }
 
     static Optional<SendFailure> in(String trace) {
+        Matcher named = TOPIC.matcher(trace);
+        String topic = named.find() ? " (" + named.group(1) + ")" : "";
         return Stream.of(Kind.values())
-                .flatMap(kind -> kind.cause.matcher(trace).results().map(found -> new SendFailure(kind, found.group(1))))
+                .flatMap(kind -> kind.cause
+                        .matcher(trace)
+                        .results()
+                        .map(found -> found.group(1).replaceFirst("\\.$", ""))
+                        .map(reason -> new SendFailure(kind, reason + topic)))
                 .findFirst();
     }
 }

@@ -32,13 +32,15 @@ record DebeziumOffset(Instant time, boolean isInSnapshot) {
      * whole offsets topic, and wait for the open transaction of any stuck source.
      */
     static Optional<DebeziumOffset> newest(Connector connector, Cluster cluster, Instant since) {
-        Optional<List<JsonNode>> recent = CommandException.valueOr(() -> read(connector, cluster, since), Optional.empty());
+        Optional<List<JsonNode>> recent =
+                CommandException.valueOr(() -> read(connector, cluster, since), Optional.empty());
         List<JsonNode> offsets = recent.orElseGet(() -> cluster.connect().offsets(connector.name()));
         return offsets.stream()
                 .filter(offset -> offset.has("ts_usec"))
                 .map(offset -> new DebeziumOffset(
                         Instant.EPOCH.plus(offset.path("ts_usec").asLong(), ChronoUnit.MICROS),
-                        offset.has("snapshot") && !offset.path("last_snapshot_record").asBoolean()))
+                        offset.has("snapshot")
+                                && !offset.path("last_snapshot_record").asBoolean()))
                 .max(Comparator.comparing(DebeziumOffset::time));
     }
 

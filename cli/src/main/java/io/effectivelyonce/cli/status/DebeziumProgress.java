@@ -46,8 +46,11 @@ record DebeziumProgress(Connector connector, Cluster cluster, Heartbeats heartbe
             return Optional.empty();
         }
         // The offset's time comes from the database's clock.
-        Instant now = Sql.query(database, "SELECT now()", row -> row.getTimestamp(1).toInstant()).get(0);
-        Optional<DebeziumOffset> offset = DebeziumOffset.newest(connector, cluster, Instant.now().minus(maxAge));
+        Instant now = Sql.query(
+                        database, "SELECT now()", row -> row.getTimestamp(1).toInstant())
+                .get(0);
+        Optional<DebeziumOffset> offset =
+                DebeziumOffset.newest(connector, cluster, Instant.now().minus(maxAge));
         Optional<Duration> age = offset.map(found -> Duration.between(found.time(), now));
         if (age.isPresent() && age.get().compareTo(maxAge) <= 0) {
             return Optional.empty();
@@ -71,11 +74,13 @@ record DebeziumProgress(Connector connector, Cluster cluster, Heartbeats heartbe
     }
 
     private Health stuck(String why, Set<String> topics) {
-        List<String> missing = cluster.admin(cluster.logins().producer(connector)).missingAmong(topics);
+        List<String> missing =
+                cluster.admin(cluster.logins().producer(connector)).missingAmong(topics);
         return Health.stuck(
                 missing.isEmpty() ? why : why + ", and the topic " + String.join(", ", missing) + " doesn't exist",
                 "if the worker's log names a topic with UNKNOWN_TOPIC_OR_PARTITION, create it before any restart, which"
-                        + " could block the whole worker; the task then continues on its own. For other causes, see "
+                        + " could block the whole worker; restart the task only if it fails afterwards. For other"
+                        + " causes, see "
                         + PAGE);
     }
 

@@ -15,13 +15,15 @@ record Heartbeats(String topic, Duration period) {
     private static final Duration MARGIN = Duration.ofSeconds(30);
 
     /** Only a transactional message has a commit time, and it reaches Debezium whatever the publication contains. */
-    private static final String QUERY = "(?is)select\\s+(\\*\\s+from\\s+)?pg_logical_emit_message\\s*\\(\\s*true\\b.*\\)[;\\s]*";
+    private static final String QUERY =
+            "(?is)select\\s+(\\*\\s+from\\s+)?pg_logical_emit_message\\s*\\(\\s*true\\b.*\\)[;\\s]*";
 
     private static final String MODES_THAT_STREAM = "(?i)(initial|always|when_needed|no_data|never)?";
 
     /** Any other transform might drop the heartbeats, and Connect commits no offset for a dropped record. */
     private static final String HARMLESS_TRANSFORMS =
-            "io\\.(effectivelyonce|debezium)\\..*(Router|ExtractNewRecordState)" + "|org\\.apache\\.kafka\\.connect\\.transforms\\.(?!Filter).*";
+            "io\\.(effectivelyonce|debezium)\\..*(Router|ExtractNewRecordState)"
+                    + "|org\\.apache\\.kafka\\.connect\\.transforms\\.(?!Filter).*";
 
     /** Returns empty unless the options show that the offset must move. */
     static Optional<Heartbeats> of(Map<String, String> options, WorkerConfig worker) {

@@ -93,7 +93,8 @@ record OutboxHealth(OutboxInspector outbox, OutboxStatus rows, Connector connect
             return Health.stuck(stall.reason() + "; " + rows.line(), "repair that; the task continues by itself");
         }
         // If Kafka can't be queried, no topic counts as missing, and the task's own note is the best explanation.
-        List<String> missing = CommandException.valueOr(() -> cluster.admin(cluster.logins().producer(connector)).missingAmong(stall.topics()), List.of());
+        List<String> missing = CommandException.valueOr(
+                () -> cluster.admin(cluster.logins().producer(connector)).missingAmong(stall.topics()), List.of());
         if (missing.isEmpty()) {
             return Health.stuck(
                     stall.reason() + "; " + rows.line(),

@@ -52,7 +52,9 @@ final class QuarantinedRows {
         TopicReader reader = cluster.reader(source, topics, true);
         AtomicLong rows = new AtomicLong();
         reader.readWhile(reader.ranges(topics, Instant.now().minus(PERIOD)), batch -> {
-            long found = batch.stream().filter(record -> OutboxTopics.faultOf(record).isPresent()).count();
+            long found = batch.stream()
+                    .filter(record -> OutboxTopics.faultOf(record).isPresent())
+                    .count();
             return rows.addAndGet(found) <= MOST;
         });
         return rows.get();

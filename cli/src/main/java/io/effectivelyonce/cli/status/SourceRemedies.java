@@ -29,10 +29,10 @@ final class SourceRemedies {
                         + " compacted, " + WITHOUT_KEY;
             case INVALID_TIMESTAMP ->
                 "raise the topic's message.timestamp.after.max.ms, or message.timestamp.before.max.ms for an old event";
-            case ILLEGAL_TOPIC -> "correct the option that makes this name, or add a RegexRouter that renames the topic";
+            case ILLEGAL_TOPIC ->
+                "correct the option that makes this name, or add a RegexRouter that renames the topic";
             case MISSING_PARTITION -> "add that partition to the topic, or correct the option that chooses it";
             case MISSING_TOPIC -> "create the topic; if it exists, check the brokers";
-            case UNCONFIRMED -> "create the topic again if one of the connector's was deleted; otherwise check the brokers";
         };
     }
 

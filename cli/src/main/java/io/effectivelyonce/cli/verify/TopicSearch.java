@@ -131,7 +131,8 @@ final class TopicSearch {
             tally.add(Grade.CORRECT, RowOutcome.PUBLISHED, 1);
         } else {
             String why = "it is in the quarantine; the header outbox.fault.reason says why";
-            String remedy = "publish the corrected row, unless somebody has done so; see " + OutboxTopics.QUARANTINE_PAGE;
+            String remedy =
+                    "publish the corrected row, unless somebody has done so; see " + OutboxTopics.QUARANTINE_PAGE;
             Example example = new Example(RecordPosition.of(record).toString(), event.id(), why, "", remedy);
             tally.add(Grade.CORRECT, RowOutcome.QUARANTINED, 1, example);
         }

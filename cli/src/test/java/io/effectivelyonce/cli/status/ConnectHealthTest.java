@@ -31,6 +31,14 @@ class ConnectHealthTest {
     }
 
     @Test
+    void hidesValueThatLooksLikeRefusal() {
+        String cause =
+                "com.example.ParseException: text\nCaused by: org.apache.kafka.common.errors.RecordTooLargeException: private";
+
+        assertThat(failedBy(cause).why()).doesNotContain("private");
+    }
+
+    @Test
     void theValueOfAnInvalidOptionIsLeftOut() {
         assertThat(failedBy(
                                 "org.apache.kafka.common.config.ConfigException: Invalid value private for configuration url: no URL")
@@ -94,7 +102,8 @@ class ConnectHealthTest {
         String trace =
                 "org.apache.kafka.connect.errors.ConnectException: Tolerance exceeded in error handler\n\tat Frame\nCaused by: "
                         + cause;
-        JsonNode status = new ObjectMapper().valueToTree(Map.of("tasks", List.of(Map.of("trace", trace))));
+        JsonNode status =
+                new ObjectMapper().valueToTree(Map.of("type", "source", "tasks", List.of(Map.of("trace", trace))));
         return ConnectHealth.of(new Connector(Map.of("name", "source"), Optional.of(status)))
                 .orElseThrow();
     }

@@ -60,15 +60,21 @@ final class DeployedOutbox {
             case SAMPLE -> excerpt("connect-configs/source-outbox.json", ".*");
             case POLLING_SAMPLE -> excerpt("connect-configs/polling/source-outbox.json", ".*");
         };
-        config = new HashMap<>(ConfigFiles.options(new ObjectMapper().readTree(document).path("config")));
+        config = new HashMap<>(
+                ConfigFiles.options(new ObjectMapper().readTree(document).path("config")));
         set("name=NAME", "transforms.outbox.route.topic.replacement=NAME.$1", "topic.creation.default.partitions=1");
         String login = setup == Setup.POLLING_SAMPLE ? "connection." : "database.";
-        set(login + "user=" + stack.postgres().user(), login + "password=" + stack.postgres().password());
+        set(
+                login + "user=" + stack.postgres().user(),
+                login + "password=" + stack.postgres().password());
         if (setup == Setup.POLLING_SAMPLE) {
             database.run("alter table outbox add seq bigserial, add published_at timestamptz");
             set("connection.url=" + database.jdbcUrl());
         } else {
-            set("database.hostname=127.0.0.1", "database.port=" + stack.postgres().port(), "database.dbname=NAME");
+            set(
+                    "database.hostname=127.0.0.1",
+                    "database.port=" + stack.postgres().port(),
+                    "database.dbname=NAME");
             set("topic.prefix=NAME", "slot.name=NAME", "heartbeat.interval.ms=2000", "poll.interval.ms=500");
         }
     }
@@ -76,12 +82,20 @@ final class DeployedOutbox {
     /** Returns the first match in a file of the repository. */
     static String excerpt(String file, String regex) throws IOException {
         String text = Files.readString(SecuredStack.ROOT.resolve(file));
-        return Pattern.compile(regex, Pattern.DOTALL).matcher(text).results().findFirst().orElseThrow().group();
+        return Pattern.compile(regex, Pattern.DOTALL)
+                .matcher(text)
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group();
     }
 
     /** The pauses are long, because many outboxes share the machine. */
     static ConditionFactory patiently() {
-        return await().atMost(Duration.ofMinutes(5)).dontCatchUncaughtExceptions().pollDelay(Duration.ZERO).pollInterval(Duration.ofSeconds(1));
+        return await().atMost(Duration.ofMinutes(5))
+                .dontCatchUncaughtExceptions()
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofSeconds(1));
     }
 
     void set(String... options) {
@@ -127,20 +141,30 @@ final class DeployedOutbox {
         List<String> line = new ArrayList<>(List.of(command, name, "--connect", worker.url(), "--worker-config"));
         line.add(worker.commandEnvironment().get("EFFECTIVELY_ONCE_WORKER_CONFIG"));
         line.addAll(List.of(options));
-        return SecuredStack.logged(command + " " + name, Run.of(line.toArray(String[]::new))).hides(PAYLOAD);
+        return SecuredStack.logged(command + " " + name, Run.of(line.toArray(String[]::new)))
+                .hides(PAYLOAD);
     }
 
     Run statusWithoutWorkerConfig() {
-        return Run.of("status", name, "--connect", worker.url(), "--bootstrap-server", stack.kafka().bootstrapServers());
+        return Run.of(
+                "status",
+                name,
+                "--connect",
+                worker.url(),
+                "--bootstrap-server",
+                stack.kafka().bootstrapServers());
     }
 
     void awaitStatus(int exitCode, String... texts) {
-        patiently().pollInterval(Duration.ofSeconds(4)).untilAsserted(() -> run("status").prints(texts).exits(exitCode));
+        patiently()
+                .pollInterval(Duration.ofSeconds(4))
+                .untilAsserted(() -> run("status").prints(texts).exits(exitCode));
     }
 
     Run awaitFailure() {
         patiently().until(() -> !connect().status(name).findValues("trace").isEmpty());
-        System.out.println(name + " " + connect().status(name).findValuesAsText("trace").get(0).replaceAll("\n\t.*", ""));
+        System.out.println(name + " "
+                + connect().status(name).findValuesAsText("trace").get(0).replaceAll("\n\t.*", ""));
         return run("status").exits(1).prints("failed");
     }
 
@@ -153,17 +177,22 @@ final class DeployedOutbox {
     List<String> awaitPublished(String type) throws SQLException {
         List<String> rows = database.rows("select id from outbox where aggregatetype = '" + type + "'");
         Map<String, Object> settings = Map.of(
-                "bootstrap.servers", stack.kafka().bootstrapServers(),
-                "isolation.level", "read_committed",
-                "max.poll.records", 10_000,
-                "auto.offset.reset", "earliest");
+                "bootstrap.servers",
+                stack.kafka().bootstrapServers(),
+                "isolation.level",
+                "read_committed",
+                "max.poll.records",
+                10_000,
+                "auto.offset.reset",
+                "earliest");
         List<String> ids = new ArrayList<>();
         try (KafkaConsumer<String, String> consumer =
                 new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
             TopicPartition partition = new TopicPartition(name + "." + type, 0);
             consumer.assign(List.of(partition));
             patiently().pollInSameThread().pollInterval(Duration.ofMillis(10)).until(() -> {
-                consumer.poll(Duration.ofSeconds(1)).forEach(record -> ids.add(Texts.header(record, "id").orElseThrow()));
+                consumer.poll(Duration.ofSeconds(1))
+                        .forEach(record -> ids.add(Texts.header(record, "id").orElseThrow()));
                 return ids.containsAll(rows) && consumer.currentLag(partition).orElse(1) == 0;
             });
         }

@@ -188,7 +188,8 @@ class KafkaAclsIT {
         stack.database.run("insert into acl_outbox (aggregatetype, aggregateid, payload) values ('a b', 'k', '{}')");
 
         String status = "status " + SOURCE;
-        AbstractCommandIT.awaitCommand().untilAsserted(() -> pipeline.onWorker(status).exits(1).prints("hours: 1;"));
+        AbstractCommandIT.awaitCommand()
+                .untilAsserted(() -> pipeline.onWorker(status).exits(1).prints("hours: 1;"));
         pipeline.run(status + pipeline.as(LOOKS)).exits(1).prints("hours: 1;");
         pipeline.run(status + pipeline.as(STRANGER)).exits(1).prints("Read on topic " + LockedDownPipeline.QUARANTINE);
     }

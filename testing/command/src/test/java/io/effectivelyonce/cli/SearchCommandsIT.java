@@ -165,7 +165,11 @@ class SearchCommandsIT extends AbstractVerifyIT {
     @Tag("system")
     void advisesTimeLimitForReadOnlyIndex() throws Exception {
         searchSink();
-        set("index.name.format=NAME-${value.day}", "batch.size=2", "max.buffered.records=10", "consumer.override.max.poll.records=2");
+        set(
+                "index.name.format=NAME-${value.day}",
+                "batch.size=2",
+                "max.buffered.records=10",
+                "consumer.override.max.poll.records=2");
         inIndex("PUT", "-monday", "{\"settings\":{\"index.blocks.write\":true}}");
         send("first", "{\"v\":1,\"day\":\"tuesday\"}");
         for (int late = 0; late < 20; late++) {

@@ -41,8 +41,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Stops outboxes in the ordinary ways and follows the remedies that {@code status} prints. It also runs healthy outboxes
- * that could look stopped. The cases run at the same time, because most of them wait for an offset to become old.
+ * Stops outboxes in the ordinary ways and follows the remedies that {@code status} prints. It also runs healthy
+ * outboxes that could look stopped. The cases run at the same time, because most of them wait for an offset to become
+ * old.
  */
 @Tag("system")
 class StoppedOutboxIT {
@@ -62,14 +63,16 @@ class StoppedOutboxIT {
 
     @BeforeEach
     void startServers() throws IOException {
-        stack = LocalStack.in(Files.createTempDirectory(SecuredStack.ROOT.resolve("testing/command/target"), "outboxes"))
+        stack = LocalStack.in(
+                        Files.createTempDirectory(SecuredStack.ROOT.resolve("testing/command/target"), "outboxes"))
                 .postgres(postgres -> postgres.set("fsync", "off")
                         .set("max_connections", 300)
                         .set("max_wal_senders", 60)
                         .set("max_replication_slots", 60))
                 .kafka()
                 .connect(StoppedOutboxIT::configure)
-                .connect(worker -> configure(worker.properties(SecuredStack.ROOT.resolve("connect-configs/worker.properties"))))
+                .connect(worker ->
+                        configure(worker.properties(SecuredStack.ROOT.resolve("connect-configs/worker.properties"))))
                 .start();
         admin = stack.kafka().admin();
     }
@@ -89,11 +92,16 @@ class StoppedOutboxIT {
     /** {@code -Doutbox.cases=REGEX} selects cases by their names. */
     @TestFactory
     List<DynamicTest> tellsStoppedFromHealthy() throws Exception {
-        start("reports a deleted topic", this::reportsDeletedTopic, GUIDE, GUIDE_EXACTLY_ONCE, SAMPLE);
-        start("reports a missing topic", this::reportsMissingTopic, GUIDE, GUIDE_EXACTLY_ONCE, SAMPLE);
+        start("reports a deleted topic", this::reportsDeletedTopic, GUIDE, SAMPLE);
+        start("reports a missing topic", this::reportsMissingTopic, GUIDE, GUIDE_EXACTLY_ONCE);
+        start("explains a missing topic", this::explainsMissingTopic, SAMPLE, POLLING_SAMPLE);
         start("reports a blocked snapshot", this::reportsBlockedSnapshot, GUIDE);
         start("accepts a quiet database", this::acceptsQuiet, GUIDE, SAMPLE);
-        start("accepts rare heartbeats", outbox -> acceptsQuiet(outbox, "heartbeat.interval.ms=3600000"), GUIDE, SAMPLE);
+        start(
+                "accepts rare heartbeats",
+                outbox -> acceptsQuiet(outbox, "heartbeat.interval.ms=3600000"),
+                GUIDE,
+                SAMPLE);
         start("accepts no heartbeats", outbox -> acceptsQuiet(outbox, "heartbeat.interval.ms=0"), GUIDE, SAMPLE);
         start("accepts a long snapshot", this::acceptsLongSnapshot, GUIDE, SAMPLE);
         start("accepts a pause", this::acceptsPause, GUIDE, SAMPLE);
@@ -143,6 +151,19 @@ class StoppedOutboxIT {
         createTopicAsAdvised(outbox, "offset");
     }
 
+    /** The samples limit the producer's wait for a topic, so their tasks fail. */
+    private void explainsMissingTopic(DeployedOutbox outbox) throws Exception {
+        createTopicsBeforehand(outbox);
+        outbox.start();
+        outbox.insert("parcel", 1, 0);
+        outbox.awaitFailure().prints(".parcel not present in metadata", "create the topic", "/tasks/0/restart");
+
+        stack.kafka().createTopic(outbox.name + ".parcel", 1);
+        outbox.connect().restartFailed(outbox.name);
+        outbox.awaitPublishedOnce("parcel");
+        awaitRepaired(outbox);
+    }
+
     private void reportsBlockedSnapshot(DeployedOutbox outbox) throws Exception {
         createTopicsBeforehand(outbox);
         outbox.insert("parcel", 100, 0);
@@ -158,16 +179,10 @@ class StoppedOutboxIT {
 
     private void createTopicAsAdvised(DeployedOutbox outbox, String finding) throws Exception {
         outbox.insert("order", 3, 0);
-        if (outbox.setup == SAMPLE) {
-            outbox.awaitFailure().prints("TimeoutException", "create the topic", "/tasks/0/restart");
-        } else {
-            outbox.awaitStatus(1, "stuck", finding, "create it before any restart");
-            outbox.run("status", "--prometheus").prints("kind=\"stalled\"} 1");
-        }
+        outbox.awaitStatus(1, "stuck", finding, "create it before any restart");
+        outbox.run("status", "--prometheus").prints("kind=\"stalled\"} 1");
         stack.kafka().createTopic(outbox.name + ".parcel", 1);
-        if (outbox.setup == SAMPLE) {
-            outbox.connect().restartFailed(outbox.name);
-        } else if (outbox.setup == GUIDE_EXACTLY_ONCE) {
+        if (outbox.setup != GUIDE) {
             // The task fails if its transaction has expired meanwhile.
             patiently().pollInterval(Duration.ofSeconds(4)).untilAsserted(() -> {
                 outbox.connect().restartFailed(outbox.name);
@@ -223,7 +238,9 @@ class StoppedOutboxIT {
         outbox.start("max.batch.size=10", "max.queue.size=20", "producer.override.client.id=NAME");
         ClientQuotaEntity producer = new ClientQuotaEntity(Map.of(ClientQuotaEntity.CLIENT_ID, outbox.name));
         List<ClientQuotaAlteration.Op> rate = List.of(new ClientQuotaAlteration.Op("producer_byte_rate", 10_000.0));
-        admin.alterClientQuotas(List.of(new ClientQuotaAlteration(producer, rate))).all().get();
+        admin.alterClientQuotas(List.of(new ClientQuotaAlteration(producer, rate)))
+                .all()
+                .get();
         outbox.insert("order", 5_000, 1_000);
 
         holdsBeyondLimit(() -> outbox.run("status").hides("stuck"));
@@ -241,6 +258,10 @@ class StoppedOutboxIT {
     }
 
     private void explainsSizes(DeployedOutbox outbox) throws Exception {
+        if (outbox.setup == POLLING_SAMPLE) {
+            // Otherwise the source itself refuses the row, with a remedy of its own.
+            outbox.set("batch.max.bytes=2000000");
+        }
         outbox.start("transforms.outbox.event.max.bytes=900000");
         outbox.insert("order", 1, 1_200_000);
         outbox.insert("order", 3, 0);
@@ -277,7 +298,8 @@ class StoppedOutboxIT {
 
     private void explainsTimesAndPartitions(DeployedOutbox outbox) throws Exception {
         outbox.insert("order", 1, 0);
-        outbox.database.run("update outbox set created_at = now() + interval '1 day'; alter table outbox add part int default 1");
+        outbox.database.run(
+                "update outbox set created_at = now() + interval '1 day'; alter table outbox add part int default 1");
         outbox.deploy(
                 "transforms.outbox.table.field.event.timestamp=created_at",
                 "transforms.outbox.table.fields.additional.placement=part:partition");
@@ -313,7 +335,8 @@ class StoppedOutboxIT {
 
     private void configureTopic(DeployedOutbox outbox, Map<String, String> settings) throws Exception {
         List<AlterConfigOp> changes = settings.entrySet().stream()
-                .map(each -> new AlterConfigOp(new ConfigEntry(each.getKey(), each.getValue()), AlterConfigOp.OpType.SET))
+                .map(each ->
+                        new AlterConfigOp(new ConfigEntry(each.getKey(), each.getValue()), AlterConfigOp.OpType.SET))
                 .toList();
         ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, outbox.name + ".order");
         admin.incrementalAlterConfigs(Map.of(topic, changes)).all().get();
@@ -323,13 +346,16 @@ class StoppedOutboxIT {
         String topic = outbox.name + ".quarantine";
         stack.kafka().createTopic(topic, 2);
         try (KafkaProducer<String, String> producer = new KafkaProducer<>(
-                Map.of("bootstrap.servers", stack.kafka().bootstrapServers()), new StringSerializer(), new StringSerializer())) {
+                Map.of("bootstrap.servers", stack.kafka().bootstrapServers()),
+                new StringSerializer(),
+                new StringSerializer())) {
             long yesterday = Instant.now().minus(Duration.ofHours(25)).toEpochMilli();
             ProducerRecord<String, String> old = new ProducerRecord<>(topic, 0, yesterday, "k", "{}");
             old.headers().add("outbox.fault.reason", new byte[] {'x'});
             producer.send(old).get();
         }
-        outbox.start("transforms.outbox.behavior.on.invalid.row=quarantine", "transforms.outbox.quarantine.topic=" + topic);
+        outbox.start(
+                "transforms.outbox.behavior.on.invalid.row=quarantine", "transforms.outbox.quarantine.topic=" + topic);
         outbox.awaitStatus(0, outbox.name);
 
         outbox.insert("sales order", "n", 300, 0);
