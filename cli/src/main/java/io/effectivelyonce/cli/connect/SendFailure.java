@@ -29,7 +29,8 @@ public record SendFailure(Kind kind, String reason) {
         INVALID_TIMESTAMP("InvalidTimestampException: "),
         ILLEGAL_TOPIC("InvalidTopicException: "),
         MISSING_PARTITION("TimeoutException: Partition \\d+ of topic "),
-        MISSING_TOPIC("TimeoutException: Topic \\S+ not present in metadata");
+        MISSING_TOPIC("TimeoutException: Topic \\S+ not present in metadata"),
+        UNCONFIRMED("TimeoutException: Timeout expired .*awaiting EndTxn");
 
         private final Pattern cause;
 

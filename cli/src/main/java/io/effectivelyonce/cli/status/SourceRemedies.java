@@ -33,6 +33,7 @@ final class SourceRemedies {
                 "correct the option that makes this name, or add a RegexRouter that renames the topic";
             case MISSING_PARTITION -> "add that partition to the topic, or correct the option that chooses it";
             case MISSING_TOPIC -> "create the topic; if it exists, check the brokers";
+            case UNCONFIRMED -> "create any topic of the connector that was deleted, and check the brokers";
         };
     }
 

@@ -161,11 +161,21 @@ final class DeployedOutbox {
                 .untilAsserted(() -> run("status").prints(texts).exits(exitCode));
     }
 
+    /** Repeats the command, because the polling source restarts a failed task once by itself. */
     Run awaitFailure() {
         patiently().until(() -> !connect().status(name).findValues("trace").isEmpty());
-        System.out.println(name + " "
-                + connect().status(name).findValuesAsText("trace").get(0).replaceAll("\n\t.*", ""));
-        return run("status").exits(1).prints("failed");
+        return patiently()
+                .until(() -> run("status"), status -> status.out().contains(" failed  "))
+                .exits(1);
+    }
+
+    /** Restarts the task if it has failed, or if it may be about to fail after its own restart. */
+    void restart() {
+        if (setup == Setup.POLLING_SAMPLE) {
+            connect().restart(name);
+        } else {
+            connect().restartFailed(name);
+        }
     }
 
     /** Asserts that Kafka gets each row of this type exactly once. */

@@ -159,7 +159,7 @@ class StoppedOutboxIT {
         outbox.awaitFailure().prints(".parcel not present in metadata", "create the topic", "/tasks/0/restart");
 
         stack.kafka().createTopic(outbox.name + ".parcel", 1);
-        outbox.connect().restartFailed(outbox.name);
+        outbox.restart();
         outbox.awaitPublishedOnce("parcel");
         awaitRepaired(outbox);
     }
@@ -185,7 +185,7 @@ class StoppedOutboxIT {
         if (outbox.setup != GUIDE) {
             // The task fails if its transaction has expired meanwhile.
             patiently().pollInterval(Duration.ofSeconds(4)).untilAsserted(() -> {
-                outbox.connect().restartFailed(outbox.name);
+                outbox.restart();
                 outbox.run("status").exits(0);
             });
         }
@@ -274,7 +274,7 @@ class StoppedOutboxIT {
         outbox.awaitStatus(1, "the server will accept", "raise max.message.bytes");
         outbox.awaitFailure().prints("/tasks/0/restart");
         configureTopic(outbox, Map.of("max.message.bytes", "2000000"));
-        outbox.connect().restartFailed(outbox.name);
+        outbox.restart();
         awaitRepaired(outbox);
     }
 
@@ -292,7 +292,7 @@ class StoppedOutboxIT {
         outbox.awaitStatus(1, "cleanup.policy=delete together with retention.ms=-1");
         outbox.awaitFailure().prints("/tasks/0/restart");
         configureTopic(outbox, Map.of("cleanup.policy", "delete", "retention.ms", "-1"));
-        outbox.connect().restartFailed(outbox.name);
+        outbox.restart();
         awaitRepaired(outbox);
     }
 
@@ -307,9 +307,9 @@ class StoppedOutboxIT {
 
         outbox.remove("transforms.outbox.table.fields.additional.placement");
         outbox.deploy();
-        outbox.awaitStatus(1, "out of range", "message.timestamp.after.max.ms");
+        outbox.awaitStatus(1, "InvalidTimestampException", "message.timestamp.after.max.ms");
         configureTopic(outbox, Map.of("message.timestamp.after.max.ms", "172800000"));
-        outbox.connect().restartFailed(outbox.name);
+        outbox.restart();
         awaitRepaired(outbox);
     }
 
