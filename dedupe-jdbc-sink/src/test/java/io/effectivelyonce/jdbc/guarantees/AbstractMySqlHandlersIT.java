@@ -80,6 +80,7 @@ abstract class AbstractMySqlHandlersIT extends SuitePart {
             COMMIT AND CHAIN                               | COMMIT
             ROLLBACK                                       | ROLLBACK
             PREPARE ending FROM 'ROLLBACK'; EXECUTE ending | ROLLBACK
+            PREPARE ending FROM 'COMMIT'; EXECUTE ending   | COMMIT
             XA START 'own'                                 | XA START
             TRUNCATE payments                              | TRUNCATE
             CREATE TABLE IF NOT EXISTS later (n int)       | CREATE TABLE
@@ -91,6 +92,21 @@ abstract class AbstractMySqlHandlersIT extends SuitePart {
         define("transfer", "%s; CALL middle(cents)");
 
         assertStopsWithoutCommit("tried to run " + command + ",");
+    }
+
+    /** The server counts these commands like any other SET, so only RESIGNAL shows that it has refused them. */
+    @ParameterizedTest
+    @CsvSource({"SET autocommit = 1, 1399", "SET TRANSACTION ISOLATION LEVEL SERIALIZABLE, 1568"})
+    void keepsTransactionDespiteRefusedSetting(String setting, String error) {
+        sink.set("retry.timeout.ms", "200");
+        define("transfer", "DECLARE EXIT HANDLER FOR SQLEXCEPTION RESIGNAL; " + setting + "; %s");
+        assertStopsWithoutCommit(error);
+
+        define("transfer", "BEGIN " + IGNORE_ERRORS + setting + "; END; %s");
+        try (SinkTaskHarness task = sink.start()) {
+            assertThat(task.write(transfers()).deadLetters()).hasSize(1);
+        }
+        assertThat(effect()).containsExactly("-100 100");
     }
 
     @Test
