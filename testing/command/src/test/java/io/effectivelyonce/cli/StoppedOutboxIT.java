@@ -117,7 +117,7 @@ class StoppedOutboxIT {
 
     private void start(String title, Case test, Setup... setups) throws Exception {
         for (Setup setup : setups) {
-            String name = title.replace(' ', '_') + setup.ordinal();
+            String name = title.replace(' ', '_') + tests.size();
             if (name.matches(System.getProperty("outbox.cases", ".*"))) {
                 DeployedOutbox outbox = new DeployedOutbox(stack, setup, name);
                 Future<?> result = threads.submit(() -> {
