@@ -31,6 +31,7 @@ public final class StoredClaims implements DedupeTable {
     private final Optional<OffsetsTable> offsets;
     private final OnDemandConnection.Work<TransactionStarter> transactions;
     private boolean exists;
+    private boolean complete;
 
     /**
      * The configuration must have claims, and must not store offsets. The offsets table is only read, to tell a claims
@@ -64,6 +65,12 @@ public final class StoredClaims implements DedupeTable {
         return exists;
     }
 
+    /** A claims table that an application has created lacks the table of cutoffs until a task has started. */
+    private boolean isComplete() {
+        complete = complete || database.run("looking for claims table " + claims.table(), table::exists);
+        return complete;
+    }
+
     @Override
     public Map<String, Evidence> find(Collection<String> ids) {
         if (!exists()) {
@@ -83,7 +90,7 @@ public final class StoredClaims implements DedupeTable {
         Optional<LocalDate> day = claims.retention()
                 .flatMap(kept -> config.eventTime())
                 .map(time -> LocalDate.ofInstant(time.of(record, event.asUuid()), ZoneOffset.UTC));
-        boolean prepared = exists();
+        boolean prepared = isComplete();
         database.run("claiming the event", connection -> {
             if (!prepared) {
                 table.prepare(connection, false, OffsetsTable.traces(connection, offsets));
@@ -113,7 +120,7 @@ public final class StoredClaims implements DedupeTable {
     /** Returns the retention cutoff, which is the day before which claims may have been deleted. */
     public LocalDate cutoff() {
         return claims.retention()
-                .filter(kept -> exists())
+                .filter(kept -> isComplete())
                 .flatMap(kept -> database.run("reading the retention cutoff", table::cutoff))
                 .orElse(LocalDate.MIN);
     }

@@ -76,7 +76,10 @@ abstract class AbstractTableValidationIT {
 
         String problem = problems("delivery.table", "sent_mails").get("delivery.table");
         assertThat(problem).contains("has no column consumer, attempt", "delivery.table=sent_mails_deliveries");
-        for (String statement : problem.split("Run: ", 2)[1].split("; ", -1)) {
+        String sql = problem.split("Run: ", 2)[1];
+        assertThat(sql).doesNotContain("\n").endsWith(";");
+        // The copy is repeated at a second switch.
+        for (String statement : (sql + " " + sql).split("; ", -1)) {
             table.database().run(statement);
         }
 

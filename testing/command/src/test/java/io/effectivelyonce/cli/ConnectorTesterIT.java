@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -42,6 +43,20 @@ class ConnectorTesterIT extends AbstractCommandIT {
         assertThat(report.at("/records/2/why").asText()).contains("constraint small");
         assertThat(amounts()).containsExactly("5");
         test(PAYMENTS, database("--target")).exits(1).prints("empty target");
+    }
+
+    @Test
+    void passesWithRetentionOnExistingTable() throws Exception {
+        jdbcSink();
+        sql(
+                "create table NAME_claims (consumer text, event_id text, event_day date, primary key (event_id, consumer))");
+        set("event.id.from=header.id", "event.id.type=text", "dedupe.table.name=NAME_claims");
+        set("dedupe.retention.ms=2592000000", "event.time.from=value.at");
+        String payments = PAYMENTS.replace("\"amount\"", "\"at\": \"" + Instant.now() + "\", \"amount\"");
+
+        test(payments, database("--target")).exits(0);
+
+        assertThat(amounts()).containsExactly("5");
     }
 
     @Test

@@ -97,9 +97,11 @@ public abstract class DeliveryTable extends OwnTable {
                         id,
                         hasStatus ? STATUS : "'sent'",
                         new UUID(0, 0),
-                        name.sql());
+                        name.sql())
+                + " " + keepingRowsOf(copy) + ";";
         return Optional.of(this + " has no column " + String.join(", ", missing)
-                + ". Copy its ids to a new table, and set " + DeliveryOptions.TABLE + "=" + copy
+                + ". Stop whatever writes to it, copy its ids to a new table as the connector's user, and set "
+                + DeliveryOptions.TABLE + "=" + copy
                 + (hasStatus
                         ? ". An event whose status isn't 'sent' becomes unknown, so change that word if yours differs"
                         : ". Every row counts as sent, so add a condition if that isn't true")
@@ -109,7 +111,10 @@ public abstract class DeliveryTable extends OwnTable {
                 + ". Run: " + sql);
     }
 
-    /** Returns the {@code CREATE TABLE} for a delivery table with this name. */
+    /** Returns the clause with which an insert skips the rows that the table has, so that a copy can be repeated. */
+    abstract String keepingRowsOf(TableName table);
+
+    /** Returns the {@code CREATE TABLE} for a delivery table with this name, as one line, because messages have it. */
     abstract String definitionOf(TableName table);
 
     @Override

@@ -21,12 +21,12 @@ import java.util.stream.Stream;
 final class MySqlTable extends DeliveryTable {
     /** The key is binary, because collations treat different ids as equal. Times are in UTC. */
     private static final String DEFINITION = """
-            CREATE TABLE IF NOT EXISTS %s (
-              consumer varbinary(1024) NOT NULL, event_id varbinary(1024) NOT NULL,
-              status enum('sending', 'sent', 'not_done', 'unknown', 'rejected') NOT NULL,
-              attempt int NOT NULL, claim char(36) NOT NULL, lease_until datetime(6) NOT NULL,
-              in_doubt_since datetime(6), request longblob, updated_at datetime(6) NOT NULL, response json,
-              PRIMARY KEY (consumer, event_id)) ENGINE=InnoDB ROW_FORMAT=DYNAMIC DEFAULT CHARSET=utf8mb4""";
+            CREATE TABLE IF NOT EXISTS %s (\
+            consumer varbinary(1024) NOT NULL, event_id varbinary(1024) NOT NULL, \
+            status enum('sending', 'sent', 'not_done', 'unknown', 'rejected') NOT NULL, \
+            attempt int NOT NULL, claim char(36) NOT NULL, lease_until datetime(6) NOT NULL, \
+            in_doubt_since datetime(6), request longblob, updated_at datetime(6) NOT NULL, response json, \
+            PRIMARY KEY (consumer, event_id)) ENGINE=InnoDB ROW_FORMAT=DYNAMIC DEFAULT CHARSET=utf8mb4""";
 
     private static final List<String> EXACT_COLUMNS =
             List.of("consumer varbinary", "event_id varbinary", "request longblob");
@@ -40,6 +40,11 @@ final class MySqlTable extends DeliveryTable {
 
     MySqlTable(DeliveryTableConfig config) {
         super(config);
+    }
+
+    @Override
+    String keepingRowsOf(TableName table) {
+        return "ON DUPLICATE KEY UPDATE claim = " + table.sql() + ".claim";
     }
 
     @Override

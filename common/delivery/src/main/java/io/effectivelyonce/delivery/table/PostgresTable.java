@@ -17,12 +17,12 @@ import java.util.UUID;
 /** The delivery table in PostgreSQL. */
 final class PostgresTable extends DeliveryTable {
     private static final String DEFINITION = """
-            CREATE TABLE IF NOT EXISTS %s (
-              consumer text NOT NULL, event_id text NOT NULL,
-              status text NOT NULL CHECK (status IN ('sending', 'sent', 'not_done', 'unknown', 'rejected')),
-              attempt int NOT NULL, claim uuid NOT NULL, lease_until timestamptz NOT NULL,
-              in_doubt_since timestamptz, request bytea, updated_at timestamptz NOT NULL DEFAULT now(), response jsonb,
-              PRIMARY KEY (consumer, event_id)) WITH (fillfactor = 70)""";
+            CREATE TABLE IF NOT EXISTS %s (\
+            consumer text NOT NULL, event_id text NOT NULL, \
+            status text NOT NULL CHECK (status IN ('sending', 'sent', 'not_done', 'unknown', 'rejected')), \
+            attempt int NOT NULL, claim uuid NOT NULL, lease_until timestamptz NOT NULL, \
+            in_doubt_since timestamptz, request bytea, updated_at timestamptz NOT NULL DEFAULT now(), response jsonb, \
+            PRIMARY KEY (consumer, event_id)) WITH (fillfactor = 70)""";
 
     private static final String FORGET = """
             WITH cutoff (at) AS (SELECT now() - ?::bigint * interval '1 millisecond'),
@@ -56,6 +56,11 @@ final class PostgresTable extends DeliveryTable {
         this.claims = new ClaimStatement(name, config.resendsRejected());
         // the results first, because a claim may depend on one of them
         this.transaction = String.join("; ", DURABLE, results.sql(), claims.sql(), "COMMIT");
+    }
+
+    @Override
+    String keepingRowsOf(TableName table) {
+        return "ON CONFLICT DO NOTHING";
     }
 
     @Override
