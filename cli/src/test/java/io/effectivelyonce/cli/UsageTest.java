@@ -39,6 +39,12 @@ class UsageTest {
     }
 
     @Test
+    void requiresOnePositionForReplay() {
+        Run.of("replay", "sink").exits(2).prints("--from=", "--from-group", "--to-group");
+        Run.of("replay", "sink", "--from=1h", "--to-group=shop").exits(2).prints("mutually exclusive");
+    }
+
+    @Test
     void aHugeFileIsRefusedUnread() throws IOException {
         Path huge = folder.resolve("huge.json");
         try (RandomAccessFile file = new RandomAccessFile(huge.toFile(), "rw")) {

@@ -5,6 +5,9 @@ import io.effectivelyonce.cli.evidence.RecordEvidence;
 import io.effectivelyonce.cli.evidence.ReplayPlan;
 import io.effectivelyonce.cli.evidence.ReplayRanges;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
+import io.effectivelyonce.cli.groups.SwitchFromGroup;
+import io.effectivelyonce.cli.groups.SwitchToGroup;
+import io.effectivelyonce.cli.kafka.ConsumerGroup;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
@@ -19,28 +22,49 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 @Command(
         name = "replay",
-        description = "Checks whether a sink can read its topics again, and then lets it.",
+        description =
+                "Checks whether a sink can read its topics again, and then lets it. Also switches between a sink and an application's consumer group.",
         footer = {
             "  effectively-once replay sink-business --from 6h",
-            "  effectively-once replay sink-business --from beginning --execute"
+            "  effectively-once replay sink-business --from beginning --execute",
+            "  effectively-once replay sink-smtp --from-group notification"
         })
 final class ReplayCommand extends AbstractRepairCommand {
 
-    @Option(
-            names = "--from",
-            required = true,
-            paramLabel = "TIME",
-            description = "beginning, or a time such as 6h, 3d, 2026-12-01 (UTC) or 2026-12-01T08:00:00Z.")
-    Instant from;
+    /** The operator gives exactly one of these options. */
+    static final class Position {
+        @Option(
+                names = "--from",
+                paramLabel = "TIME",
+                description = "beginning, or a time such as 6h, 3d, 2026-12-01 (UTC) or 2026-12-01T08:00:00Z.")
+        Instant from;
 
-    @Option(names = "--force", description = "Replay although it is not known to be safe.")
+        @Option(
+                names = "--from-group",
+                paramLabel = "GROUP",
+                description = "Start the stopped sink at this group's offsets.")
+        String fromGroup;
+
+        @Option(
+                names = "--to-group",
+                paramLabel = "GROUP",
+                description = "Stop the sink, and copy its offsets to this group.")
+        String toGroup;
+    }
+
+    @ArgGroup(multiplicity = "1")
+    Position position;
+
+    @Option(names = "--force", description = "Continue although it is not known to be safe.")
     boolean force;
 
     /** These decisions mark the dead letters and earlier decisions that the replay makes outdated. */
@@ -53,9 +77,38 @@ final class ReplayCommand extends AbstractRepairCommand {
 
     @Override
     int repair() {
+        if (position.from != null) {
+            return replay();
+        }
+        ConsumerGroup group =
+                new ConsumerGroup(sink.admin(), position.fromGroup == null ? position.toGroup : position.fromGroup);
+        if (group.name().isBlank() || group.name().equals(sink.group())) {
+            throw CommandException.usage(
+                    "name the application's group, which must differ from the sink's " + sink.group());
+        }
+        if (!note.isEmpty()) {
+            report.warn("--note is not kept, because a copy of offsets stores no decision");
+        }
+        Predicate<String> confirms = plan -> execute.confirms(plan, report);
+        if (position.fromGroup == null) {
+            new SwitchToGroup(sink, group, this::refuseUnlessForced, report).run(confirms);
+        } else {
+            new SwitchFromGroup(sink, group, this::refuseUnlessForced, report).run(confirms);
+        }
+        return ExitCodes.OK;
+    }
+
+    private void refuseUnlessForced(String risk, String remedy) {
+        if (!force) {
+            throw CommandException.refused(risk + "; " + remedy + ", or accept the risk with --force");
+        }
+        report.note("Accepted with --force: " + risk + ".");
+    }
+
+    private int replay() {
         SinkEvidence evidence = new SinkEvidence(sink);
         ReplayRanges ranges =
-                ReplayRanges.of(evidence.offsets(), sink.ranges(), sink.reader().ranges(sink.topics(), from));
+                ReplayRanges.of(evidence.offsets(), sink.ranges(), sink.reader().ranges(sink.topics(), position.from));
         List<OffsetRange> moved = ranges.moved();
         Consumer<RecordEvidence> noting = each -> {
             if (each.isOutdatedByReplay()) {
@@ -110,7 +163,7 @@ final class ReplayCommand extends AbstractRepairCommand {
         report.summary("offsets", rows, row -> false);
         List<OffsetRange> all = sink.ranges();
         moved.stream()
-                .filter(range -> from.isAfter(Instant.EPOCH)
+                .filter(range -> position.from.isAfter(Instant.EPOCH)
                         && range.from() > 0
                         && all.stream().anyMatch(whole -> whole.first().equals(range.first())))
                 .flatMap(range -> sink.reader().firstOfEach(List.of(range)).stream())

@@ -173,7 +173,7 @@ public final class Sink implements AutoCloseable {
         return connector.status().isEmpty() && CommandException.valueOr(differs, false);
     }
 
-    String group() {
+    public String group() {
         return worker().resolve("group.id", connector.group());
     }
 

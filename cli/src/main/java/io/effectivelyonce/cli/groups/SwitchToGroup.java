@@ -1,0 +1,135 @@
+package io.effectivelyonce.cli.groups;
+
+import io.effectivelyonce.cli.connect.Polling;
+import io.effectivelyonce.cli.evidence.UncommittedEffects;
+import io.effectivelyonce.cli.kafka.ConsumerGroup;
+import io.effectivelyonce.cli.kafka.OffsetRange;
+import io.effectivelyonce.cli.kafka.RecordPosition;
+import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.output.Report;
+import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.cli.status.UnfinishedWork;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * Stops a sink, and copies its offsets to a consumer group. A sink commits only up to its first unfinished record, so
+ * the risk is that the group's consumers repeat the later records that the sink has finished.
+ *
+ * @param onRisk gets each risk with its remedy, and throws unless the operator has accepted risks
+ */
+public record SwitchToGroup(Sink sink, ConsumerGroup group, BiConsumer<String, String> onRisk, Report report) {
+    private static final Duration LAST_COMMIT = Duration.ofMinutes(2);
+
+    /** @param confirms prints the plan, and returns whether to carry it out */
+    public void run(Predicate<String> confirms) {
+        boolean isStopped = sink.connector().is("STOPPED");
+        if (isStopped) {
+            awaitLastCommit();
+        }
+        OffsetCopy copy = new OffsetCopy(sink, group, OffsetCopy.Direction.TO_GROUP);
+        copy.print(report);
+        if (isStopped
+                && copy.changes().isEmpty()
+                && copy.withoutOffset().isEmpty()
+                && !group.members().isEmpty()) {
+            report.note("Nothing is left to copy: " + sink.name() + " is stopped, and " + group + " isn't behind it.");
+            return;
+        }
+        requireNoMembers();
+        if (!sink.admin().mayRead(sink.topics())) {
+            throw new CommandException(sink.consumerSettings().refusal("Read on the topics " + sink.topics()));
+        }
+        UnfinishedWork work = new UnfinishedWork(sink);
+        work.notices().forEach(notice -> report.note("The group won't settle this: " + notice));
+        work.obstacle().ifPresent(this::riskRepeats);
+        if (isStopped) {
+            checkLastCommit(copy);
+        }
+        if (isStopped && copy.changes().isEmpty()) {
+            report.note("Nothing is left to copy.");
+        } else if (!confirms.test(
+                (isStopped ? "" : "stop " + sink.name() + ", and ") + "copy the sink's last offsets to " + group)) {
+            return;
+        } else if (isStopped) {
+            group.commit(copy.changes());
+        } else {
+            // After a failure, the sink must not run beside a consumer that has started meanwhile.
+            sink.connect()
+                    .stopFor(
+                            sink.connector(),
+                            () -> copyAfterStop(copy),
+                            () -> !CommandException.fails(this::requireNoMembers));
+        }
+        report.note(sink.name() + " stays stopped. Start the consumers of " + group + ".");
+    }
+
+    private void copyAfterStop(OffsetCopy planned) {
+        awaitLastCommit();
+        OffsetCopy copy = new OffsetCopy(sink, group, OffsetCopy.Direction.TO_GROUP);
+        if (!copy.changes().equals(planned.changes())) {
+            report.note("The sink has committed further offsets:");
+            copy.print(report);
+        }
+        checkLastCommit(copy);
+        requireNoMembers();
+        if (!copy.changes().isEmpty()) {
+            group.commit(copy.changes());
+        }
+    }
+
+    private void requireNoMembers() {
+        List<String> members = group.members();
+        if (members.isEmpty()) {
+            return;
+        }
+        throw CommandException.refused("Kafka sets no offsets for " + group + " while it has members: " + members
+                + ". Stop them all, also those that read other topics, run this again, and then start them."
+                + " Or name a new group, and give that group to the listener that returns");
+    }
+
+    /**
+     * Connect can show a connector without tasks while they still finish. They commit before they leave their group.
+     */
+    private void awaitLastCommit() {
+        ConsumerGroup tasks = new ConsumerGroup(sink.admin(), sink.group());
+        if (Polling.until(LAST_COMMIT, () -> Optional.of(tasks.members()).filter(List::isEmpty))
+                .isEmpty()) {
+            throw new CommandException(tasks + " still has members; see the workers' logs, and run this again");
+        }
+    }
+
+    private void checkLastCommit(OffsetCopy copy) {
+        List<TopicPartition> unknown = copy.withoutOffset();
+        if (!unknown.isEmpty()) {
+            onRisk.accept(
+                    sink.name() + " has no valid offset for the records in " + unknown + ", so " + group
+                            + " could repeat them",
+                    "if the sink has never run, start the group's consumers without this command");
+        }
+        List<OffsetRange> unread = copy.unread();
+        if (sink.reader().firstOfEach(unread).isEmpty()) {
+            return;
+        }
+        UnfinishedWork.waitAt(unread, sink).ifPresent(this::riskRepeats);
+        Optional<List<RecordPosition>> handled =
+                CommandException.valueOr(() -> UncommittedEffects.in(unread, sink), Optional.empty());
+        if (handled.isEmpty()) {
+            report.note("Records are left for " + group + ". No table shows here whether some were in flight when the"
+                    + " sink stopped; the group would repeat those.");
+        } else if (!handled.get().isEmpty()) {
+            riskRepeats("has handled " + handled.get().get(0) + " without committing it");
+        }
+    }
+
+    private void riskRepeats(String finding) {
+        onRisk.accept(
+                sink.name() + " " + finding + ", and " + group
+                        + " would repeat whatever the sink has done beyond its offsets",
+                "let the sink run until effectively-once status calls it idle");
+    }
+}
