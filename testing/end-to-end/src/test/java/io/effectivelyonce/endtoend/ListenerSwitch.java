@@ -16,7 +16,14 @@ import java.util.Properties;
 
 /** Follows guides/from-listeners.md on the {@link SpringShop}: it pastes the commands, and does what the text says. */
 final class ListenerSwitch {
-    static final List<String> GROUPS = List.of("inventory", "statistics", "invoice", "notification");
+    /** A listener that a sink of this name replaces. */
+    private record Listener(String sink, String group, List<String> topics) {}
+
+    private static final List<Listener> LISTENERS = List.of(
+            new Listener("inventory", "inventory", List.of("orders")),
+            new Listener("statistics", "shop", List.of("payments")),
+            new Listener("invoice", "invoice", List.of("payments")),
+            new Listener("notification", "notification", List.of("orders", "payments")));
 
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final String PAGE = "guides/from-listeners.md#";
@@ -45,7 +52,8 @@ final class ListenerSwitch {
 
     /** The line of Spring's properties for an outbox whose types aren't class names. */
     static String typeMapping() throws IOException {
-        return PageConfig.blocks(PAGE + RELAY, "properties").get(1);
+        return PageConfig.blocks(PAGE + "First deploy your application", "properties")
+                .get(0);
     }
 
     void prepare() throws IOException, SQLException {
@@ -58,22 +66,33 @@ final class ListenerSwitch {
     /** Returns the database into which the rehearsal has written. */
     Database rehearse() throws IOException, SQLException {
         Database copy = stack.postgres().database("service_test");
-        copy.run(shop.schema());
+        copy.run(shop.schema(), SpringShop.STOCK);
         shell.paste(commands(TABLES).get(0).replace("psql service", "psql service_test"));
         follow("3. Rehearse with real records");
         return copy;
     }
 
-    void replaceListeners() throws IOException {
+    /** @param copies the SQL that copies ids once the listeners have stopped */
+    void replaceListeners(String... copies) throws IOException {
         shell.paste(commands(STOP).get(0));
-        // If a switch is cancelled, offsets from an earlier one could be copied back, and rewind the listeners.
-        shell.awaitOutput("curl -sS $CONNECT/connectors/notification/offsets", "{\"offsets\":[]}");
         shop.post("/relay/stop");
-        GROUPS.forEach(topic("orders")::awaitReadByGroup);
+        LISTENERS.forEach(
+                listener -> listener.topics().forEach(name -> topic(name).awaitReadByGroup(listener.group())));
         topic("orders-retry").awaitReadByGroup("notification-retry");
+        topic("payments-retry").awaitReadByGroup("notification-retry");
         assertThat(shell.paste(commands(STOP).get(1))).contains("orders-retry");
         shop.post("/listeners/stop");
-        follow("5. Start the sinks at the listeners' offsets");
+        for (String sql : copies) {
+            shell.paste("psql service <<'END'\n" + sql + "\nEND");
+        }
+        List<String> start = commands("5. Start the sinks at the listeners' offsets");
+        assertThat(shell.paste(start.get(0))).contains("orders-1", "payments-1", "add --execute");
+        shell.paste(start.get(1));
+    }
+
+    void awaitSinks() {
+        LISTENERS.forEach(
+                listener -> listener.topics().forEach(name -> topic(name).awaitReadBy(listener.sink())));
     }
 
     void replaceRelay(Source source) throws IOException, SQLException {
@@ -102,15 +121,16 @@ final class ListenerSwitch {
 
     /** Creates a connector whose options may refer to the shell's variables. */
     void create(PageConfig connector) throws IOException {
-        String json =
-                new ObjectMapper().writeValueAsString(Map.of("name", connector.name(), "config", connector.options()));
+        String json = new ObjectMapper()
+                .writeValueAsString(Map.of("name", connector.name(), "config", connector.options()))
+                .replace("${routedByValue}", "\\${routedByValue}");
         shell.paste(
                 "curl -sS -H 'Content-Type: application/json' --data @- $CONNECT/connectors <<END\n" + json + "\nEND");
     }
 
     /** Runs {@code status} and {@code verify}, which must succeed. On a busy machine a sink can be behind at first. */
     void check(String since) throws IOException {
-        GROUPS.forEach(topic("orders")::awaitReadBy);
+        awaitSinks();
         List<String> commands = commands(RELAY).get(0).lines().toList();
         await().atMost(LIMIT).untilAsserted(() -> shell.paste(commands.get(0)));
         shell.paste(commands.get(1).replace("$switched", since));
@@ -121,16 +141,22 @@ final class ListenerSwitch {
         for (String command : source == Source.DEBEZIUM ? commands.subList(0, 3) : commands.subList(1, 2)) {
             shell.paste(command);
         }
-        GROUPS.forEach(topic("orders")::awaitReadBy);
+        awaitSinks();
         await().atMost(LIMIT)
                 .untilAsserted(
                         () -> assertThat(shell.paste("effectively-once status").lines())
                                 .filteredOn(line -> line.contains(" idle "))
-                                .hasSameSizeAs(GROUPS));
-        shell.paste(commands.get(3));
+                                .hasSameSizeAs(LISTENERS));
+        assertThat(shell.paste("! effectively-once replay statistics --to-group shop --execute 2>&1 || false"))
+                .contains("Stop them all");
+        shop.post("/shipping/stop");
+        assertThat(shell.paste(commands.get(3)).lines())
+                .filteredOn(line -> line.contains("stays stopped"))
+                .hasSameSizeAs(LISTENERS);
         await().atMost(LIMIT)
                 .untilAsserted(
                         () -> assertThat(stack.connect().rest().connectors()).isEmpty());
+        shop.post("/shipping/start");
         shop.post("/listeners/start");
     }
 

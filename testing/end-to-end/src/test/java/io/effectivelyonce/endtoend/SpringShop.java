@@ -22,6 +22,8 @@ import java.util.List;
 
 /** The Spring Boot application of the part spring-shop. It starts with only the listener that stays. */
 final class SpringShop extends AbstractServer implements AutoCloseable {
+    static final String STOCK = "insert into stock (sku, reserved, inspections, version) values ('lamp', 0, 0, 0)";
+
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final String SCHEMA = "spring.jpa.properties.jakarta.persistence.schema-generation.";
 

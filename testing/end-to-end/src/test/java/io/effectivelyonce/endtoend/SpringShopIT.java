@@ -1,6 +1,5 @@
 package io.effectivelyonce.endtoend;
 
-import static io.effectivelyonce.endtoend.ListenerSwitch.GROUPS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -24,6 +23,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -44,13 +44,12 @@ class SpringShopIT {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String RECIPE = "recipes/topic-to-topic.md";
 
-    /** Each query lists the orders that have had one effect. The last two belong to the listener that stays. */
+    /** Each query lists the orders that have had one effect. The last one belongs to the listener that stays. */
     private static final List<String> EFFECTS = List.of(
             "select order_id from reservations",
             "select order_id from sales",
             "select order_id from invoices where cents = 4250",
-            "select order_id from shipping_steps where type = 'OrderPlaced'",
-            "select order_id from shipping_steps where type = 'OrderPaid'");
+            "select order_id from shipping_steps where type = 'OrderPlaced'");
 
     private static LocalStack stack;
     private static Mailpit mailpit;
@@ -80,8 +79,10 @@ class SpringShopIT {
         shell = new PageShell(shellIn(folder));
         service = stack.postgres().database("service");
         stack.kafka().createTopic("orders", 2);
+        stack.kafka().createTopic("payments", 2);
         shop = new SpringShop(folder.resolve("servers"), stack, mailpit);
         shop.start();
+        service.run(SpringShop.STOCK);
         orders = new SpringShopOrders(shop);
         guide = new ListenerSwitch(shell, shop, stack);
     }
@@ -127,25 +128,26 @@ class SpringShopIT {
         orders.place(15);
         awaitEffects();
         guide.prepare();
-        rehearse();
+        String copyOfSentMails = rehearse();
+        // The first switch copies no ids, so that only its offsets keep old mails from being sent again.
         try (AutoCloseable flow = orders.flow()) {
             switchTo(Source.DEBEZIUM);
             guide.check("$switched");
             goBackFrom(Source.DEBEZIUM);
-            switchTo(Source.POLLING);
+            switchTo(Source.POLLING, copyOfSentMails);
         }
         crashAndRepair();
         try (AutoCloseable flow = orders.flow()) {
             goBackFrom(Source.POLLING);
-            switchTo(Source.DEBEZIUM);
+            switchTo(Source.DEBEZIUM, copyOfSentMails);
         }
         awaitEffects();
         // A repeated effect could come later than the last order's.
-        GROUPS.forEach(topic("orders")::awaitReadBy);
+        guide.awaitSinks();
         awaitEffects();
 
-        assertRefusesToTakeOver("shipping");
-        assertRefusesToTakeOver("misspelt");
+        assertThat(service.rows("select reserved from stock where inspections > 0"))
+                .containsExactly(Integer.toString(orders.placed().size()));
         assertMapsShortTypes();
     }
 
@@ -165,17 +167,30 @@ class SpringShopIT {
         PageConfig.of(RECIPE).forEach(connector -> worker.rest().delete(connector.name()));
     }
 
-    private void rehearse() throws Exception {
+    /** Returns the SQL that copies the ids of sent mails. */
+    private String rehearse() throws Exception {
         try (Mailpit testServer = Mailpit.start(FOLDER.resolve("rehearsal"))) {
             shell.paste("MAILPIT=" + testServer.host() + ":" + testServer.port());
             Database copy = guide.rehearse();
-            assertThat(copy.rows("select id from invoices").size() + testServer.count())
-                    .isEqualTo(
-                            Files.readAllLines(FOLDER.resolve("records.jsonl")).size())
-                    .isBetween(21, 30);
+            int placed = Files.readAllLines(FOLDER.resolve("orders.jsonl")).size();
+            assertThat(placed).isBetween(11, 15);
+            assertThat(testServer.count())
+                    .isEqualTo(placed + copy.rows("select id from invoices").size());
             copy.run("truncate processed_event, processed_events");
+            assertRehearsalFindsMistakes();
+
+            ListenerRehearsal others = new ListenerRehearsal(shell, copy, placed);
+            others.passFunctionAndOutbox();
+            others.passGuardedUpsert();
+            others.passIndex(FOLDER.resolve("search"));
+            others.passRequests();
+            others.passRetention();
+            return others.passSentMails();
         }
-        assertThat(Files.readString(FOLDER.resolve("records.jsonl")))
+    }
+
+    private static void assertRehearsalFindsMistakes() throws IOException {
+        assertThat(Files.readString(FOLDER.resolve("payments.jsonl")))
                 .as("the relay's times in seconds, and the outbox's times as text")
                 .containsPattern(":\\d{10}\\.\\d{9}}")
                 .containsPattern("T[\\d:.]+Z");
@@ -191,18 +206,20 @@ class SpringShopIT {
         assertThat(failedRehearsal("invoice", withoutSequence)).contains("column id");
     }
 
-    /** Tests the first order with a connector that a jq filter has changed, and returns the output of the failure. */
+    /**
+     * Tests the first payments with a connector that a jq filter has changed, and returns the output of the failure.
+     */
     private static String failedRehearsal(String sink, String change) throws IOException {
         return shell.paste("""
                 jq '.config |= (%s)' %s.json > wrong.json
-                head -2 records.jsonl > first.jsonl
+                head -2 payments.jsonl > first.jsonl
                 ! effectively-once test wrong.json --records first.jsonl --user $PGUSER --target $copy 2>&1 || false
                 """.formatted(change, sink));
     }
 
     /** One order surely waits in the outbox for the source, and another one surely comes after its first rows. */
-    private void switchTo(Source source) throws Exception {
-        guide.replaceListeners();
+    private void switchTo(Source source, String... copies) throws Exception {
+        guide.replaceListeners(copies);
         orders.place(1);
         guide.replaceRelay(source);
         awaitEffects();
@@ -217,18 +234,13 @@ class SpringShopIT {
         awaitEffects();
     }
 
-    private void assertRefusesToTakeOver(String group) throws IOException {
-        assertThat(shell.paste("take_over " + group + " 2>&1 || echo refused"))
-                .contains("The group still runs or has no offsets.", "refused")
-                .doesNotContain("curl");
-    }
-
     /** The recipe's connectors are a new consumer, which reads the records of the relay and of both sources. */
     private void addTotals() throws Exception {
         stack.postgres().database("stats").run(PageConfig.hereDocuments(RECIPE).get(0));
         List<PageConfig> connectors = PageConfig.of(RECIPE);
         Map<String, String> sink = connectors.get(0).options();
         sink.putAll(Map.of(
+                "topics", "payments",
                 "event.id.from", "value.eventId",
                 "when.from", "header.__TypeId__",
                 "statements.count.when.in", "com.example.shop.OrderPaid",
@@ -252,11 +264,16 @@ class SpringShopIT {
         awaitEffects();
     }
 
-    private void keepClaimsForThirtyDays() throws Exception {
-        Map<String, String> config = JSON.convertValue(worker.rest().config("inventory"), new TypeReference<>() {});
-        String options = PageConfig.blocks("reference/ids-and-versions.md#Set a retention", "json")
-                .get(0);
+    /** Returns a connector's options, with those of a section of the manual. */
+    private static Map<String, String> configWith(String connector, String section) throws IOException {
+        Map<String, String> config = JSON.convertValue(worker.rest().config(connector), new TypeReference<>() {});
+        String options = PageConfig.blocks(section, "json").get(0);
         config.putAll(JSON.readValue("{" + options + "}", new TypeReference<Map<String, String>>() {}));
+        return config;
+    }
+
+    private void keepClaimsForThirtyDays() throws Exception {
+        Map<String, String> config = configWith("inventory", "reference/ids-and-versions.md#Set a retention");
         String advice = worker.rest()
                 .validate(config.get("connector.class"), config)
                 .get("dedupe.table.name")
@@ -266,13 +283,14 @@ class SpringShopIT {
     }
 
     private void redriveMailAfterOutage() throws Exception {
+        worker.rest().put("notification", configWith("notification", "reference/retries.md#Count attempts"));
         mailpit.stop();
         orders.place(1);
-        topic("dead-letters.notification").records(1);
+        topic("dead-letters.notification").records(2);
         mailpit.start();
         awaitRead();
         CommandRun open = CommandRun.on(worker, "dead-letters list notification");
-        assertThat(open.output()).contains("open: 1", "record.max.attempts allows have failed");
+        assertThat(open.output()).contains("open: 2", "record.max.attempts allows have failed");
 
         CommandRun.on(worker, "dead-letters redrive notification --all --execute")
                 .succeeded();
@@ -289,8 +307,8 @@ class SpringShopIT {
     private void assertMapsShortTypes() throws Exception {
         shop.restartWith(ListenerSwitch.typeMapping());
         service.run("""
-                insert into outbox_event (id, aggregate_id, type, created_at, payload)
-                select gen_random_uuid(), 'mapped', type, now(),
+                insert into outbox_event (id, topic, aggregate_id, type, created_at, payload)
+                select gen_random_uuid(), 'orders', 'mapped', type, now(),
                   jsonb_build_object('eventId', gen_random_uuid(), 'orderId', 'mapped', 'customer', 'ann', 'totalCents', 1)
                 from unnest(array['PLACED', 'PAID', 'com.example.shop.OrderPaid']) type""");
         String steps = "select type from shipping_steps where order_id = 'mapped'";
@@ -310,8 +328,8 @@ class SpringShopIT {
 
     private void awaitRead() {
         awaitPublished(service, "outbox_event");
-        GROUPS.forEach(topic("orders")::awaitReadBy);
-        topic("orders").awaitReadByGroup("shipping");
+        guide.awaitSinks();
+        topic("orders").awaitReadByGroup("shop");
     }
 
     private static void awaitPublished(Database database, String outbox) {
@@ -329,18 +347,19 @@ class SpringShopIT {
                             () -> assertThat(service.rows(effect)).as(effect).containsAll(placed));
             assertThat(service.rows(effect)).as(effect).doesNotHaveDuplicates();
         }
-        polling().untilAsserted(() -> assertThat(mailedOrders()).as("mails").containsAll(placed));
-        assertThat(mailedOrders()).as("mails").doesNotHaveDuplicates();
+        List<String> expected = placed.stream()
+                .flatMap(id -> Stream.of("Your order " + id + " is placed", "Your order " + id + " is paid"))
+                .toList();
+        polling().untilAsserted(() -> assertThat(subjects()).containsAll(expected));
+        assertThat(subjects()).doesNotHaveDuplicates();
     }
 
-    private static List<String> mailedOrders() {
-        return mailpit.mails().stream()
-                .map(mail -> mail.subject().replace("Your order ", ""))
-                .toList();
+    private static List<String> subjects() {
+        return mailpit.mails().stream().map(mail -> mail.subject()).toList();
     }
 
     private void assertTotals() {
-        topic("orders").awaitReadBy("orders-to-totals");
+        topic("payments").awaitReadBy("orders-to-totals");
         awaitPublished(stack.postgres().database("stats"), "stats_outbox");
         assertThat(topic("order-stats").records(orders.placed().size()))
                 .allSatisfy(record -> assertThat(RawTopic.text(record.value())).contains("\"orders\": 1,"))
@@ -378,5 +397,8 @@ class SpringShopIT {
 
         topic("shop-orders").awaitReadBy(sink.name());
         assertThat(views.rows("select name from products")).containsExactly("new");
+        CommandRun verify = CommandRun.on(worker, "verify " + sink.name());
+        assertThat(verify.output()).contains("0 wrong, 2 not checked");
+        assertThat(verify.exitCode()).isEqualTo(1);
     }
 }

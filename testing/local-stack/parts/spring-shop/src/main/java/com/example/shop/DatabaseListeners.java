@@ -1,6 +1,7 @@
 package com.example.shop;
 
 import jakarta.persistence.EntityManager;
+import jakarta.persistence.LockModeType;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -17,14 +18,15 @@ class DatabaseListeners {
         this.entities = entities;
     }
 
-    @KafkaListener(id = "inventory", topics = "orders", autoStartup = "false")
+    @KafkaListener(id = "inventory", topics = "orders", autoStartup = "${listeners.enabled}")
     public void reserve(OrderEvent event) {
-        if (event instanceof OrderPlaced && claim("inventory", event)) {
+        if (event instanceof OrderPlaced placed && claim("inventory", event)) {
             entities.persist(new Reservation(event.orderId()));
+            entities.find(Stock.class, placed.sku(), LockModeType.PESSIMISTIC_WRITE).reserved++;
         }
     }
 
-    @KafkaListener(id = "invoice", topics = "orders", autoStartup = "false")
+    @KafkaListener(id = "invoice", topics = "payments", autoStartup = "${listeners.enabled}")
     public void invoice(OrderEvent event) {
         if (event instanceof OrderPaid paid && entities.find(InvoicedEvent.class, paid.eventId()) == null) {
             entities.persist(new InvoicedEvent(paid.eventId()));
@@ -33,15 +35,15 @@ class DatabaseListeners {
     }
 
     /** This listener records no ids, so only its offsets keep it from counting an order twice. */
-    @KafkaListener(id = "statistics", topics = "orders", autoStartup = "false")
+    @KafkaListener(id = "statistics", idIsGroup = false, topics = "payments", autoStartup = "${listeners.enabled}")
     public void count(OrderEvent event) {
         if (event instanceof OrderPaid) {
             entities.persist(new Sale(event.orderId()));
         }
     }
 
-    /** No connector replaces this listener. It needs both classes of event. */
-    @KafkaListener(id = SHIPPING, topics = "orders")
+    /** No connector replaces this listener. It shares the application's default group with the statistics. */
+    @KafkaListener(id = SHIPPING, idIsGroup = false, topics = "orders")
     public void ship(OrderEvent event) {
         if (claim(SHIPPING, event)) {
             entities.persist(new ShippingStep(event.orderId(), event.getClass().getSimpleName()));

@@ -7,7 +7,7 @@ import org.springframework.kafka.listener.MessageListenerContainer;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Starts and stops the parts that connectors replace, while the rest of the application keeps running. */
+/** Starts and stops the relay and the listeners, while the rest of the application keeps running. */
 @RestController
 class OperatorController {
     private final Relay relay;
@@ -33,10 +33,23 @@ class OperatorController {
         replaceable().forEach(MessageListenerContainer::start);
     }
 
-    /** Returns when all their consumers are closed. A plain {@code stop()} would give up after ten seconds. */
     @PostMapping("/listeners/stop")
     void stopListeners() throws InterruptedException {
-        List<MessageListenerContainer> containers = replaceable();
+        stop(replaceable());
+    }
+
+    @PostMapping("/shipping/start")
+    void startShipping() {
+        listeners.getListenerContainer(DatabaseListeners.SHIPPING).start();
+    }
+
+    @PostMapping("/shipping/stop")
+    void stopShipping() throws InterruptedException {
+        stop(List.of(listeners.getListenerContainer(DatabaseListeners.SHIPPING)));
+    }
+
+    /** Returns when all their consumers are closed. A plain {@code stop()} would give up after ten seconds. */
+    private static void stop(List<MessageListenerContainer> containers) throws InterruptedException {
         CountDownLatch closed = new CountDownLatch(containers.size());
         containers.forEach(container -> container.stop(closed::countDown));
         closed.await();

@@ -25,11 +25,14 @@ class OrderController {
     @PostMapping("/orders/{id}")
     @Transactional
     public void place(@PathVariable("id") String id) throws JsonProcessingException {
-        emit(new OrderPlaced(UUID.randomUUID(), id, id + "@example.com", Instant.now()));
-        emit(new OrderPaid(UUID.randomUUID(), id, id, 4250, Instant.now()));
+        String email = id + "@example.com";
+        Instant now = Instant.now();
+        emit("orders", new OrderPlaced(UUID.randomUUID(), id, email, "placed", Stock.LAMP, now.toEpochMilli(), now));
+        emit("payments", new OrderPaid(UUID.randomUUID(), id, email, "paid", id, 4250, now));
     }
 
-    private void emit(OrderEvent event) throws JsonProcessingException {
-        entities.persist(new OutboxEvent(event.orderId(), event.getClass().getName(), json.writeValueAsString(event)));
+    private void emit(String topic, OrderEvent event) throws JsonProcessingException {
+        entities.persist(
+                new OutboxEvent(topic, event.orderId(), event.getClass().getName(), json.writeValueAsString(event)));
     }
 }

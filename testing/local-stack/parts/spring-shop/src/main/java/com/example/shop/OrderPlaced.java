@@ -3,4 +3,12 @@ package com.example.shop;
 import java.time.Instant;
 import java.util.UUID;
 
-record OrderPlaced(UUID eventId, String orderId, String email, Instant occurredAt) implements OrderEvent {}
+record OrderPlaced(
+        UUID eventId,
+        String orderId,
+        String email,
+        String status,
+        String sku,
+        long occurredAtMillis,
+        Instant occurredAt)
+        implements OrderEvent {}

@@ -15,6 +15,7 @@ class OutboxEvent {
     @GeneratedValue
     UUID id;
 
+    String topic;
     String aggregateId;
     String type;
 
@@ -26,7 +27,8 @@ class OutboxEvent {
 
     protected OutboxEvent() {}
 
-    OutboxEvent(String aggregateId, String type, String payload) {
+    OutboxEvent(String topic, String aggregateId, String type, String payload) {
+        this.topic = topic;
         this.aggregateId = aggregateId;
         this.type = type;
         this.payload = payload;

@@ -49,7 +49,7 @@ class Relay {
 
     private void send(OutboxEvent row) {
         try {
-            kafka.send("orders", row.aggregateId, json.readValue(row.payload, Class.forName(row.type)))
+            kafka.send(row.topic, row.aggregateId, json.readValue(row.payload, Class.forName(row.type)))
                     .join();
         } catch (JsonProcessingException | ClassNotFoundException e) {
             throw new IllegalStateException("The outbox row " + row.id + " has no valid event", e);
