@@ -49,7 +49,7 @@ class ConnectorTesterIT extends AbstractCommandIT {
     void passesWithRetentionOnExistingTable() throws Exception {
         jdbcSink();
         sql(
-                "create table NAME_claims (consumer text, event_id text, event_day date, primary key (event_id, consumer))");
+                "create table NAME_claims (consumer text, event_id text, event_day date not null, primary key (event_id, consumer))");
         set("event.id.from=header.id", "event.id.type=text", "dedupe.table.name=NAME_claims");
         set("dedupe.retention.ms=2592000000", "event.time.from=value.at");
         String payments = PAYMENTS.replace("\"amount\"", "\"at\": \"" + Instant.now() + "\", \"amount\"");
