@@ -48,8 +48,8 @@ class ConnectorTesterIT extends AbstractCommandIT {
     @Test
     void passesWithRetentionOnExistingTable() throws Exception {
         jdbcSink();
-        sql(
-                "create table NAME_claims (consumer text, event_id text, event_day date not null, primary key (event_id, consumer))");
+        sql("create table NAME_claims (consumer text, event_id text, event_day date not null,"
+                + " processed_at timestamptz, primary key (event_id, consumer))");
         set("event.id.from=header.id", "event.id.type=text", "dedupe.table.name=NAME_claims");
         set("dedupe.retention.ms=2592000000", "event.time.from=value.at");
         String payments = PAYMENTS.replace("\"amount\"", "\"at\": \"" + Instant.now() + "\", \"amount\"");
