@@ -37,7 +37,6 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
@@ -45,7 +44,6 @@ import org.junit.jupiter.api.TestFactory;
  * outboxes that could look stopped. The cases run at the same time, because most of them wait for an offset to become
  * old.
  */
-@Tag("system")
 class StoppedOutboxIT {
     /** With the intervals of these tests, {@code status} regards an offset as old after 67 seconds. */
     private static final Duration BEYOND_LIMIT = Duration.ofSeconds(75);
