@@ -20,7 +20,11 @@ import org.apache.kafka.common.TopicPartition;
 public record SwitchFromGroup(Sink sink, ConsumerGroup group, BiConsumer<String, String> onRisk, Report report) {
     private static final Duration REBALANCE = Duration.ofSeconds(10);
 
-    /** @param confirms prints the plan, and returns whether to carry it out */
+    /**
+     * Sets the offsets and resumes the sink, as far as that is still to do.
+     *
+     * @param confirms prints the plan, and returns whether to carry it out
+     */
     public void run(Predicate<String> confirms) {
         // The group's offsets are final only once its readers have left.
         requireNoReaders();

@@ -25,7 +25,11 @@ import org.apache.kafka.common.TopicPartition;
 public record SwitchToGroup(Sink sink, ConsumerGroup group, BiConsumer<String, String> onRisk, Report report) {
     private static final Duration LAST_COMMIT = Duration.ofMinutes(2);
 
-    /** @param confirms prints the plan, and returns whether to carry it out */
+    /**
+     * Stops the sink and copies its offsets, as far as that is still to do.
+     *
+     * @param confirms prints the plan, and returns whether to carry it out
+     */
     public void run(Predicate<String> confirms) {
         boolean isStopped = sink.connector().is("STOPPED");
         if (isStopped) {

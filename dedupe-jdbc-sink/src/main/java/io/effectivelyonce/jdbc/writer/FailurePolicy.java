@@ -20,8 +20,9 @@ import java.util.stream.Collectors;
 
 /**
  * Decides what a writer does after a failure. Each database has a table that maps error codes to a
- * {@link FailureCause}. {@link #classify} then decides whether a record, the configuration or the server is at fault,
- * and {@link #after} chooses the action of {@link BatchWriter}. Both methods are pure functions.
+ * {@link FailureCause}. {@link #withRecords} or one of its variants then decides whether a record, the configuration or
+ * the server is at fault, and {@link #after} chooses the action of {@link BatchWriter}. All these methods are pure
+ * functions.
  */
 final class FailurePolicy {
     /**
