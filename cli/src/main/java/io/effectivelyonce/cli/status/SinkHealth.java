@@ -68,7 +68,11 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unsettle
                         "a lock or a slow statement holds up the transaction",
                         "find the blocking session in pg_stat_activity (on MySQL: SHOW PROCESSLIST), and end it");
             case THROTTLED ->
-                new Health(Health.State.BEHIND, "the server limits the rate", "wait, or raise the server's limit");
+                new Health(
+                        Health.State.BEHIND,
+                        "the server limits the rate",
+                        "wait, or raise the server's limit. If the sink never gets past " + first
+                                + ", the limit may concern only that record; see docs/reference/retries.md#throttling");
             case RECORD ->
                 Health.stuck(
                         "record " + first + " is refused, or waits for a row that it refers to",
