@@ -43,6 +43,9 @@ record PostgresError(PostgresErrorFields failure, boolean timedOut) implements D
             Map.entry("25P04", "transaction timed out"),
             Map.entry("28P01", "password refused"),
             Map.entry("28000", "authorization refused"),
+            Map.entry(
+                    "2D000",
+                    "the transaction can't end here; remove COMMIT and ROLLBACK from the procedure, and end its handlers with RAISE"),
             Map.entry("3D000", "no such database"),
             Map.entry("3F000", "no such schema"),
             Map.entry("40001", "serialization failure"),
