@@ -78,6 +78,11 @@ final class OffsetCopy {
                 .toList();
     }
 
+    /** Returns whether the group has no offset in any of the sink's topics, as after a mistake in its name. */
+    boolean isUnknownGroup() {
+        return partitions.stream().map(OffsetRange::partition).noneMatch(ofGroup::containsKey);
+    }
+
     private long newOffset(OffsetRange range) {
         long highest = Math.max(sourceOffset(range).orElse(-1L), target.getOrDefault(range.partition(), -1L));
         return highest < 0 ? ofSink.start(range) : highest;
@@ -107,7 +112,7 @@ final class OffsetCopy {
                 .toList();
         List<String> others =
                 groupsTopics.stream().filter(topic -> !topics.contains(topic)).toList();
-        if (others.equals(groupsTopics)) {
+        if (isUnknownGroup()) {
             report.note("The " + group + " has no offsets in these topics. Unless it is new or they have expired,"
                     + " its name is wrong.");
         } else if (!others.isEmpty()) {

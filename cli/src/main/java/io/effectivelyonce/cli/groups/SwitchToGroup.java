@@ -54,6 +54,13 @@ public record SwitchToGroup(Sink sink, ConsumerGroup group, BiConsumer<String, S
         if (isStopped) {
             checkLastCommit(copy);
         }
+        // This risk comes last, so that an operator who accepts it with --force has seen the others.
+        if (copy.isUnknownGroup()) {
+            onRisk.accept(
+                    "if the listener has another group than " + group.name() + ", it would repeat the work of "
+                            + sink.name(),
+                    "check the group's name");
+        }
         if (isStopped && copy.changes().isEmpty()) {
             report.note("Nothing is left to copy.");
         } else if (!confirms.test(
@@ -93,7 +100,7 @@ public record SwitchToGroup(Sink sink, ConsumerGroup group, BiConsumer<String, S
         }
         throw CommandException.refused("Kafka sets no offsets for " + group + " while it has members: " + members
                 + ". Stop them all, also those that read other topics, run this again, and then start them."
-                + " Or name a new group, and give that group to the listener that returns");
+                + " Or name a new group with --force, and give that group to the listener that returns");
     }
 
     /**

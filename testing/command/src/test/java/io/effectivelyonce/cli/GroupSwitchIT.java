@@ -127,8 +127,9 @@ class GroupSwitchIT extends AbstractOffsetsIT {
             awaitOffset(2);
 
             run(TO + " --force").exits(1).prints("Stop them all", "a new group").hides("Plan");
+            run("replay NAME --to-group NAME-new --execute").exits(1).prints("check the group's name");
             assertThat(state()).isEqualTo("RUNNING");
-            run("replay NAME --to-group NAME-new --execute").exits(0);
+            run("replay NAME --to-group NAME-new --execute --force").exits(0);
             assertThat(offsetsOf(name + "-new")).containsEntry(name + "-0", 2L);
         }
         run(TO).exits(0);
@@ -182,7 +183,8 @@ class GroupSwitchIT extends AbstractOffsetsIT {
             pay(1, 2);
             deploy();
             awaitOffset(2);
-            run("replay NAME --to-group NAME-new --execute").exits(0);
+            commitAsListener(name, 0);
+            run("replay NAME --to-group NAME-new --execute --force").exits(0);
             // This is the offset that a stop leaves if the second request is still in flight.
             commit(1);
 
