@@ -79,8 +79,8 @@ record DebeziumProgress(Connector connector, Cluster cluster, Heartbeats heartbe
         return Health.stuck(
                 missing.isEmpty() ? why : why + ", and the topic " + String.join(", ", missing) + " doesn't exist",
                 "if the worker's log names a topic with UNKNOWN_TOPIC_OR_PARTITION, create it before any restart, which"
-                        + " could block the whole worker; restart the task only if it fails afterwards. For other"
-                        + " causes, see "
+                        + " could block the whole worker. Give a deleted topic as many partitions as it had. Restart"
+                        + " the task only if it fails afterwards. For other causes, see "
                         + PAGE);
     }
 

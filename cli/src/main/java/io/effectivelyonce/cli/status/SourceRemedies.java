@@ -22,7 +22,7 @@ final class SourceRemedies {
                 "raise the topic's max.message.bytes and the connector's producer.override.max.request.size above that"
                         + " size";
             case TOO_LARGE_FOR_TOPIC ->
-                "raise max.message.bytes of the topic that the worker's log names after \"failed to send record to\"";
+                "raise max.message.bytes of the first topic that the worker's log names after \"failed to send record to\"";
             case NO_KEY -> WITHOUT_KEY;
             case INVALID_BATCH ->
                 "the worker's log has the topic and the reason after \"failed to send record to\". If the topic is"
@@ -33,7 +33,8 @@ final class SourceRemedies {
                 "correct the option that makes this name, or add a RegexRouter that renames the topic";
             case MISSING_PARTITION -> "add that partition to the topic, or correct the option that chooses it";
             case MISSING_TOPIC -> "create the topic; if it exists, check the brokers";
-            case UNCONFIRMED -> "create any topic of the connector that was deleted, and check the brokers";
+            case UNCONFIRMED ->
+                "create any topic of the connector that was deleted, with as many partitions as it had, and check the brokers";
         };
     }
 
