@@ -111,6 +111,35 @@ class PostgresHandlersIT {
         assertThat(postgres.count("lines JOIN orders USING (n)")).isEqualTo(EVENTS);
     }
 
+    @Test
+    void outwaitsRolesTimeoutWithRecipesHandler() throws SQLException {
+        postgres.run("ALTER DATABASE " + postgres.name() + " SET lock_timeout = '1s'");
+        postgres.run("""
+                CREATE OR REPLACE FUNCTION book(n int) RETURNS boolean LANGUAGE plpgsql AS $$ BEGIN
+                    INSERT INTO ledger VALUES (n);
+                    RETURN true;
+                EXCEPTION WHEN deadlock_detected OR lock_not_available THEN RAISE;
+                    WHEN OTHERS THEN RETURN false; END $$""");
+
+        assertOutwaitsLock(sink("SELECT book(:n)"));
+    }
+
+    @Test
+    void explainsCommitInProcedure() {
+        String procedure = "CREATE OR REPLACE PROCEDURE post(n int) LANGUAGE plpgsql AS 'BEGIN"
+                + " INSERT INTO ledger VALUES (n); %s; END'";
+        postgres.run(procedure.formatted("COMMIT"));
+        try (SinkTaskHarness task = sink("CALL post(:n)").start()) {
+            assertThat(task.awaitFailureAt(events(0))).hasMessageContaining("remove COMMIT and ROLLBACK");
+        }
+
+        postgres.run(procedure.formatted("EXCEPTION WHEN OTHERS THEN RAISE"));
+        try (SinkTaskHarness task = sink("CALL post(:n)").start()) {
+            assertThat(task.write(events(0)).deadLetters()).hasSize(1);
+        }
+        assertThat(postgres.count("ledger")).isEqualTo(EVENTS - 1);
+    }
+
     private static void assertOutwaitsLock(JdbcSinkProperties sink) throws SQLException {
         postgres.run("SELECT book(n - 1) FROM generate_series(1, " + EVENTS + ") AS n");
         List<String> direct = postgres.rows("DELETE FROM ledger RETURNING *");
