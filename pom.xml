@@ -110,7 +110,7 @@
     <failsafe.rerunFailingTestsCount>1</failsafe.rerunFailingTestsCount>
     <failures.folder>${project.root}/target/failures/${build.time}/${project.artifactId}</failures.folder>
     <!-- The build's progress and its totals are read from this folder. -->
-    <results.folder>${project.root}/target/results/${build.time}</results.folder>
+    <test.results>${project.root}/target/results/${build.time}</test.results>
     <maven.test.failure.ignore>false</maven.test.failure.ignore>
     <!-- false if tests are asked for by name -->
     <names.check.skip>true</names.check.skip>
@@ -525,7 +525,7 @@
             <excludedGroups>${excluded.unit.tags}</excludedGroups>
             <systemPropertyVariables>
               <project.root>${project.root}</project.root>
-              <results.folder>${results.folder}</results.folder>
+              <results.folder>${test.results}</results.folder>
             </systemPropertyVariables>
             <!-- over before the better compiler has paid off: half the processor time -->
             <argLine>${short-lived.jvm}</argLine>
@@ -542,7 +542,7 @@
               <failures.folder>${failures.folder}</failures.folder>
               <junit.jupiter.tempdir.cleanup.mode.default>ON_SUCCESS</junit.jupiter.tempdir.cleanup.mode.default>
               <project.root>${project.root}</project.root>
-              <results.folder>${results.folder}</results.folder>
+              <results.folder>${test.results}</results.folder>
             </systemPropertyVariables>
             <argLine>${short-lived.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>

@@ -63,7 +63,7 @@
             <configuration>
               <mainClass>io.effectivelyonce.reporting.BuildProgress</mainClass>
               <arguments>
-                <argument>${results.folder}</argument>
+                <argument>${test.results}</argument>
               </arguments>
             </configuration>
           </execution>
