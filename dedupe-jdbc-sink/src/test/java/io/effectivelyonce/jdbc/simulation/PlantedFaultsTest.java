@@ -32,7 +32,7 @@ class PlantedFaultsTest {
             a batch that goes last               # .                                      # BatchWriter        # parts.push(records); # parts.add(records);
             a lost commit that is ignored        # offsets=true.*FAILOVER                 # LostCommitDetector # checkFirstRead(partition, found) # Optional.empty()
             a commit by an outdated plan         # STATEMENTS.*MIGRATION                  # TransactionWriter  # session.commitIfCurrent(); # session.commit();
-            an outage that blames a record       # DEADLOCK                               # FailurePolicy      # ENVIRONMENT -> new Unavailable(error) # ENVIRONMENT -> sentRecords && error.reason() == FailureCause.DEADLOCK ? new RecordFailed(asInvalid(error)) : new Unavailable(error)
+            an outage that blames a record       # DEADLOCK                               # FailurePolicy      # ENVIRONMENT -> new Unavailable(error) # ENVIRONMENT -> error.reason() == FailureCause.DEADLOCK ? new RecordFailed(asInvalid(error)) : new Unavailable(error)
             going on after a fatal record        # tolerant=false                         # BatchWriter        # queue.pauseWhileActive(record.assignment()); # ;
             a writer without a counter           # writers=[23].*FAILOVER                 # BatchWriter        # store.countersFor(records, index) # store.checksFor(records)
             a delete that is forgotten           # DELETION                               # TableWriter        # !plan.deleted().isEmpty() # false
