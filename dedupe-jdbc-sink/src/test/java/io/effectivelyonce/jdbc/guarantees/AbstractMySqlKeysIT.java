@@ -7,18 +7,14 @@ import static io.effectivelyonce.sink.testing.SinkRecords.versionedRow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
-import io.effectivelyonce.jdbc.mysql.value.AsciiKeys;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Random;
 import java.util.stream.IntStream;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
@@ -136,50 +132,6 @@ abstract class AbstractMySqlKeysIT extends TableModePart {
         }
         assertThat(db.rows("SELECT id FROM orders"))
                 .containsExactlyInAnyOrderElementsOf(db.rows("SELECT id FROM model WHERE id <> 'mass'"));
-    }
-
-    /** Equal ranks mean equal keys, so the ranks show both the equality and the order. */
-    @Test
-    void ranksAsciiKeysLikeServer() {
-        String ofOtherServer = db.rows("SELECT version()").get(0).contains("MariaDB") ? "_0900_" : "_uca1400_";
-        List<String> keys = acceptedKeys(new Random(Long.getLong("seed", 22)));
-        List<String> sorted =
-                keys.stream().map(AsciiKeys::normalized).distinct().sorted().toList();
-        List<String> ranks = keys.stream()
-                .map(key -> key + ":" + (1 + Collections.binarySearch(sorted, AsciiKeys.normalized(key))))
-                .toList();
-        db.run("CREATE TABLE orders (n int AUTO_INCREMENT PRIMARY KEY, id varchar(40))");
-        db.run("INSERT INTO orders (id) VALUES ('" + String.join("'), ('", keys) + "')");
-
-        assertThat(AsciiKeys.COLLATIONS)
-                .filteredOn(collation -> !collation.contains(ofOtherServer))
-                .allSatisfy(collation -> {
-                    db.run("ALTER TABLE orders MODIFY id varchar(40) COLLATE " + collation);
-                    assertThat(db.rows(
-                                    "SELECT concat(id, ':', dense_rank() OVER (ORDER BY id)) FROM orders ORDER BY n"))
-                            .as(collation)
-                            .isEqualTo(ranks);
-                });
-    }
-
-    /** Returns every key of up to two characters that needs no query, and random keys that continue each other. */
-    private static List<String> acceptedKeys(Random random) {
-        List<String> characters = IntStream.rangeClosed(0, Character.MAX_VALUE)
-                .mapToObj(Character::toString)
-                .filter(text -> AsciiKeys.canCompare(List.of(text), "utf8mb4_general_ci"))
-                .toList();
-        assertThat(characters).contains("-", "0", "A", "z");
-        List<String> keys = new ArrayList<>(characters);
-        keys.add("");
-        characters.forEach(first -> characters.forEach(second -> keys.add(first + second)));
-        for (int i = 0; i < 50; i++) {
-            StringBuilder key = new StringBuilder();
-            while (key.length() < 36) {
-                key.append(characters.get(random.nextInt(characters.size())));
-                keys.addAll(List.of(key.toString(), key + "-", key.toString().toUpperCase(Locale.ROOT)));
-            }
-        }
-        return keys;
     }
 
     @ParameterizedTest

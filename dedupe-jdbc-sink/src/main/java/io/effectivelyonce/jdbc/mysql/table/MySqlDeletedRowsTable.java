@@ -141,7 +141,7 @@ final class MySqlDeletedRowsTable extends DeletedRowsTable {
 
     /** Returns for each change the hash of its key, and also the hash of its normalized key if that differs. */
     private List<List<String>> hashes(List<EncodedChange> rows) throws SQLException {
-        List<List<String>> comparable = KeyNormalizer.stored(runner, rows);
+        List<List<String>> comparable = KeyNormalizer.of(runner, rows);
         return IntStream.range(0, rows.size())
                 .mapToObj(i -> Stream.of(rows.get(i).key(), comparable.get(i))
                         .distinct()

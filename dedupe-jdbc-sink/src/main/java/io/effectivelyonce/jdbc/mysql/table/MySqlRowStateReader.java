@@ -45,7 +45,7 @@ final class MySqlRowStateReader {
         EncodedChange first = rows.get(0);
         RowStatementBuilder statements = new RowStatementBuilder(
                 first.definition(), first.keyNames(), first.key().size());
-        List<List<String>> keys = KeyNormalizer.withinBatch(runner, rows);
+        List<List<String>> keys = KeyNormalizer.of(runner, rows);
         Map<List<String>, List<Object>> parameters = new HashMap<>();
         Map<List<String>, RowState> states = new HashMap<>();
         for (int i = 0; i < rows.size(); i++) {
