@@ -16,32 +16,45 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * An offset of a Debezium connector for PostgreSQL.
  *
  * @param time the commit time of the last published transaction, or the time at which a table's snapshot began
+ * @param lsn the position in the write-ahead log, which also moves within a transaction
  */
-record DebeziumOffset(Instant time, boolean isInSnapshot) {
+record DebeziumOffset(Instant time, long lsn, boolean isInSnapshot) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /**
-     * Returns the connector's newest offset. The result may be empty if it has committed none since the given time.
+     * Returns the offsets that the connector has committed since the given time. If only the REST API can tell, it
+     * returns the newest offset, however old that is.
      *
      * <p>The REST API is the second choice, because with exactly-once support each request makes the worker read its
      * whole offsets topic, and wait for the open transaction of any stuck source.
      */
-    static Optional<DebeziumOffset> newest(Connector connector, Cluster cluster, Instant since) {
+    static List<DebeziumOffset> committed(Connector connector, Cluster cluster, Instant since) {
         Optional<List<JsonNode>> recent =
                 CommandException.valueOr(() -> read(connector, cluster, since), Optional.empty());
-        List<JsonNode> offsets = recent.orElseGet(() -> cluster.connect().offsets(connector.name()));
+        if (recent.isPresent()) {
+            return among(recent.get()).toList();
+        }
+        // Connect also keeps the last offset of each earlier topic.prefix.
+        return among(cluster.connect().offsets(connector.name()))
+                .max(Comparator.comparing(DebeziumOffset::time))
+                .stream()
+                .toList();
+    }
+
+    private static Stream<DebeziumOffset> among(List<JsonNode> offsets) {
         return offsets.stream()
                 .filter(offset -> offset.has("ts_usec"))
                 .map(offset -> new DebeziumOffset(
                         Instant.EPOCH.plus(offset.path("ts_usec").asLong(), ChronoUnit.MICROS),
+                        offset.path("lsn").asLong(),
                         offset.has("snapshot")
-                                && !offset.path("last_snapshot_record").asBoolean()))
-                .max(Comparator.comparing(DebeziumOffset::time));
+                                && !offset.path("last_snapshot_record").asBoolean()));
     }
 
     /**

@@ -26,7 +26,8 @@ final class SourceHealth {
     static Health of(ConnectorStatus status, Cluster cluster) {
         QuarantinedRows.addTo(status, cluster);
         Health health = diagnose(status, cluster);
-        boolean isHeldUp = health.state() == Health.State.STUCK || health.state() == Health.State.BEHIND;
+        boolean isHeldUp = health.state() == Health.State.STUCK
+                || (health.state() == Health.State.BEHIND && !health.remedy().isEmpty());
         if (isHeldUp && status.connector.is("RUNNING") && !status.connector.pollsOutbox()) {
             // Alerts follow the lines and not the state. The polling source has an alert of its own.
             status.add(Notice.Kind.STALLED, "Connect reports no failure, but changes may not be reaching Kafka", true);

@@ -10,6 +10,7 @@ import io.effectivelyonce.localstack.LocalStack;
 import io.effectivelyonce.localstack.connect.ConnectRest;
 import io.effectivelyonce.localstack.connect.ConnectWorker;
 import io.effectivelyonce.localstack.database.Database;
+import io.effectivelyonce.localstack.postgres.PostgresServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.sql.SQLException;
@@ -29,6 +30,8 @@ import org.awaitility.core.ConditionFactory;
  * stands for the name of both. A row goes to the topic {@code NAME.TYPE}, where TYPE is its aggregate type.
  */
 final class DeployedOutbox {
+    static final Duration LIMIT = Duration.ofMinutes(8);
+
     private static final String GUIDE_PAGE = "docs/guides/outbox-debezium.md";
     private static final String PAYLOAD = "confidential";
 
@@ -47,12 +50,12 @@ final class DeployedOutbox {
     private final ConnectWorker worker;
     private final Map<String, String> config;
 
-    DeployedOutbox(LocalStack stack, Setup setup, String name) throws Exception {
+    DeployedOutbox(LocalStack stack, PostgresServer postgres, Setup setup, String name) throws Exception {
         this.stack = stack;
         this.setup = setup;
         this.name = name;
         worker = stack.workers().get(setup == Setup.GUIDE ? 0 : 1);
-        database = stack.postgres().database(name);
+        database = postgres.database(name);
         database.run(excerpt(GUIDE_PAGE, "create table outbox .*?'insert'\\);"));
         database.run("alter table outbox alter aggregateid drop not null; create sequence versions");
         String document = switch (setup) {
@@ -64,17 +67,12 @@ final class DeployedOutbox {
                 ConfigFiles.options(new ObjectMapper().readTree(document).path("config")));
         set("name=NAME", "transforms.outbox.route.topic.replacement=NAME.$1", "topic.creation.default.partitions=1");
         String login = setup == Setup.POLLING_SAMPLE ? "connection." : "database.";
-        set(
-                login + "user=" + stack.postgres().user(),
-                login + "password=" + stack.postgres().password());
+        set(login + "user=" + postgres.user(), login + "password=" + postgres.password());
         if (setup == Setup.POLLING_SAMPLE) {
             database.run("alter table outbox add seq bigserial, add published_at timestamptz");
             set("connection.url=" + database.jdbcUrl());
         } else {
-            set(
-                    "database.hostname=127.0.0.1",
-                    "database.port=" + stack.postgres().port(),
-                    "database.dbname=NAME");
+            set("database.hostname=127.0.0.1", "database.port=" + postgres.port(), "database.dbname=NAME");
             set("topic.prefix=NAME", "slot.name=NAME", "heartbeat.interval.ms=2000", "poll.interval.ms=500");
         }
     }
@@ -92,7 +90,7 @@ final class DeployedOutbox {
 
     /** The pauses are long, because many outboxes share the machine. */
     static ConditionFactory patiently() {
-        return await().atMost(Duration.ofMinutes(5))
+        return await().atMost(LIMIT)
                 .dontCatchUncaughtExceptions()
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofSeconds(1));

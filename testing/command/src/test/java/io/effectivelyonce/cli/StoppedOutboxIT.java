@@ -11,6 +11,7 @@ import io.effectivelyonce.cli.DeployedOutbox.Setup;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.localstack.LocalStack;
 import io.effectivelyonce.localstack.connect.WorkerSettings;
+import io.effectivelyonce.localstack.postgres.PostgresServer;
 import io.effectivelyonce.localstack.server.ManagedServer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -52,6 +54,7 @@ class StoppedOutboxIT {
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<DynamicTest> tests = new ArrayList<>();
+    private final List<LocalStack> ownDatabases = new ArrayList<>();
     private LocalStack stack;
     private Admin admin;
 
@@ -85,6 +88,7 @@ class StoppedOutboxIT {
         threads.shutdownNow();
         admin.close(Duration.ZERO);
         stack.servers().forEach(ManagedServer::kill);
+        ownDatabases.forEach(own -> own.postgres().kill());
     }
 
     /** {@code -Doutbox.cases=REGEX} selects cases by their names. */
@@ -93,7 +97,7 @@ class StoppedOutboxIT {
         start("reports a deleted topic", this::reportsDeletedTopic, GUIDE, SAMPLE);
         start("reports a missing topic", this::reportsMissingTopic, GUIDE, GUIDE_EXACTLY_ONCE);
         start("explains a missing topic", this::explainsMissingTopic, SAMPLE, POLLING_SAMPLE);
-        start("reports a blocked snapshot", this::reportsBlockedSnapshot, GUIDE);
+        startOnOwnServer("reports a blocked snapshot", this::reportsBlockedSnapshot, GUIDE);
         start("accepts a quiet database", this::acceptsQuiet, GUIDE, SAMPLE);
         start(
                 "accepts rare heartbeats",
@@ -101,12 +105,14 @@ class StoppedOutboxIT {
                 GUIDE,
                 SAMPLE);
         start("accepts no heartbeats", outbox -> acceptsQuiet(outbox, "heartbeat.interval.ms=0"), GUIDE, SAMPLE);
-        start("accepts a long snapshot", this::acceptsLongSnapshot, GUIDE, SAMPLE);
+        startOnOwnServer("accepts a long snapshot", this::acceptsLongSnapshot, GUIDE, SAMPLE);
+        startOnOwnServer("accepts a late slot", this::acceptsLateSlot, GUIDE);
+        start("reports an unmoved offset", this::reportsUnmovedOffset, GUIDE);
         start("accepts a pause", this::acceptsPause, GUIDE, SAMPLE);
         start("accepts a late start", this::acceptsLateStart, GUIDE, SAMPLE);
         start("accepts a backlog", this::acceptsBacklog, GUIDE, SAMPLE);
-        start("explains sizes", this::explainsSizes, GUIDE, SAMPLE, POLLING_SAMPLE);
-        start("explains keys and names", this::explainsKeysAndNames, GUIDE, SAMPLE, POLLING_SAMPLE);
+        start("explains sizes", this::explainsSizes, GUIDE, GUIDE_EXACTLY_ONCE, SAMPLE, POLLING_SAMPLE);
+        start("explains keys and names", this::explainsKeysAndNames, GUIDE, GUIDE_EXACTLY_ONCE, SAMPLE, POLLING_SAMPLE);
         start("explains times and partitions", this::explainsTimesAndPartitions, SAMPLE);
         start("explains a refused operation", this::explainsRefusedOperation, SAMPLE);
         start("counts quarantined rows", this::countsQuarantinedRows, GUIDE, SAMPLE, POLLING_SAMPLE);
@@ -114,10 +120,27 @@ class StoppedOutboxIT {
     }
 
     private void start(String title, Case test, Setup... setups) throws Exception {
+        start(title, test, stack::postgres, setups);
+    }
+
+    /** A long transaction, such as a snapshot, keeps every other connector of its server from creating a slot. */
+    private void startOnOwnServer(String title, Case test, Setup... setups) throws Exception {
+        start(title, test, this::startPostgres, setups);
+    }
+
+    private PostgresServer startPostgres() {
+        LocalStack own = LocalStack.in(stack.folder().resolve("database-" + ownDatabases.size()))
+                .postgres(postgres -> postgres.set("fsync", "off"))
+                .start();
+        ownDatabases.add(own);
+        return own.postgres();
+    }
+
+    private void start(String title, Case test, Supplier<PostgresServer> postgres, Setup... setups) throws Exception {
         for (Setup setup : setups) {
             String name = title.replace(' ', '_') + tests.size();
             if (name.matches(System.getProperty("outbox.cases", ".*"))) {
-                DeployedOutbox outbox = new DeployedOutbox(stack, setup, name);
+                DeployedOutbox outbox = new DeployedOutbox(stack, postgres.get(), setup, name);
                 Future<?> result = threads.submit(() -> {
                     test.run(outbox);
                     return null;
@@ -205,12 +228,40 @@ class StoppedOutboxIT {
             outbox.deploy(
                     "snapshot.select.statement.overrides=public.outbox",
                     "snapshot.select.statement.overrides.public.outbox=select outbox.* from outbox, pg_advisory_lock(1)");
-            outbox.connect().awaitRunning(outbox.name, AbstractCommandIT.LIMIT);
+            outbox.connect().awaitRunning(outbox.name, DeployedOutbox.LIMIT);
             holdsBeyondLimit(() -> outbox.run("status").exits(0));
         }
         outbox.run("status").exits(0);
         outbox.awaitPublishedOnce("order");
         outbox.run("status").exits(0);
+    }
+
+    /** The slot is created only when the open transaction has ended, so the task starts long after it has connected. */
+    private void acceptsLateSlot(DeployedOutbox outbox) throws Exception {
+        try (Connection other = outbox.database.connection()) {
+            Sql.run(other, "begin; select txid_current()");
+            outbox.deploy("snapshot.delay.ms=3600000");
+            patiently()
+                    .until(() -> !outbox.database
+                            .rows("select 1 from pg_replication_slots")
+                            .isEmpty());
+            holdsBeyondLimit(() -> outbox.run("status").hides("stalled"));
+        }
+        outbox.connect().awaitRunning(outbox.name, DeployedOutbox.LIMIT);
+        outbox.run("status").exits(0);
+    }
+
+    /** The connector keeps committing the same offset, as it does when the database sends it nothing. */
+    private void reportsUnmovedOffset(DeployedOutbox outbox) throws Exception {
+        outbox.database.run("create table heartbeat as select '' as content");
+        outbox.start("heartbeat.action.query=select pg_logical_emit_message(true, 'heartbeat', (table heartbeat))");
+        outbox.insert("order", 1, 0);
+        outbox.awaitPublished("order");
+        outbox.database.run("delete from heartbeat");
+        outbox.awaitStatus(1, "behind the database", "stalled");
+
+        outbox.database.run("insert into heartbeat values ('')");
+        outbox.awaitStatus(0, "running");
     }
 
     private void acceptsPause(DeployedOutbox outbox) throws Exception {
@@ -241,8 +292,8 @@ class StoppedOutboxIT {
                 .get();
         outbox.insert("order", 5_000, 1_000);
 
-        holdsBeyondLimit(() -> outbox.run("status").hides("stuck"));
-        outbox.awaitStatus(1, "behind", "catching up");
+        holdsBeyondLimit(() -> outbox.run("status").exits(0));
+        outbox.awaitStatus(0, "behind the database, and is moving");
     }
 
     /** Repeats the check until one has begun after the limit. The first failure ends the test. */
