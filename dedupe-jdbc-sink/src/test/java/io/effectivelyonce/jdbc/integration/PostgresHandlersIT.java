@@ -11,6 +11,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
@@ -24,6 +25,13 @@ class PostgresHandlersIT {
     private static final int EVENTS = 5;
     private static final String TRIGGER =
             "CREATE TRIGGER books AFTER INSERT ON orders FOR EACH ROW EXECUTE FUNCTION books()";
+
+    private static final String WITH_RECIPES_HANDLER = """
+            CREATE OR REPLACE FUNCTION book(n int) RETURNS boolean LANGUAGE plpgsql AS $$ BEGIN
+                %s INSERT INTO ledger VALUES (n);
+                RETURN true;
+            EXCEPTION WHEN deadlock_detected OR lock_not_available THEN RAISE;
+                WHEN OTHERS THEN RETURN false; END $$""";
 
     /** The function notes its lock timeout, and returns false for the number 3. */
     @RegisterExtension
@@ -114,14 +122,40 @@ class PostgresHandlersIT {
     @Test
     void outwaitsRolesTimeoutWithRecipesHandler() throws SQLException {
         postgres.run("ALTER DATABASE " + postgres.name() + " SET lock_timeout = '1s'");
-        postgres.run("""
-                CREATE OR REPLACE FUNCTION book(n int) RETURNS boolean LANGUAGE plpgsql AS $$ BEGIN
-                    INSERT INTO ledger VALUES (n);
-                    RETURN true;
-                EXCEPTION WHEN deadlock_detected OR lock_not_available THEN RAISE;
-                    WHEN OTHERS THEN RETURN false; END $$""");
+        postgres.run(WITH_RECIPES_HANDLER.formatted(""));
 
         assertOutwaitsLock(sink("SELECT book(:n)"));
+    }
+
+    /**
+     * The function holds lock 1 and waits for lock 2. When the application waits for lock 1, the function gets lock 2,
+     * and completes the deadlock by asking for the application's lock 3. So it is the function that gets the error.
+     */
+    @ParameterizedTest
+    @CsvSource({"RAISE, 4", "RETURN false, 3"})
+    void needsDeadlockRaisedAgain(String handler, int rows) throws Exception {
+        postgres.run(WITH_RECIPES_HANDLER
+                .formatted("PERFORM pg_advisory_xact_lock(id) FROM generate_series(1, 3) AS id;")
+                .replace("RAISE", handler));
+        try (SinkTaskHarness task = sink("SELECT book(:n)").start();
+                Connection application = postgres.connection();
+                Connection other = postgres.connection()) {
+            Sql.run(application, "SET deadlock_timeout = '1h'; BEGIN; SELECT pg_advisory_xact_lock(3)");
+            Sql.run(other, "BEGIN; SELECT pg_advisory_xact_lock(2)");
+            task.put(events(0));
+            postgres.awaitBlockedBackend();
+            FutureTask<Void> commit = new FutureTask<>(() -> {
+                Sql.run(application, "SELECT pg_advisory_xact_lock(1); COMMIT");
+                return null;
+            });
+            new Thread(commit).start();
+            await().until(() -> postgres.blockedBackends().size() == 2);
+            Sql.run(other, "COMMIT");
+            commit.get();
+
+            assertThat(task.awaitOutcomes().deadLetters()).isEmpty();
+        }
+        assertThat(postgres.count("ledger")).isEqualTo(rows);
     }
 
     @Test
