@@ -116,7 +116,7 @@ final class MySqlConnectionFactory implements ConnectionFactory {
         String version = connection.getMetaData().getDriverVersion();
         if (driver == MySqlDriver.MARIADB && logsValues(version) && !WARNED.getAndSet(true)) {
             LOG.warn(
-                    "MariaDB's driver {} logs the server's errors, which quote values of records. Use 3.5.11 or newer.",
+                    "MariaDB's driver {} logs the server's errors, which quote values of records. Use 3.5.11 or a later 3.5.",
                     version);
         }
     }
