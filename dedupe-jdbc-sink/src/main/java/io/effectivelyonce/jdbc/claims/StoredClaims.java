@@ -31,7 +31,7 @@ public final class StoredClaims implements DedupeTable {
     private final Optional<OffsetsTable> offsets;
     private final OnDemandConnection.Work<TransactionStarter> transactions;
     private boolean exists;
-    private boolean complete;
+    private boolean prepared;
 
     /**
      * The configuration must have claims, and must not store offsets. The offsets table is only read, to tell a claims
@@ -65,10 +65,18 @@ public final class StoredClaims implements DedupeTable {
         return exists;
     }
 
-    /** A claims table that an application has created lacks the table of cutoffs until a task has started. */
-    private boolean isComplete() {
-        complete = complete || database.run("looking for claims table " + claims.table(), table::exists);
-        return complete;
+    /**
+     * A claims table that an application has created lacks the table of cutoffs before a task has started. Once the
+     * consumer has offsets, a missing table of cutoffs may have been lost, so reading it has to fail.
+     */
+    private boolean wasPrepared() {
+        if (!prepared && exists()) {
+            prepared = database.run(
+                    "looking for claims table " + claims.table(),
+                    connection -> table.exists(connection)
+                            || OffsetsTable.traces(connection, offsets).exist());
+        }
+        return prepared;
     }
 
     @Override
@@ -90,9 +98,9 @@ public final class StoredClaims implements DedupeTable {
         Optional<LocalDate> day = claims.retention()
                 .flatMap(kept -> config.eventTime())
                 .map(time -> LocalDate.ofInstant(time.of(record, event.asUuid()), ZoneOffset.UTC));
-        boolean prepared = isComplete();
+        boolean isNew = !wasPrepared();
         database.run("claiming the event", connection -> {
-            if (!prepared) {
+            if (isNew) {
                 table.prepare(connection, false, OffsetsTable.traces(connection, offsets));
             }
             TransactionStarter begin = transactions.run(connection);
@@ -120,7 +128,7 @@ public final class StoredClaims implements DedupeTable {
     /** Returns the retention cutoff, which is the day before which claims may have been deleted. */
     public LocalDate cutoff() {
         return claims.retention()
-                .filter(kept -> isComplete())
+                .filter(kept -> wasPrepared())
                 .flatMap(kept -> database.run("reading the retention cutoff", table::cutoff))
                 .orElse(LocalDate.MIN);
     }

@@ -60,6 +60,27 @@ class InspectorIT {
     }
 
     @Test
+    void reportsLostCutoffTable() {
+        JdbcSinkProperties sink = JdbcSinkProperties.payments(postgres)
+                .set("event.time.from", "value.at")
+                .set("dedupe.retention.ms", Long.toString(Duration.ofDays(10).toMillis()));
+        try (SinkTaskHarness task = sink.start()) {
+            task.write(paid(0, 1));
+        }
+        postgres.run("DROP TABLE processed_events_horizon");
+
+        try (SinkInspector<?> inspector = inspect(sink)) {
+            assertThatThrownBy(() -> inspector.lookUp(List.of(paid(1, 20))))
+                    .hasMessageContaining("processed_events_horizon");
+            assertThatThrownBy(() -> inspector
+                            .table()
+                            .orElseThrow()
+                            .dismiss(SinkRecords.id(1).toString(), paid(1, 20)))
+                    .hasMessageContaining("processed_events_horizon");
+        }
+    }
+
+    @Test
     void anEventBeforeTheFirstClaimOfItsPartitionIsTooOld() {
         JdbcSinkProperties sink = JdbcSinkProperties.payments(postgres).set("behavior.on.too.old", "apply");
         try (SinkTaskHarness task = sink.start(new FakeCluster(), 5);
