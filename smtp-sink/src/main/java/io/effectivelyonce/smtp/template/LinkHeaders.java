@@ -24,8 +24,10 @@ public final class LinkHeaders {
 
     private static final Pattern ANGLE_BRACKET = Pattern.compile("[<>]");
 
-    /** Matches whole links, comments and separators. Only a placeholder after such text stands for whole links. */
-    private static final Pattern WHOLE_LINKS = Pattern.compile("(?:<[^>]*+>|\\([^)]*+\\)|[,\\s])*+");
+    /**
+     * Matches text that ends outside of links, comments and words. Only a placeholder after it stands for whole links.
+     */
+    private static final Pattern WHOLE_LINKS = Pattern.compile("(?:<[^>]*+>|\\([^)]*+\\)|[^<(])*+(?<![^>),\\s])");
 
     private static final int MAX_LINE_LENGTH = 998;
 

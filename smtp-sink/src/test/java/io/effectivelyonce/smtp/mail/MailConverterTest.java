@@ -274,6 +274,9 @@ class MailConverterTest {
             <${x}>                    | https://x.test/>,<b       | <https://x.test/%3E,%3Cb>
             <https://x.test> (${x})   | ), <b>                    | <https://x.test> (), %3Cb%3E)
             ${x}                      | <https://x.test>, <b:c>   | <https://x.test>, <b:c>
+            (Leave (now)) ${x}        | <https://x.test>          | (Leave (now)) <https://x.test>
+            <mailto:u@x.test>; ${x}   | <https://x.test>          | <mailto:u@x.test>; <https://x.test>
+            https://x.test/${x}       | <b>                       | https://x.test/%3Cb%3E
             <mailto:u@x.test>, ${x}   | <https://x.test>          | <mailto:u@x.test>, <https://x.test>
             """)
     void writesUsableLink(String template, String text, String expected) throws MessagingException {
