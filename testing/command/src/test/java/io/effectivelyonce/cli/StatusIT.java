@@ -59,6 +59,17 @@ class StatusIT extends AbstractCommandIT {
     }
 
     @Test
+    void namesThrottledRecord() throws Exception {
+        try (Service service = new Service(429)) {
+            httpSink(service);
+            deploy();
+            pay(1);
+
+            awaitStatus("the server limits the rate", "never gets past " + name + ":0:0");
+        }
+    }
+
+    @Test
     @Tag("slow")
     void outlastsAFirstHandshakeThatTimesOutButReportsAClosedPortSoon() throws Exception {
         jdbcSink();
