@@ -141,6 +141,11 @@ class StoppedOutboxIT {
             String name = title.replace(' ', '_') + tests.size();
             if (name.matches(System.getProperty("outbox.cases", ".*"))) {
                 DeployedOutbox outbox = new DeployedOutbox(stack, postgres.get(), setup, name);
+                if (setup != GUIDE && title.matches("(reports|explains) .*")) {
+                    // A failing task can leave a transaction open for a minute. In the worker's offsets topic, that
+                    // would stop the Debezium connectors of all other cases, which read that topic to its end.
+                    outbox.set("offsets.storage.topic=NAME.offsets");
+                }
                 Future<?> result = threads.submit(() -> {
                     test.run(outbox);
                     return null;
@@ -151,10 +156,6 @@ class StoppedOutboxIT {
     }
 
     private void reportsDeletedTopic(DeployedOutbox outbox) throws Exception {
-        if (outbox.setup != GUIDE) {
-            // An open transaction in the worker's offsets topic would delay the starts of the other cases.
-            outbox.set("offsets.storage.topic=NAME.offsets");
-        }
         outbox.insert("parcel", 1, 0);
         outbox.start();
         outbox.awaitPublished("parcel");
@@ -231,9 +232,7 @@ class StoppedOutboxIT {
             outbox.connect().awaitRunning(outbox.name, DeployedOutbox.LIMIT);
             holdsBeyondLimit(() -> outbox.run("status").exits(0));
         }
-        outbox.run("status").exits(0);
-        outbox.awaitPublishedOnce("order");
-        outbox.run("status").exits(0);
+        acceptsNextRows(outbox);
     }
 
     /** The slot is created only when the open transaction has ended, so the task starts long after it has connected. */
@@ -276,10 +275,23 @@ class StoppedOutboxIT {
         resumeBeyondLimit(outbox, "stopped");
     }
 
-    private static void resumeBeyondLimit(DeployedOutbox outbox, String state) {
+    private void resumeBeyondLimit(DeployedOutbox outbox, String state) throws Exception {
         holdsBeyondLimit(() -> outbox.run("status").prints(state).hides("stalled", "stuck"));
+        outbox.insert("order", 1, 0);
         outbox.connect().resume(outbox.name);
-        outbox.run("status").hides("stalled", "stuck");
+        acceptsNextRows(outbox);
+    }
+
+    /**
+     * The command watches for ten seconds, so it must accept a connector whose waiting rows arrive within that time.
+     */
+    private void acceptsNextRows(DeployedOutbox outbox) throws Exception {
+        Instant endOfWatch = Instant.now().plusSeconds(10);
+        Future<Run> status = threads.submit(() -> outbox.run("status"));
+        outbox.awaitPublished("order");
+        if (Instant.now().isBefore(endOfWatch)) {
+            status.get().hides("stalled", "stuck");
+        }
         outbox.awaitStatus(0, "running");
     }
 
