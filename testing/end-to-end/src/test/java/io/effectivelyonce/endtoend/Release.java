@@ -70,9 +70,14 @@ enum Release {
             "0.8.0",
             "common/core common/sink common/http common/database common/delivery outbox-smt outbox-source dedupe-jdbc-sink"
                     + " es-versioned-sink idempotent-http-sink smtp-sink"),
-    LAST(
+    TENTH(
             "d5c29f323c70dd175a1ac731e9b3401d28d241d4",
             "0.9.0",
+            "common/core common/sink common/http common/database common/delivery outbox-smt outbox-source dedupe-jdbc-sink"
+                    + " es-versioned-sink idempotent-http-sink smtp-sink"),
+    LAST(
+            "ac7394e7ffffbdddcacc5b3d2b9441c9b1bb1044",
+            "0.10.0",
             "common/core common/sink common/http common/database common/delivery outbox-smt outbox-source dedupe-jdbc-sink"
                     + " es-versioned-sink idempotent-http-sink smtp-sink");
 

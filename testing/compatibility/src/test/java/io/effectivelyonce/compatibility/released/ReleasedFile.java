@@ -44,7 +44,8 @@ record ReleasedFile(Path path) {
                         "b561a45f/",
                         "769836ce/",
                         "d038ef7a/",
-                        "d5c29f32/")
+                        "d5c29f32/",
+                        "ac7394e7/")
                 .map(folder -> of(folder + name))
                 .filter(file -> Files.exists(file.path()))
                 .toList();
