@@ -1,5 +1,6 @@
 package io.effectivelyonce.cli.status;
 
+import io.effectivelyonce.cli.connect.SnapshotMode;
 import io.effectivelyonce.cli.connect.WorkerConfig;
 import io.effectivelyonce.core.config.RawOptions;
 import java.time.Duration;
@@ -18,7 +19,7 @@ record Heartbeats(String topic, Duration period) {
     private static final String QUERY =
             "(?is)select\\s+(\\*\\s+from\\s+)?pg_logical_emit_message\\s*\\(\\s*true\\b.*\\)[;\\s]*";
 
-    private static final String MODES_THAT_STREAM = "(?i)(initial|always|when_needed|no_data|never)?";
+    private static final String MODES_THAT_STREAM = "initial|always|when_needed|no_data|never";
 
     /** Any other transform might drop the heartbeats, and Connect commits no offset for a dropped record. */
     private static final String HARMLESS_TRANSFORMS =
@@ -31,7 +32,7 @@ record Heartbeats(String topic, Duration period) {
         boolean moveOffset = interval > 0
                 && RawOptions.text(options, "plugin.name").equalsIgnoreCase("pgoutput")
                 && RawOptions.text(options, "heartbeat.action.query").matches(QUERY)
-                && RawOptions.text(options, "snapshot.mode").matches(MODES_THAT_STREAM)
+                && SnapshotMode.of(options).matches(MODES_THAT_STREAM)
                 && RawOptions.list(options, "transforms").stream()
                         .map(name -> RawOptions.text(options, "transforms." + name + ".type"))
                         .allMatch(type -> type.matches(HARMLESS_TRANSFORMS));

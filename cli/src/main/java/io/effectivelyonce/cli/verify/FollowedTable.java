@@ -2,6 +2,7 @@ package io.effectivelyonce.cli.verify;
 
 import io.effectivelyonce.cli.connect.ConfigFiles;
 import io.effectivelyonce.cli.connect.Connector;
+import io.effectivelyonce.cli.connect.SnapshotMode;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.core.config.RawOptions;
@@ -154,7 +155,7 @@ record FollowedTable(
     String snapshotAdvice() {
         String incremental = "let " + debezium + " take an incremental snapshot of " + source
                 + " (see docs/guides/jdbc-tables.md#add-a-table)";
-        if (!RawOptions.text(debezium.config(), "snapshot.mode").matches("(?i)|initial|always|when_needed")
+        if (!SnapshotMode.of(debezium.config()).matches("initial|always|when_needed")
                 || debezium.config().containsKey("snapshot.include.collection.list")) {
             return incremental + ". Deleting its offsets may send nothing, because of its options snapshot.*";
         }
