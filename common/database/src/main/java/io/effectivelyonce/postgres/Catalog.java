@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import org.postgresql.PGStatement;
 
 /** Helpers for queries on PostgreSQL's system catalog. */
 public final class Catalog {
@@ -39,6 +40,8 @@ public final class Catalog {
             Connection connection, String query, Sql.RowReader<T> reader, Object... arguments) throws SQLException {
         try (PreparedStatement message =
                 connection.prepareStatement("SELECT set_config('jit', 'off', true); " + query)) {
+            // Once the driver has prepared the two statements, it may send them in separate transactions.
+            message.unwrap(PGStatement.class).setPrepareThreshold(0);
             message.setFetchSize(ConnectionFactory.ALL_ROWS);
             Sql.bind(message, arguments);
             message.execute();
