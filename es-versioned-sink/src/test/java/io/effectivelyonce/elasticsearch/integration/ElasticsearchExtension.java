@@ -70,7 +70,10 @@ public final class ElasticsearchExtension extends ServerQueries
 
     private static synchronized LocalStack shared() throws IOException {
         if (shared == null) {
-            shared = start(settings -> line(settings).set("http.max_content_length", "2mb"));
+            shared = start(settings -> line(settings)
+                    .set("http.max_content_length", "2mb")
+                    // After each class, one request deletes all indices.
+                    .set("action.destructive_requires_name", false));
         }
         return shared;
     }

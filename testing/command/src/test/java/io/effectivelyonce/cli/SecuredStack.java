@@ -93,9 +93,11 @@ final class SecuredStack implements AutoCloseable {
         worker.put("consumer.fetch.max.wait.ms", "100");
         Consumer<WorkerSettings> settings = workerSettings();
         servers = LocalStack.in(Files.createTempDirectory(ROOT.resolve("testing/command/target"), "stack"))
+                // Syncs cost time, and protect only against a crash of the machine.
                 .postgres(postgres -> postgres.set("fsync", "off"))
                 .kafka(broker -> broker.sasl(keys, USER, PASSWORD)
                         .set("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
+                        // A test of compaction would wait 15 seconds for the cleaner.
                         .set("log.cleaner.backoff.ms", 500)
                         .set("super.users", "User:ANONYMOUS"))
                 // the newer servers of the tests lack the module for _reindex

@@ -47,7 +47,7 @@ public final class MySqlExtension extends DatabaseExtension {
     LocalStackBuilder addServer(LocalStackBuilder builder) {
         Prerequisites.require(version.isAvailable(), version.missing());
         return builder.mysql(version, settings -> {
-            // Without syncs only a crash of the machine loses written data, and not the end of a process.
+            // Syncs cost time, and protect only against a crash of the machine, which no test causes.
             settings.set("sync_binlog", 0).set("innodb_flush_method", "nosync").set("innodb_doublewrite", "OFF");
             if (version == MySqlVersion.MARIADB) {
                 settings.set("debug_no_sync", "ON");

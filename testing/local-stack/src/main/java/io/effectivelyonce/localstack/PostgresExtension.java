@@ -42,12 +42,15 @@ public final class PostgresExtension extends DatabaseExtension {
 
     @Override
     LocalStackBuilder addServer(LocalStackBuilder builder) {
-        return builder.postgres(settings -> settings.set("deadlock_timeout", "200ms")
+        // The tests of whole pipelines keep the defaults of these settings.
+        return builder.postgres(settings -> settings
+                // Each provoked deadlock would take a second. The sink's lock timeout is the same with both values.
+                .set("deadlock_timeout", "200ms")
                 // A vacuum would change plans and statistics at a random moment.
                 .set("autovacuum", "off")
                 // Each checkpoint, and each table or database that is dropped, visits all buffers.
                 .set("shared_buffers", "32MB")
-                // These three protect only against a crash of the machine, and not against the end of a process.
+                // These three cost time, and protect only against a crash of the machine, which no test causes.
                 .set("fsync", "off")
                 .set("full_page_writes", "off")
                 .set("wal_init_zero", "off"));

@@ -45,6 +45,7 @@ final class FaultRunServers {
     private static Pipeline start(Checkout checkout, Path folder, MailProvider mail) throws SQLException {
         LocalStack stack = LocalStack.in(folder)
                 .postgres()
+                // With the default timeouts, a run would mostly wait for the servers to notice its faults.
                 .postgres(BUSINESS_SERVER, postgres -> postgres.set("deadlock_timeout", "200ms"))
                 .kafka(kafka -> kafka.set("transaction.abort.timed.out.transaction.cleanup.interval.ms", 1000)
                         .set("group.min.session.timeout.ms", 1000))

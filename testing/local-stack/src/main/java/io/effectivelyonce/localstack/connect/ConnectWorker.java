@@ -43,6 +43,7 @@ public final class ConnectWorker extends JavaServer {
      */
     private static final Map<String, String> DEFAULTS = Map.ofEntries(
             Map.entry("group.id", "connect"),
+            // The converters have no default, and most tests send plain JSON.
             Map.entry("key.converter", "org.apache.kafka.connect.json.JsonConverter"),
             Map.entry("value.converter", "org.apache.kafka.connect.json.JsonConverter"),
             Map.entry("key.converter.schemas.enable", "false"),
@@ -52,14 +53,19 @@ public final class ConnectWorker extends JavaServer {
             Map.entry("status.storage.topic", "connect-status"),
             Map.entry("offset.storage.partitions", "1"),
             Map.entry("status.storage.partitions", "1"),
+            // Each test that waits for a committed offset would take a minute.
             Map.entry("offset.flush.interval.ms", "1000"),
+            // Scanning all classes takes seconds at each start, so only bin/compatibility does it.
             Map.entry("plugin.discovery", "service_load"),
+            // Connectors read the servers' addresses from the environment.
             Map.entry("config.providers", "env"),
             Map.entry("config.providers.env.class", "org.apache.kafka.common.config.provider.EnvVarConfigProvider"),
+            // A busy machine can stall a worker for longer than the default of ten seconds.
             Map.entry("session.timeout.ms", WorkerSettings.LONG_TIMEOUT_MS),
+            // Each rebalance waits for the members' next heartbeats.
             Map.entry("heartbeat.interval.ms", "2000"),
-            Map.entry("consumer.session.timeout.ms", WorkerSettings.LONG_TIMEOUT_MS),
             Map.entry("consumer.heartbeat.interval.ms", "2000"),
+            // The tasks of a stopped worker would stay unassigned for five minutes.
             Map.entry("scheduled.rebalance.max.delay.ms", "3000"));
 
     private final BuildLayout layout;

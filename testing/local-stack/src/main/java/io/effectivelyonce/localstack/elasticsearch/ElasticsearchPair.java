@@ -38,6 +38,7 @@ public final class ElasticsearchPair implements AutoCloseable {
     private static ElasticsearchSettings settings(Consumer<ElasticsearchSettings> changes) {
         ElasticsearchSettings settings = new ElasticsearchSettings();
         changes.accept(settings);
+        // The proxy's filters read the requests, and hold one back without holding up the others.
         return settings.set("transport.compress", false).set("transport.connections_per_node.bulk", CONNECTIONS);
     }
 

@@ -88,8 +88,9 @@ public final class ElasticsearchServer extends JavaServer {
         Properties properties = new Properties();
         properties.put("node.name", name());
         properties.put("cluster.name", "local-stack");
+        // Otherwise the node refuses writes on a machine whose disk is nearly full, however large that disk is.
         properties.put("cluster.routing.allocation.disk.threshold_enabled", "false");
-        properties.put("action.destructive_requires_name", "false");
+        // The log's last lines are shown after a failure, so they should be the relevant ones.
         properties.put("logger.level", "WARN");
         properties.putAll(settings.settings());
         if (!settings.settings().containsKey("discovery.seed_hosts")) {

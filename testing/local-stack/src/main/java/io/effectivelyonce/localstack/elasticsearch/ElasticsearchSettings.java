@@ -33,6 +33,7 @@ public final class ElasticsearchSettings extends BaseSettings<ElasticsearchSetti
         security = Optional.of(wanted);
         set("xpack.security.enabled", true);
         set("xpack.security.http.ssl.enabled", true);
+        // The test supplies the certificates and the users.
         set("xpack.security.autoconfiguration.enabled", false);
         return line(ElasticsearchVersion.NEWEST);
     }

@@ -159,7 +159,7 @@ public final class KafkaBroker extends JavaServer {
         Properties properties = new Properties();
         properties.put("process.roles", "broker,controller");
         properties.put("node.id", "1");
-        properties.put("num.partitions", "1");
+        // The defaults of the internal topics need three brokers.
         for (String internal : List.of("offsets.topic", "transaction.state.log")) {
             properties.put(internal + ".replication.factor", "1");
             properties.put(internal + ".num.partitions", "1");
@@ -167,7 +167,10 @@ public final class KafkaBroker extends JavaServer {
         properties.put("transaction.state.log.min.isr", "1");
         properties.put("share.coordinator.state.topic.replication.factor", "1");
         properties.put("share.coordinator.state.topic.min.isr", "1");
+        // By default, each new sink would wait three seconds.
         properties.put("group.initial.rebalance.delay.ms", "0");
+        // The samples and the manual must work where brokers create no topics. With the default, a running sink would
+        // also create a topic that a test has just deleted, or that a source is about to create with more partitions.
         properties.put("auto.create.topics.enable", "false");
         // a controller without followers need not write records twice a second to show that it is active
         properties.put("metadata.max.idle.interval.ms", "0");

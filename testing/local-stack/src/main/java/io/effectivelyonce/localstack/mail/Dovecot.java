@@ -34,6 +34,7 @@ public final class Dovecot extends AbstractServer implements AutoCloseable {
             protocols = submission
             listen = 127.0.0.1
             hostname = dovecot.test
+            # This server is for the logins. Mailpit serves the tests of TLS.
             ssl = no
             base_dir = {folder}/run
             state_dir = {folder}/state
@@ -42,11 +43,13 @@ public final class Dovecot extends AbstractServer implements AutoCloseable {
             libexec_dir = {core}
             mail_plugin_dir = {core}/modules
             import_environment = LD_LIBRARY_PATH
+            # The server runs as one unprivileged user, who can't use chroot.
             default_login_user = {user}
             default_internal_user = {user}
             default_internal_group = {group}
             first_valid_uid = 1
             auth_mechanisms = plain login xoauth2
+            # Each refused login would take two seconds.
             auth_failure_delay = 0
             submission_relay_host = 127.0.0.1
             submission_relay_port = {relayPort}

@@ -171,7 +171,9 @@ public final class Mailpit extends AbstractServer implements AutoCloseable {
                 "--smtp=" + HOST + ":" + smtpPort,
                 "--listen=" + HOST + ":" + httpPort,
                 "--database=mails.db",
+                // Tests count the mails, and by default only the last 500 are kept.
                 "--max=0",
+                // With these three, nothing contacts another machine.
                 "--disable-version-check",
                 "--smtp-disable-rdns",
                 "--block-remote-css-and-fonts"));

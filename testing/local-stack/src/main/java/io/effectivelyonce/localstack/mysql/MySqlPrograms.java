@@ -74,7 +74,7 @@ record MySqlPrograms(MySqlVersion version, Path server, Map<String, String> envi
         command.add("--tmpdir=" + data);
         // the server runs as root only if it is told to, and ignores this for other users
         command.add("--user=root");
-        // a small redo log makes the copy cheap
+        // A small redo log makes the copy cheap. The X protocol would listen on a fixed port.
         command.addAll(
                 version == MySqlVersion.MARIADB
                         ? List.of("--innodb_log_file_size=16M")

@@ -145,8 +145,12 @@ public final class MySqlServer extends DatabaseServer {
     @Override
     protected List<String> command() {
         List<String> command = programs.command(data());
+        // Debezium demands a binary log of rows, which only MySQL has by default. A replica needs its own id.
         command.addAll(List.of("--log_bin=binlog", "--binlog_format=ROW", "--server_id=" + port()));
-        command.addAll(List.of("--character_set_server=utf8mb4", "--default_time_zone=+00:00"));
+        // This is MySQL's default. MariaDB's packages set it in a file, which this server doesn't read.
+        command.add("--character_set_server=utf8mb4");
+        // The default is the machine's zone, and results must be the same on every machine.
+        command.add("--default_time_zone=+00:00");
         requested.forEach((name, value) -> command.add("--" + name + "=" + value));
         command.addAll(List.of("--init_file=" + accounts(), "--pid_file=" + folder().resolve("pid")));
         // only TCP, because the path of a Unix socket in a deep folder can be too long

@@ -108,9 +108,11 @@ public final class PgBouncerServer extends AbstractServer implements AutoCloseab
                         "auth_type = scram-sha-256",
                         "auth_file = " + folder().resolve("users"),
                         "pool_mode = " + mode,
+                        // Older versions can't track statements, and results must be the same with every version.
                         tracksStatements() ? "max_prepared_statements = 0" : "",
                         // After a login that the server has refused, the next one would wait for 15 seconds.
                         "server_login_retry = 1",
+                        // With these two, even a single client changes its server connection, as it does under load.
                         "default_pool_size = 3",
                         "server_round_robin = 1"));
         unprivileged = UnprivilegedUser.here();

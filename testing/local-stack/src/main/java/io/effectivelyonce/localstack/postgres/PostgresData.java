@@ -46,6 +46,7 @@ record PostgresData(PostgresPrograms programs, UnprivilegedUser unprivileged, Pa
         unprivileged.giveFolder(folder);
         List<String> command = command("initdb");
         command.addAll(List.of("-D", folder.toString(), "-U", user, "--pwfile=" + secret, "-A", "scram-sha-256"));
+        // The default is the machine's locale, and results must be the same on every machine.
         command.addAll(List.of("-E", "UTF8", "--locale=C", "--no-sync"));
         if (programs.major() >= FIRST_WITH_SCRAM_ITERATIONS) {
             // More iterations protect weak passwords, which these aren't, and would cost about 20 ms per connection.

@@ -70,12 +70,11 @@ public final class PostgresServer extends DatabaseServer {
         settings.put("listen_addresses", "127.0.0.1");
         // only TCP, because the path of a Unix socket in a deep folder can be too long
         settings.put("unix_socket_directories", "");
+        // Debezium demands it.
         settings.put("wal_level", "logical");
-        // off, because only some builds can compile queries
-        settings.put("jit", "off");
+        // The default is the machine's zone, and results must be the same on every machine.
         settings.put("timezone", "UTC");
         settings.put("log_timezone", "UTC");
-        settings.put("log_line_prefix", "%m [%p] ");
         settings.putAll(requested);
         settings.put("port", Integer.toString(port()));
     }
