@@ -151,7 +151,13 @@ services:
           create_host_path: false
       - type: bind
         source: ./testing/local-stack/parts/debezium-postgres/target/lib
-        target: /opt/debezium/debezium-postgres
+        target: /opt/debezium/debezium-postgres/lib
+        read_only: true
+        bind: *built
+      # The snapshot mode resume_at_slot must be within Debezium's folder.
+      - type: bind
+        source: ./debezium-resume/target/lib
+        target: /opt/debezium/debezium-postgres/resume
         read_only: true
         bind: *built
       - type: bind

@@ -48,6 +48,7 @@
     <module>smtp-sink</module>
     <module>outbox-smt</module>
     <module>outbox-source</module>
+    <module>debezium-resume</module>
     <module>bundle/plugin</module>
     <module>bundle</module>
     <module>cli</module>
@@ -827,6 +828,7 @@
                   <directory>${project.build.directory}</directory>
                   <includes>
                     <include>${project.artifactId}-*.jar</include>
+                    <include>effectively*.jar*</include>
                     <include>effectively*.zip*</include>
                     <include>effectively*.tar.gz*</include>
                     <include>plugins/effectivelyonce-*/**</include>

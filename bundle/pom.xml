@@ -91,6 +91,14 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <!-- It is built with the bundle but is no part of it, because it belongs in Debezium's folder. -->
+      <groupId>io.effectivelyonce</groupId>
+      <artifactId>debezium-resume</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
 
   <build>

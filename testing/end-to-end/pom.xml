@@ -39,6 +39,20 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
+      <!-- its jars are copied for the tests of debezium-resume -->
+      <groupId>io.effectivelyonce</groupId>
+      <artifactId>part-debezium-postgres-3.6</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <!-- its jars are copied for the Avro tests -->
       <groupId>io.effectivelyonce</groupId>
       <artifactId>part-apicurio-avro</artifactId>

@@ -65,7 +65,7 @@
   <!-- A checksum beside each archive, in the form that sha512sum checks, also if it was written on Windows. -->
   <target name="checksums">
     <checksum algorithm="SHA-512" fileext=".sha512" format="MD5SUM" forceoverwrite="yes">
-      <fileset dir="${project.build.directory}" includes="${archive.name}.zip,${archive.name}.tar.gz"/>
+      <fileset dir="${project.build.directory}" includes="${archive.name}.zip,${archive.name}.tar.gz,${archive.name}.jar"/>
     </checksum>
     <fixcrlf srcdir="${project.build.directory}" includes="*.sha512" eol="lf"/>
   </target>

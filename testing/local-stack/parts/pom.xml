@@ -19,6 +19,7 @@
     <broker.version>4.2.1</broker.version>
     <worker.version>4.3.1</worker.version>
     <debezium.version>3.8.0.Final</debezium.version>
+    <debezium-3.6.version>3.6.0.Final</debezium-3.6.version>
     <elasticsearch.version>9.5.3</elasticsearch.version>
     <elasticsearch-jdk17.version>8.19.0</elasticsearch-jdk17.version>
     <elasticsearch-7.version>7.17.29</elasticsearch-7.version>
@@ -57,6 +58,7 @@
     <module>mirror-maker</module>
     <module>jmx-exporter</module>
     <module>debezium-postgres</module>
+    <module>debezium-postgres-3.6</module>
     <module>debezium-mysql</module>
     <module>debezium-jdbc</module>
     <module>apicurio-avro</module>

@@ -68,6 +68,11 @@ public record Checkout(Path root) {
         }
     }
 
+    /** The folder with the jar of debezium-resume. */
+    public Path debeziumResume() {
+        return root.resolve("debezium-resume/target/lib");
+    }
+
     /** The folder for the output of this module. */
     public Path target() {
         return root.resolve("testing/end-to-end/target");

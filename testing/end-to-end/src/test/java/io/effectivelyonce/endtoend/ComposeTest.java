@@ -33,6 +33,7 @@ class ComposeTest {
                 assertThat(path)
                         .isIn(
                                 "./cli/target/unpacked/unpacked",
+                                "./debezium-resume/target/lib",
                                 "./testing/end-to-end/target/plugins",
                                 "./testing/local-stack/parts/debezium-postgres/target/lib",
                                 "./testing/local-stack/parts/jmx-exporter/target/lib");
@@ -130,6 +131,14 @@ class ComposeTest {
     void theWorkerHasThePropertiesOfTheTests() {
         assertThat(mounts()).contains("./connect-configs:/connect-configs:ro");
         assertThat(service("connect").get("command")).asString().endsWith("/connect-configs/worker.properties]");
+    }
+
+    @Test
+    void mountsSnapshotModeInDebeziumsFolder() {
+        assertThat(mounts())
+                .filteredOn(mount -> mount.contains(":/opt/debezium/debezium-postgres/"))
+                .hasSize(2)
+                .anyMatch(mount -> mount.startsWith("./debezium-resume/target/lib:"));
     }
 
     @Test

@@ -97,7 +97,7 @@ public final class Pipeline implements AutoCloseable {
                 .set("producer.transaction.timeout.ms", 10_000)
                 .env("MAIL_API_URL", mail.url())
                 .env("MAIL_API_KEY", mail.apiKey())
-                .plugin("debezium-postgres")
+                .plugin("debezium-postgres", checkout.debeziumResume())
                 .plugin(checkout.bundle());
     }
 

@@ -22,6 +22,14 @@ sealed interface PluginSource {
         }
     }
 
+    /** A folder with jars that extend a part, and so must share its folder. */
+    record OfExtension(String part, Path folder) implements PluginSource {
+        @Override
+        public void installInto(Path pluginPath, BuildLayout layout) throws IOException {
+            copy(folder, pluginPath.resolve(part).resolve("extension"));
+        }
+    }
+
     /** A folder with a plugin's jars. */
     record OfFolder(Path folder) implements PluginSource {
         @Override

@@ -103,6 +103,12 @@ public final class WorkerSettings extends BaseSettings<WorkerSettings> {
         return this;
     }
 
+    /** Installs such a part, and puts the jars of another folder into the part's folder. */
+    public WorkerSettings plugin(String part, Path extension) {
+        plugins.add(new PluginSource.OfExtension(part, extension));
+        return plugin(part);
+    }
+
     /** Installs a plugin from a zip file, as a user would unpack it, or from a folder with its jars. */
     public WorkerSettings plugin(Path archiveOrFolder) {
         plugins.add(

@@ -1,0 +1,30 @@
+package io.effectivelyonce.debezium;
+
+import io.debezium.config.CommonConnectorConfig;
+import io.debezium.pipeline.ChangeEventSourceCoordinator;
+import io.debezium.pipeline.EventDispatcher;
+import io.debezium.pipeline.signal.actions.SignalAction;
+import io.debezium.pipeline.signal.actions.SignalActionProvider;
+import io.debezium.pipeline.spi.Partition;
+import io.debezium.spi.schema.DataCollectionId;
+import java.util.Map;
+
+/**
+ * Adds a task's coordinator to its beans, where the snapshot mode finds it. Debezium hands the coordinator only to
+ * providers of signal actions, so this class is one, without any action.
+ */
+public final class CoordinatorRegistration implements SignalActionProvider {
+    static final String BEAN = "io.effectivelyonce.debezium.coordinator";
+
+    /** Debezium creates an instance before a task streams, whatever its snapshot mode. */
+    public CoordinatorRegistration() {}
+
+    @Override
+    public <P extends Partition> Map<String, SignalAction<P>> createActions(
+            EventDispatcher<P, ? extends DataCollectionId> dispatcher,
+            ChangeEventSourceCoordinator<P, ?> coordinator,
+            CommonConnectorConfig config) {
+        config.getBeanRegistry().add(BEAN, coordinator);
+        return Map.of();
+    }
+}

@@ -1,0 +1,79 @@
+package io.effectivelyonce.debezium;
+
+import io.debezium.bean.StandardBeanNames;
+import io.debezium.bean.spi.BeanRegistry;
+import io.debezium.connector.postgresql.PostgresConnectorConfig;
+import io.debezium.connector.postgresql.PostgresOffsetContext;
+import io.debezium.connector.postgresql.SourceInfo;
+import io.debezium.connector.postgresql.connection.Lsn;
+import io.debezium.connector.postgresql.connection.PostgresConnection;
+import io.debezium.pipeline.spi.Offsets;
+import java.sql.SQLException;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The offset at which a task will begin to stream. It changes only in memory, so a task that dies before its first
+ * commit leaves the next task the same decision.
+ */
+final class StartOffset {
+    private static final Logger LOG = LoggerFactory.getLogger(StartOffset.class);
+
+    private final PostgresConnectorConfig config;
+    private final PostgresOffsetContext offset;
+
+    StartOffset(BeanRegistry beans) throws ReflectiveOperationException {
+        config = beans.lookupByName(StandardBeanNames.CONNECTOR_CONFIG, PostgresConnectorConfig.class);
+        Offsets<?, ?> offsets = beans.lookupByName(StandardBeanNames.OFFSETS, Offsets.class);
+        if (config == null || offsets == null) {
+            throw new ReflectiveOperationException("Debezium has not registered a configuration and its offsets");
+        }
+        offset = (PostgresOffsetContext) offsets.getTheOnlyOffset();
+    }
+
+    Map<String, ?> values() {
+        return offset.getOffset();
+    }
+
+    /** If the slot has already passed the offset's transaction, continuing at the slot repeats nothing. */
+    void moveToSlotUnlessInLog() throws SQLException {
+        try (PostgresConnection database = new PostgresConnection(config.getJdbcConfig(), "Debezium resume_at_slot")) {
+            ReplicationSlot slot =
+                    new ReplicationSlot(database.connection(), config.slotName(), config.publicationName());
+            Lsn position = Lsn.valueOf(slot.confirmedPosition());
+            if (!isCommitAt(position) && !isInLog(slot)) {
+                moveTo(position);
+            }
+        }
+    }
+
+    /** Such an offset makes Debezium continue at this position anyway. */
+    private boolean isCommitAt(Lsn position) {
+        return "COMMIT".equals(values().get(SourceInfo.MSG_TYPE_KEY))
+                && position.equals(offset.lastCompletelyProcessedLsn());
+    }
+
+    private boolean isInLog(ReplicationSlot slot) throws SQLException {
+        Map<String, ?> values = values();
+        return offset.lastCommitLsn() != null
+                && values.get(SourceInfo.TXID_KEY) instanceof Long id
+                && values.get(SourceInfo.TIMESTAMP_USEC_KEY) instanceof Long commitMicros
+                && slot.hasTransaction(id, commitMicros, offset.lastCommitLsn().asString());
+    }
+
+    private void moveTo(Lsn position) {
+        LOG.info(
+                "Continuing at {}, the position of the slot {}, because the transaction of the stored offset was not"
+                        + " found after it. Events that were already published from there on are published again.",
+                position.asString(),
+                config.slotName());
+        // Debezium 3.6.0 has neither this counter nor the method.
+        if (values().containsKey(PostgresOffsetContext.LSN_EVENTS_PROCESSED_KEY)) {
+            offset.resetLsnEventsProcessed();
+        }
+        // Without a last processed change, Debezium skips nothing that the server sends.
+        offset.updateCommitPosition(position, null);
+        offset.updateWalPosition(position, null, null, null, null, null, null);
+    }
+}
