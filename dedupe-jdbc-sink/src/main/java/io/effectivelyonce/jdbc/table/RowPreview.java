@@ -76,7 +76,7 @@ public final class RowPreview {
                 versions.add(new RowVersion.Higher(row.floor().orElseThrow()));
             } else {
                 versions.add(
-                        row.exists() && row.version().isEmpty()
+                        row.exists() && row.version().orElse(-1) < 0
                                 ? new RowVersion.Cleared()
                                 : new RowVersion.NotHigher());
             }
