@@ -19,7 +19,7 @@ create index on outbox (seq) where published_at is null;
 
 create table invoices (order_id text, customer text, cents int, coupon text);
 create table totals (customer text primary key, cents int not null);
-create table last_orders (customer text primary key, "orderId" text, version bigint);
+create table last_orders (customer text primary key, "orderId" text, version bigint not null);
 
 -- This procedure stands for the application. Ten customers take turns, and each one's version counts their orders.
 create sequence orders minvalue 0;

@@ -7,10 +7,12 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Pastes the guide to changes while its example takes orders, and compares all effects with the outbox. It then tries
- * the answers to three common questions on the same pipeline.
+ * the answers to common questions on the same pipeline.
  */
 final class ChangesGuide {
     static final String PAGE = "guides/changes.md";
@@ -48,11 +50,13 @@ final class ChangesGuide {
             guide.sendMailAgain();
             guide.insertAboveAmount();
             guide.writeTablesWithDifferentKeys();
+            guide.rebuildTable();
+            shell.paste("for name in search reviews keys; do connect DELETE /connectors/bakery-$name; done");
+            guide.skipWaitingEvents();
             assertThat(guide.pasted).isEqualTo(blocks.subList(1, blocks.size()));
         }
         // These connectors would slow down the pages that follow.
-        shell.paste(
-                "for name in outbox invoices search mails reviews keys; do connect DELETE /connectors/bakery-$name; done");
+        shell.paste("for name in outbox invoices mails; do connect DELETE /connectors/bakery-$name; done");
     }
 
     private void changeTargetsAndOutbox() throws IOException, SQLException {
@@ -84,12 +88,18 @@ final class ChangesGuide {
 
     /** The topic's past is the preorder p-0, which must get no mail. */
     private void addTopic() throws IOException, SQLException {
-        pasteSection("Add or remove a topic");
+        String block = PageConfig.blocks(PAGE + "#Add or remove a topic", "sh").get(0);
+        assertStops(block.replace("--topic bakery.preorders", "--topic misspelt"), "Could not match");
+        paste(block);
         bakery.run("insert into outbox values ('preorders', 'c-0', 'OrderPaid', 2, '{\"orderId\": \"p-1\"}')");
     }
 
     private void changeVersions() throws IOException, SQLException {
-        pasteSection("Change the version");
+        List<String> blocks = PageConfig.blocks(PAGE + "#Change the version", "sh");
+        paste(blocks.get(0));
+        assertStops(blocks.get(1).replace("header.version", "misspelt.version"), "error_code");
+        assertThat(shell.paste("connect GET /connectors/bakery-search/offsets")).contains("kafka_offset");
+        paste(blocks.get(1));
         bakery.pause();
         bakery.run("""
                 insert into outbox values ('orders', 'returning', 'OrderPaid', 2,
@@ -100,8 +110,7 @@ final class ChangesGuide {
 
     private void retireSinkAndKeepTables() throws IOException, SQLException {
         pasteSection("Retire a sink");
-        assertThat(bakery.query("select consumer from processed_events union select consumer from processed_offsets"))
-                .containsExactly("invoices");
+        retireAndBringBackInvoices();
 
         for (String migration : PageConfig.blocks("reference/tables.md#PostgreSQL", "sql")) {
             if (!migration.contains("dedupe.retention.ms")) {
@@ -109,6 +118,26 @@ final class ChangesGuide {
             }
         }
         pasteSection("Keep the plugins' tables");
+    }
+
+    /** A repeated event would not show in the table of the page's own sink, but it would give a second invoice. */
+    private void retireAndBringBackInvoices() throws IOException, SQLException {
+        shell.paste("""
+                file=$(config_of bakery-invoices | jq 'del(.name)')
+                connect PUT /connectors/bakery-successor/config "$file"
+                """);
+        for (String block : PageConfig.blocks(PAGE + "#Retire a sink", "sh")) {
+            shell.paste(block.replace("latest", "invoices"));
+        }
+        awaitNextInvoice();
+
+        shell.paste("""
+                stop_connector bakery-successor
+                connect DELETE /connectors/bakery-successor
+                connect PUT /connectors/bakery-invoices/config "$file"
+                """);
+        awaitNextInvoice();
+        assertThat(bakery.query("select order_id from invoices")).doesNotHaveDuplicates();
     }
 
     /** Publishes every order a second time, which shows that the sinks still recognise all of them. */
@@ -170,6 +199,40 @@ final class ChangesGuide {
         shell.awaitOutput(psql("table bakery.preorders order by sku"), "c-0|p-1\nc-1|q-2");
     }
 
+    private void rebuildTable() throws IOException, SQLException {
+        List<String> steps = PageConfig.blocks("runbook/replay.md#Rebuild a table", "shell").stream()
+                .map(block -> block.replace("sink-customers", "bakery-reviews"))
+                .toList();
+        shell.paste(steps.get(0));
+        bakery.run("truncate reviews");
+        assertStops(steps.get(1).replace("dedupe.consumer", "dedupe.mode"), "error_code");
+        shell.paste(steps.get(1));
+
+        shell.awaitOutput(psql("table reviews"), "q-2|100.01");
+    }
+
+    private void skipWaitingEvents() throws IOException, SQLException {
+        String section = "runbook/dead-letters.md#Skip many events that still wait";
+        List<String> steps = PageConfig.blocks(section, "shell").stream()
+                .map(block -> block.replaceAll("psql \\w+", "psql bakery")
+                        .replace("sink-business", "bakery-invoices")
+                        .replace("business", "invoices"))
+                .toList();
+        String mailsInsert = PageConfig.blocks(section, "sql").get(0).replace("sink-emails", "mails");
+        shell.paste(steps.get(0) + steps.get(0).replace("invoices", "mails"));
+        bakery.run(("call place_order('{\"totalCents\": 0}');".repeat(1000) + "call place_order();").repeat(5));
+
+        assertStops(steps.get(2), "has no ids");
+        shell.paste(steps.get(1));
+        assertStopsAtSql(steps.get(2));
+        shell.paste(steps.get(2));
+        shell.paste(steps.get(2).replace("invoices", "mails").replaceFirst("insert .*\n", mailsInsert));
+
+        String rightOrders = ORDER_IDS + " and payload->>'totalCents' <> '0'";
+        awaitLines(psql("select order_id from invoices"), rightOrders);
+        awaitLines(MAILS, rightOrders + " union all values ('p-1'), ('p-1')");
+    }
+
     private void createSink(String name, String options) throws IOException {
         shell.paste("""
                 connect PUT /connectors/%s/config "$(config_of bakery-invoices |
@@ -183,10 +246,37 @@ final class ChangesGuide {
         }
     }
 
-    /** Waits for a later order's invoice, so that each block meets a pipeline that runs. */
+    /** Lets a block's SQL fail once, and then pastes the block as it is. */
     private void paste(String block) throws IOException, SQLException {
+        if (block.contains("psql ")) {
+            assertStopsAtSql(block);
+        }
         shell.paste(block);
         pasted.add(block);
+        awaitNextInvoice();
+    }
+
+    private void assertStopsAtSql(String block) throws IOException {
+        assertStops(block.replace("psql ", "PGOPTIONS='-c default_transaction_read_only=on' psql "), "read-only");
+    }
+
+    /** The block must fail before it has edited or resumed a connector. */
+    private void assertStops(String block, String error) throws IOException {
+        String configs = "connect GET '/connectors?expand=info' | jq -S 'map_values(.info.config)'";
+        String before = shell.paste(configs);
+
+        shell.pasteFailing(block, error);
+
+        assertThat(shell.paste(configs)).isEqualTo(before);
+        Matcher resumed = Pattern.compile("(\\S+)/resume").matcher(block);
+        if (resumed.find()) {
+            assertThat(shell.paste("connect GET " + resumed.group(1) + "/status"))
+                    .contains("STOPPED");
+        }
+    }
+
+    /** Waits for a later order's invoice, so that each block meets a pipeline that runs. */
+    private void awaitNextInvoice() throws SQLException {
         String next = bakery.query("select last_value + 1 from orders").get(0);
         bakery.awaitRow("invoices where order_id = 'o-" + next + "'");
     }

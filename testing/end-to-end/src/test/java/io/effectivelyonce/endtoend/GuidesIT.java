@@ -32,6 +32,7 @@ class GuidesIT {
     private static final Checkout CHECKOUT = Checkout.find();
     private static final Path FOLDER = CHECKOUT.target().resolve("tests/guides");
     private static final String MYSQL = "guides/mysql.md";
+    private static final String EXISTING_EVENTS = "guides/existing-events.md";
     private static final String RECEIPT = "recipes/receipt.md";
 
     /**
@@ -88,6 +89,8 @@ class GuidesIT {
             if (page.equals(ChangesGuide.PAGE)) {
                 Prerequisites.require(stack.mailpit().isPresent(), "Mailpit needs micromamba");
                 ChangesGuide.follow(shell, CHECKOUT, stack.pipeline().stack().postgres());
+            } else if (page.equals(EXISTING_EVENTS)) {
+                followWithRefusedSink(shell);
             } else {
                 shell.follow(page.equals(RECEIPT) ? ReceiptFormats.forThisJdk(text) : text);
             }
@@ -95,6 +98,7 @@ class GuidesIT {
                 assertMySqlSamplesApplyOrder(shell);
             } else if (page.equals("guides/jdbc-tables.md")) {
                 assertRepairsWithTransforms(shell);
+                assertRefusedSourceLeavesSink(shell);
             } else if (page.equals(RECEIPT)) {
                 assertSendsFinishedMailToStoredAddress(shell, folder);
             }
@@ -118,6 +122,25 @@ class GuidesIT {
                 .results()
                 .map(MatchResult::group)
                 .toList();
+    }
+
+    /** The second attempt copies the old sink, so it works only if the refused attempt hasn't deleted that sink. */
+    private static void followWithRefusedSink(PageShell shell) throws IOException {
+        String section = EXISTING_EVENTS + "#Choose where a new sink begins";
+        shell.follow(PageConfig.text(EXISTING_EVENTS).replace(PageConfig.text(section), ""));
+        shell.pasteFailing(
+                PageConfig.blocks(section, "sh").get(0).replace("del(.name)", "del(.name, .topics)"), "error_code");
+        shell.follow(PageConfig.text(section));
+    }
+
+    private static void assertRefusedSourceLeavesSink(PageShell shell) throws IOException {
+        String before = shell.paste("config_of sink-tables");
+        String block =
+                PageConfig.blocks("guides/jdbc-tables.md#Add a table", "sh").get(1);
+
+        shell.pasteFailing(block.replace("signal.data.collection", "tasks.max"), "error_code");
+
+        assertThat(shell.paste("config_of sink-tables")).isEqualTo(before);
     }
 
     /** The page's connector has Kafka's transforms, which a repair needs in the worker's version. */

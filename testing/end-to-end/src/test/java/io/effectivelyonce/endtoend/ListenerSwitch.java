@@ -93,6 +93,7 @@ final class ListenerSwitch {
         List<String> start = commands("5. Start the sinks at the listeners' offsets");
         assertThat(shell.paste(start.get(0))).contains("orders-1", "payments-1", "add --execute");
         shell.paste(start.get(1));
+        shell.paste(start.get(2));
     }
 
     private String statusNeedingAttention() throws IOException {
@@ -171,10 +172,10 @@ final class ListenerSwitch {
     /** Goes back after the sink {@code statistics} has filtered every record. */
     void restoreListenersAfterMistake(Source source) throws IOException {
         prepareReturn(source);
-        String refused = "go_back statistics shop";
-        assertThat(shell.paste(commands(BACK).get(4).replace(refused, "! " + refused + " 2>&1 || false")))
-                .containsOnlyOnce("filters every record");
+        shell.pasteFailing(commands(BACK).get(4), "filters every record");
+        assertThat(stack.connect().rest().connectors()).contains("statistics", "invoice", "notification");
         shell.paste(commands(CORRECT).get(1));
+        shell.paste("go_back invoice invoice; go_back notification notification");
         correctFile("statistics");
         startListeners();
     }
@@ -186,6 +187,7 @@ final class ListenerSwitch {
             shell.paste(commands.get(2));
             return;
         }
+        shell.pasteFailing(commands.get(1).replace("outbox_publication", "misspelt"), "does not exist");
         shell.paste(commands.get(1));
         assertThat(statusNeedingAttention()).contains("unless you are replacing this connector");
         shell.paste(commands.get(2));

@@ -59,6 +59,15 @@ final class PageShell implements AutoCloseable {
         return printed.out();
     }
 
+    /** Pastes a block whose exit code must show a failure, and which must leave the shell open. */
+    void pasteFailing(String block, String error) throws IOException {
+        Printed printed = run(block + "\necho \"The block has ended with $?.\"");
+        assertThat(printed.out() + printed.errors())
+                .as(block)
+                .contains(error)
+                .containsPattern("The block has ended with [1-9]");
+    }
+
     /** Repeats commands until they print this output. */
     void awaitOutput(String commands, String expected) {
         // An ellipsis stands for the rest of a long line.
