@@ -17,6 +17,10 @@ import org.apache.kafka.connect.sink.SinkTaskContext;
 public final class ErrorTolerance {
     private static final String TOLERANCE = "errors.tolerance";
     private static final String QUEUE = "errors.deadletterqueue.topic.name";
+    private static final String HEADERS = "errors.deadletterqueue.context.headers.enable";
+
+    /** The options that a message names if it advises a dead letter queue. */
+    public static final String QUEUE_OPTIONS = TOLERANCE + "=all, " + QUEUE + " and " + HEADERS + "=true";
 
     private final ErrantRecordReporter reporter;
     private final String whyNot;
@@ -33,14 +37,12 @@ public final class ErrorTolerance {
     /** Reads the options from the connector's configuration as the task got it. */
     public static ErrorTolerance of(Map<String, String> config, SinkTaskContext context) {
         if (!tolerates(config)) {
-            return stopping("errors.tolerance is none; to reject such records set errors.tolerance=all and"
-                    + " errors.deadletterqueue.topic.name");
+            return stopping("errors.tolerance is none; to reject such records set " + QUEUE_OPTIONS);
         }
         ErrantRecordReporter reporter = context.errantRecordReporter();
         if (reporter == null) {
-            return stopping("errors.tolerance is all, but there is no dead letter queue: set"
-                    + " errors.deadletterqueue.topic.name (or errors.log.enable=true to log such records and drop"
-                    + " them)");
+            return stopping("errors.tolerance is all, but there is no dead letter queue: set " + QUEUE + " and "
+                    + HEADERS + "=true (or errors.log.enable=true to log such records and drop them)");
         }
         return new ErrorTolerance(reporter, "", namesQueue(config), enablesLog(config));
     }
@@ -52,16 +54,20 @@ public final class ErrorTolerance {
         if (tolerates(config) && !namesQueue(config) && !enablesLog(config)) {
             rules.report(
                     TOLERANCE,
-                    "all without a dead letter queue or a log would lose records silently: set " + QUEUE
-                            + ", or errors.log.enable=true to only log them");
+                    "all without a dead letter queue or a log would lose records silently: set " + QUEUE + " and "
+                            + HEADERS + "=true, or errors.log.enable=true to only log them");
         }
     }
 
-    /** Returns a warning if a dead letter queue is configured that the sink would never use. */
+    /** Returns a warning if a dead letter queue is configured that the sink would never use, or the CLI can't use. */
     public static Optional<String> warning(Map<String, String> config) {
+        boolean hasHeaders = config.getOrDefault(HEADERS, "").trim().equalsIgnoreCase("true");
+        if (namesQueue(config) && tolerates(config) && !hasHeaders) {
+            return Optional.of("the CLI can't list or re-drive dead letters unless you set " + HEADERS + "=true");
+        }
         return namesQueue(config) && !tolerates(config)
-                ? Optional.of(
-                        QUEUE + " is set, but the task stops at the first invalid record; set " + TOLERANCE + "=all")
+                ? Optional.of(QUEUE + " is set, but the task stops at the first invalid record; set " + TOLERANCE
+                        + "=all" + (hasHeaders ? "" : " and " + HEADERS + "=true"))
                 : Optional.empty();
     }
 

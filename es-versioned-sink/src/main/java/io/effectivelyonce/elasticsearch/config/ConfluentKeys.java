@@ -67,8 +67,8 @@ final class ConfluentKeys {
             boolean kept = text(props, "errors.tolerance").equalsIgnoreCase("all") && ErrorTolerance.namesQueue(props);
             return kept || value.isEmpty() || value.equalsIgnoreCase(stopping)
                     ? Optional.empty()
-                    : Optional.of(
-                            "needs a dead letter queue, so that no invalid record is lost: set errors.tolerance=all and errors.deadletterqueue.topic.name");
+                    : Optional.of("needs a dead letter queue, so that no invalid record is lost: set "
+                            + ErrorTolerance.QUEUE_OPTIONS);
         };
     }
 }

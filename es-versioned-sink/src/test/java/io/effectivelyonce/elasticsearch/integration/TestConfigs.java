@@ -32,15 +32,26 @@ public final class TestConfigs {
     /** A sink that takes versions from the header {@code version}, tolerates errors, and doesn't wait long. */
     public static Map<String, String> products(String url, Map<String, String> changes) {
         Map<String, String> config = new HashMap<>(Map.of(
-                "name", "products",
-                "topics", "products",
-                "connection.url", url,
-                "version.from", "header.version",
-                "behavior.on.null.values", "delete",
-                "retry.backoff.ms", "20",
-                "retry.backoff.max.ms", "200",
-                "errors.tolerance", "all",
-                "errors.deadletterqueue.topic.name", "dead"));
+                "name",
+                "products",
+                "topics",
+                "products",
+                "connection.url",
+                url,
+                "version.from",
+                "header.version",
+                "behavior.on.null.values",
+                "delete",
+                "retry.backoff.ms",
+                "20",
+                "retry.backoff.max.ms",
+                "200",
+                "errors.tolerance",
+                "all",
+                "errors.deadletterqueue.topic.name",
+                "dead",
+                "errors.deadletterqueue.context.headers.enable",
+                "true"));
         config.putAll(changes);
         return config;
     }

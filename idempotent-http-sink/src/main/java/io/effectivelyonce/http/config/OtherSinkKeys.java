@@ -7,6 +7,7 @@ import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.delivery.config.DeliveryOptions;
 import io.effectivelyonce.delivery.oauth.OAuthOptions;
 import io.effectivelyonce.http.auth.CredentialOptions;
+import io.effectivelyonce.sink.ErrorTolerance;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -20,8 +21,7 @@ import java.util.regex.Pattern;
 final class OtherSinkKeys {
     private static final String AUTHORIZATION_TYPE = "http.authorization.type";
 
-    private static final String DEAD_LETTERS =
-            "set errors.tolerance=all and errors.deadletterqueue.topic.name, which loses no records";
+    private static final String DEAD_LETTERS = "set " + ErrorTolerance.QUEUE_OPTIONS + ", which loses no records";
     private static final String ANSWERS = "responses are not published; query the receiver, or let it call a webhook";
     private static final String EACH_ITS_REQUEST =
             "each record is sent in its own request, because an idempotency key covers one event";

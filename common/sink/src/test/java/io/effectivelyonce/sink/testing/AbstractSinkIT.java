@@ -77,6 +77,7 @@ public abstract class AbstractSinkIT {
         config.put("retry.backoff.max.ms", "50");
         config.put("errors.tolerance", "all");
         config.put("errors.deadletterqueue.topic.name", "dead");
+        config.put("errors.deadletterqueue.context.headers.enable", "true");
         config.put("connection.validate", "false");
     }
 
@@ -280,6 +281,7 @@ public abstract class AbstractSinkIT {
         "when.from, value.name, no effect without when.in",
         "retry.backoff.ms, 60, is above retry.backoff.max.ms",
         "consumer.override.group.protocol, CONSUMER, fails a task that loses a partition",
+        "errors.deadletterqueue.context.headers.enable, false, re-drive dead letters unless",
         "errors.tolerance, none, set errors.tolerance=all"
     })
     void aLikelyMistakeIsLoggedByValidationAndByTheTask(String key, String value, String warning) {
