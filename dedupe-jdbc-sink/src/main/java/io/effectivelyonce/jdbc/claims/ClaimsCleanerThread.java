@@ -98,7 +98,8 @@ public final class ClaimsCleanerThread implements AutoCloseable {
 
     private static String advice(FailureCause cause) {
         return cause == FailureCause.NO_PRIVILEGE
-                ? " The role needs DELETE on the claims table, or with dedupe.table.layout=daily to own it."
+                ? " The role needs DELETE on the claims table. With dedupe.table.layout=daily it must own that table"
+                        + " and have CREATE on its schema, or no further partition appears; see docs/reference/tables.md."
                 : "";
     }
 

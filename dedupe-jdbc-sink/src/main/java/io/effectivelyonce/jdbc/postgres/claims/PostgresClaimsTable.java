@@ -71,7 +71,9 @@ public final class PostgresClaimsTable extends ClaimsTable {
         return lacking.isPresent() || !config.daily() || Catalog.owns(connection, name)
                 ? lacking
                 : Optional.of("the role must own " + this + " to add and drop its partitions ("
-                        + RetentionOptions.LAYOUT + "=daily); run ALTER TABLE " + name.sql() + " OWNER TO "
+                        + RetentionOptions.LAYOUT
+                        + "=daily); grant it CREATE on the table's schema, and run ALTER TABLE " + name.sql()
+                        + " OWNER TO "
                         + database.grantee(connection));
     }
 
