@@ -1,5 +1,7 @@
 package io.effectivelyonce.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,6 +55,14 @@ class PreviewTest {
     @Test
     void aSourceIsWrongUsage() throws IOException {
         preview("connector.class=PollingOutboxSourceConnector").exits(2).prints("is for the sinks", "use status");
+    }
+
+    @Test
+    void advisesWithoutConnect() throws IOException {
+        Run preview = preview("record.max.attempts=3", "--json").exits(0);
+
+        assertThat(preview.json().path("advice").asText()).contains("set record.max.attempts=-1");
+        assertThat(preview.err()).contains("can't check whether this file would take");
     }
 
     private Run preview(String option, String... more) throws IOException {

@@ -9,6 +9,9 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** What a command has printed. */
 record Run(int exitCode, String out, String err) {
@@ -37,6 +40,14 @@ record Run(int exitCode, String out, String err) {
     Run hides(String... texts) {
         assertThat(out + err).doesNotContain(texts);
         return this;
+    }
+
+    /** Returns the options that lines of advice name, as in "set a=1 and b=2". */
+    static Map<String, String> advisedOptions(String advice) {
+        return Pattern.compile("(?m)(?:set|and) ([a-z.]+)=(.*?)(?= and |$)")
+                .matcher(advice)
+                .results()
+                .collect(Collectors.toMap(option -> option.group(1), option -> option.group(2)));
     }
 
     JsonNode json() {

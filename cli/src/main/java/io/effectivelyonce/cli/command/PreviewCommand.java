@@ -2,7 +2,10 @@ package io.effectivelyonce.cli.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.effectivelyonce.cli.advice.CopiedSinkCheck;
+import io.effectivelyonce.cli.advice.UnsafeSettings;
 import io.effectivelyonce.cli.connect.ConfigFiles;
+import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
@@ -22,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.header.Header;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -65,7 +69,45 @@ final class PreviewCommand extends AbstractCommand {
         if (valueFile.isEmpty() && (key.isPresent() || !headers.isEmpty())) {
             throw CommandException.usage("--key and --header need --value-file; trace finds the records of a key");
         }
-        Sink sink = cluster.sink(connector);
+        Connector chosen = cluster.connectors(List.of(connector)).get(0);
+        Connector inUse = chosen;
+        try {
+            Sink sink = cluster.requireSink(chosen);
+            if (chosen.status().isEmpty()) {
+                List<Connector> deployed = deployed(cluster, report);
+                warnOfTakenEvents(sink, deployed, report);
+                inUse = deployed.stream()
+                        .filter(each -> each.name().equals(chosen.name()))
+                        .findFirst()
+                        .orElse(chosen);
+            }
+            return preview(sink, report);
+        } finally {
+            // The advice needs no record, and the topic of a new pipeline has none.
+            report.sentences("advice", UnsafeSettings.of(chosen, inUse, cluster.worker()));
+        }
+    }
+
+    /** A preview of a file works without Connect, but must not seem to have compared the file with other sinks. */
+    private static List<Connector> deployed(Cluster cluster, Report report) {
+        try {
+            return cluster.connect().connectors();
+        } catch (CommandException | KafkaException e) {
+            report.warn("can't check whether this file would take a running sink's events, because Connect wasn't"
+                    + " reached; check --connect and its login");
+            return List.of();
+        }
+    }
+
+    private static void warnOfTakenEvents(Sink file, List<Connector> deployed, Report report) {
+        List<String> warnings = CopiedSinkCheck.warnings(file, deployed);
+        warnings.forEach(report::warn);
+        if (!warnings.isEmpty()) {
+            report.json("shared", String.join(". ", warnings));
+        }
+    }
+
+    private int preview(Sink sink, Report report) {
         ConsumerRecord<byte[], byte[]> record = valueFile
                 .map(file -> fromFile(sink, file))
                 .or(() -> position.map(sink.reader()::at))

@@ -116,6 +116,8 @@ final class StatusCommand extends AbstractCommand {
                     all.stream().map(each -> each.row(json || verbose)).toList());
             if (all.isEmpty()) {
                 report.note("Connect has no connectors.");
+            } else if (!json && !verbose && all.stream().anyMatch(ConnectorStatus::hasAdvice)) {
+                report.note("There is advice for production; add --verbose to see it.");
             }
         }
         if (!failures.isEmpty()) {

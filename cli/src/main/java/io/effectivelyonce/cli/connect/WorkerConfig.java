@@ -89,6 +89,11 @@ public final class WorkerConfig {
         return given ? Optional.of(under("consumer.auto.offset.").getOrDefault("reset", byDefault)) : Optional.empty();
     }
 
+    /** Returns a property, or an empty text if it isn't set; empty if the worker's properties were not given. */
+    public Optional<String> option(String name) {
+        return given ? Optional.of(resolve(name, RawOptions.text(props, name))) : Optional.empty();
+    }
+
     public Optional<String> configTopic() {
         return Optional.ofNullable(under("config.storage.").get("topic")).map(String::strip);
     }

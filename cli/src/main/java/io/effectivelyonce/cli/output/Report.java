@@ -52,6 +52,15 @@ public final class Report implements AutoCloseable {
         print(name + ": " + Objects.toString(Texts.plain(value), "-"));
     }
 
+    /** Prints a line with this name for each sentence. The JSON output has them as one text, if there are any. */
+    public void sentences(String name, List<String> sentences) {
+        if (!sentences.isEmpty()) {
+            members.put(name, String.join(". ", sentences));
+            separate();
+            sentences.forEach(sentence -> print(name + ": " + sentence));
+        }
+    }
+
     /** Adds a member to the JSON output, and prints nothing in the text output. */
     public void json(String name, Object value) {
         members.put(name, value);

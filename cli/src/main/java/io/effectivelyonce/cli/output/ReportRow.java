@@ -15,6 +15,7 @@ public final class ReportRow {
     private final Map<String, Object> cells = new LinkedHashMap<>();
     private final Map<String, Object> below = new LinkedHashMap<>();
     private final Map<String, Object> fields = new LinkedHashMap<>();
+    private final List<String> lastLines = new ArrayList<>();
 
     public ReportRow cell(String name, Object value) {
         cells.put(name, Texts.plain(value));
@@ -28,6 +29,14 @@ public final class ReportRow {
     public ReportRow below(String name, Object value) {
         below.put(name, Texts.plain(value));
         return this;
+    }
+
+    /** Ends the row with a line for each sentence. The JSON output has them as one text, if there are any. */
+    public void sentences(String name, List<String> sentences) {
+        if (!sentences.isEmpty()) {
+            fields.put(name, String.join(". ", sentences));
+            sentences.forEach(sentence -> lastLines.add("  " + name + ": " + sentence));
+        }
     }
 
     /** Adds a value that only the JSON output has, where it replaces a cell of the same name. */
@@ -62,6 +71,7 @@ public final class ReportRow {
                 lines.add("  " + name + ": " + value);
             }
         });
+        lines.addAll(lastLines);
         return lines;
     }
 

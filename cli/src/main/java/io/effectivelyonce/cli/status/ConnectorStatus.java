@@ -1,10 +1,12 @@
 package io.effectivelyonce.cli.status;
 
+import io.effectivelyonce.cli.advice.UnsafeSettings;
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Cluster;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
@@ -30,6 +32,7 @@ public final class ConnectorStatus {
     final Connector connector;
     final Map<Notice.Kind, Notice> notices = new EnumMap<>(Notice.Kind.class);
     final Map<Gauge, Long> gauges = new EnumMap<>(Gauge.class);
+    final List<String> advice = new ArrayList<>();
     final Health health;
     Optional<Long> lag = Optional.empty();
 
@@ -40,6 +43,7 @@ public final class ConnectorStatus {
     public ConnectorStatus(Cluster cluster, Connector connector, Consumer<RuntimeException> onFailure) {
         this.connector = connector;
         this.health = diagnose(cluster, onFailure);
+        advice.addAll(UnsafeSettings.of(connector, cluster.worker()));
     }
 
     private Health diagnose(Cluster cluster, Consumer<RuntimeException> onFailure) {
@@ -72,6 +76,10 @@ public final class ConnectorStatus {
         return notices.containsKey(kind) && notices.get(kind).urgent();
     }
 
+    public boolean hasAdvice() {
+        return !advice.isEmpty();
+    }
+
     public boolean isFine() {
         return health.remedy().isEmpty() && notices.values().stream().noneMatch(Notice::urgent);
     }
@@ -96,6 +104,9 @@ public final class ConnectorStatus {
             notices.values().stream()
                     .filter(notice -> withAdvice || notice.isAlwaysShown() || notice.kind() == Notice.Kind.RATE)
                     .forEach(notice -> row.below(Texts.word(notice.kind()), notice.text()));
+        }
+        if (withAdvice) {
+            row.sentences("advice", advice);
         }
         gauges.forEach((gauge, value) -> row.field(Texts.word(gauge), value));
         return row;

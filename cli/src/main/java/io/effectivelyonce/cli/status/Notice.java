@@ -27,8 +27,7 @@ public record Notice(Kind kind, String text, boolean urgent) {
         SHARED,
         QUEUE,
         NOT_PENDING,
-        NOT_CHECKED,
-        ADVICE
+        NOT_CHECKED
     }
 
     /** Returns false for a notice that is only advice, which the text output has only with {@code --verbose}. */

@@ -35,9 +35,9 @@ record OutboxHealth(OutboxInspector outbox, OutboxStatus rows, Connector connect
             for (String text : rows.advice()) {
                 Optional<LeftAlone> notPending =
                         rows.leftAlone().filter(each -> each.text().equals(text));
-                boolean urgent =
-                        notPending.filter(each -> each.heldByMark() > 0).isPresent();
-                status.add(notPending.isPresent() ? Notice.Kind.NOT_PENDING : Notice.Kind.ADVICE, text, urgent);
+                notPending.ifPresentOrElse(
+                        each -> status.add(Notice.Kind.NOT_PENDING, text, each.heldByMark() > 0),
+                        () -> status.advice.add(text));
             }
             OutboxHealth source = new OutboxHealth(outbox, rows, status.connector, cluster);
             return reported.isPresent() ? source.halted(reported.get()) : source.watchNextRow();

@@ -32,7 +32,8 @@ public final class SharedConsumerCheck {
                 return Optional.of(other + " reads the same topic under the same consumer name, so an event has its"
                         + " effect in only one of the two; give the newer one its own dedupe.consumer or"
                         + " delivery.consumer. That doesn't apply the events that either has missed, and under the new"
-                        + " name a replay repeats what it has applied");
+                        + " name a replay repeats what it has applied; see"
+                        + " docs/runbook/replay.md#two-sinks-had-one-consumer-name");
             }
         }
         return Optional.empty();

@@ -107,8 +107,8 @@ final class SourceHealth {
         Optional<Heartbeats> heartbeats = Heartbeats.of(options, cluster.worker());
         if (heartbeats.isEmpty()) {
             String text = "status can't tell whether this connector publishes; see " + DebeziumProgress.PAGE;
-            status.add(Notice.Kind.ADVICE, text, false);
-            return Optional.empty();
+            // This is no advice, because on MySQL no setting would end it.
+            return Optional.of(new Health(Health.State.RUNNING, text, ""));
         }
         try (Connection database = ConnectionFactory.connect(login.get().within(ServerCheck.STEP_SECONDS))) {
             return new DebeziumProgress(status.connector, cluster, heartbeats.get())

@@ -248,7 +248,11 @@ class StatusIT extends AbstractCommandIT {
     @Test
     void showsTheAdviceOnAPolledOutbox() throws Exception {
         polledOutbox();
-        assertThat(run("status " + configFile()).exits(0).prints("idle").out()).hasLineCount(2);
+        assertThat(run("status " + configFile())
+                        .exits(0)
+                        .prints("idle", "There is advice")
+                        .out())
+                .hasLineCount(4);
         run("status --json " + configFile()).exits(0).prints("IDENTITY", "CONCURRENTLY");
         runUnpacked("status --verbose " + configFile()).exits(0).prints("IDENTITY", "CONCURRENTLY");
     }

@@ -546,7 +546,7 @@ class VerifyIT extends AbstractVerifyIT {
         run("verify NAME").exits(1).prints("after it was skipped");
         run("acknowledge NAME --execute").exits(0);
         run("verify NAME").exits(0);
-        assertThat(run("status NAME").exits(0).out()).hasLineCount(2);
+        assertThat(run("status NAME").exits(0).out().lines()).noneMatch(line -> line.startsWith(" "));
     }
 
     @Test

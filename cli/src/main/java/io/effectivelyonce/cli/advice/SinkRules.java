@@ -1,0 +1,133 @@
+package io.effectivelyonce.cli.advice;
+
+import static io.effectivelyonce.cli.advice.Rule.adviseIf;
+
+import io.effectivelyonce.cli.connect.Connector;
+import io.effectivelyonce.core.config.RawOptions;
+import io.effectivelyonce.sink.json.ExactJsonConverter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/** The {@link Rule rules} for sinks. */
+final class SinkRules {
+    private static final String QUEUE = "errors.deadletterqueue.topic.name";
+    private static final String DELIVERY_TABLE = "delivery.table";
+    private static final String OUTSIDE_VALUE =
+            "((header\\.[^,]+|key(\\.[^,]+)?|topic|partition|offset)\\s*(,\\s*|$))*";
+
+    private SinkRules() {}
+
+    static Optional<String> isolation(Settings sink) {
+        String own = "consumer.override.isolation.level";
+        String level = sink.has(own) ? sink.value(own) : sink.ofWorker("consumer.isolation.level");
+        return adviseIf(
+                !level.equalsIgnoreCase("read_committed"),
+                "the sink applies the records of aborted Kafka transactions; set " + own + "=read_committed");
+    }
+
+    static Optional<String> consumerOfClaims(Settings sink, Connector deployed) {
+        return consumer(sink, "dedupe.consumer", deployed).filter(advice -> !sink.is("dedupe.mode", "none"));
+    }
+
+    static Optional<String> consumerOfDeliveries(Settings sink, Connector deployed) {
+        return consumer(sink, "delivery.consumer", deployed).filter(advice -> sink.has(DELIVERY_TABLE));
+    }
+
+    /** A connector that re-drives dead letters needs the consumer name of another connector, not its own name. */
+    private static Optional<String> consumer(Settings sink, String option, Connector deployed) {
+        String inUse = RawOptions.text(deployed.config(), option);
+        return adviseIf(
+                !sink.has(option) && !sink.is("redrive.dead.letters", "true"),
+                inUse.isEmpty()
+                        ? "if you rename the connector, it applies every event again; set " + option + "="
+                                + deployed.name()
+                        : "without its present consumer name the sink can apply events again; set " + option + "="
+                                + inUse);
+    }
+
+    static Optional<String> jdbcTables(Settings sink) {
+        List<String> tables = new ArrayList<>(List.of("dedupe", "offsets"));
+        tables.removeIf(table -> sink.is(table + ".mode", "none"));
+        if (sink.has("version.from") && sink.is("delete.enabled", "true") && !sink.is("delete.mode", "soft")) {
+            tables.add("guard");
+        }
+        return creation(sink, tables);
+    }
+
+    static Optional<String> deliveryTable(Settings sink) {
+        return creation(sink, sink.has(DELIVERY_TABLE) ? List.of("delivery") : List.of());
+    }
+
+    private static Optional<String> creation(Settings sink, List<String> tables) {
+        List<String> missing = tables.stream()
+                .filter(table -> !sink.is(table + ".table.create", "false"))
+                .map(table -> table + ".table.create=false")
+                .toList();
+        return adviseIf(
+                !missing.isEmpty(),
+                "if the sink's own tables are lost, it creates empty ones and can apply events again; once they exist"
+                        + " (docs/reference/tables.md), set " + String.join(" and ", missing));
+    }
+
+    /**
+     * The exact converter gives some numbers other digits, which would change an id or a key that comes from the value.
+     * A transform can move such a number into a key, or refuse a decimal.
+     */
+    static Optional<String> converter(Settings sink) {
+        UnaryOperator<String> inEffect = sink.has("value.converter") ? sink::value : sink::ofWorker;
+        boolean losesDigits =
+                inEffect.apply("value.converter").matches("(org\\.apache\\.kafka\\.connect\\.json\\.)?Json(Converter)?")
+                        && inEffect.apply("value.converter.schemas.enable").equalsIgnoreCase("false");
+        boolean idIsUuid = sink.is("event.id.type", "(uuid)?") && sink.is("event.id.from", "[^,]*");
+        boolean keepsIds = (idIsUuid || sink.is("event.id.from", OUTSIDE_VALUE))
+                && !sink.is("pk.mode", "record_value")
+                && !sink.has("transforms");
+        return adviseIf(
+                losesDigits && keepsIds,
+                "JsonConverter loses digits of long numbers; set value.converter=" + ExactJsonConverter.class.getName()
+                        + " and value.converter.schemas.enable=false");
+    }
+
+    /** Without a delivery table, a repeated request could have other digits under the same idempotency key. */
+    static Optional<String> converterOfDeliveries(Settings sink) {
+        return converter(sink).filter(advice -> sink.has(DELIVERY_TABLE));
+    }
+
+    static Optional<String> queueHeaders(Settings sink) {
+        String option = "errors.deadletterqueue.context.headers.enable";
+        return adviseIf(
+                sink.has(QUEUE) && !sink.is(option, "true"),
+                "the CLI can't re-drive dead letters that lack their context headers; set " + option + "=true");
+    }
+
+    /** Whoever sets a maximum age and skips or rejects older records has chosen not to send them. */
+    static Optional<String> tooOld(Settings sink) {
+        String safe = sink.isPositive("max.record.age.ms") ? "fail|skip|reject" : "fail";
+        String effect = sink.is("behavior.on.too.old", "skip|reject")
+                ? "isn't sent, even if it never was"
+                : "can be sent again";
+        boolean repeatable = !sink.has(DELIVERY_TABLE) && sink.is("request.method", "PUT|DELETE");
+        return adviseIf(
+                !repeatable && !sink.is("behavior.on.too.old", safe),
+                "an event that is older than the sink remembers " + effect
+                        + "; when the sink is idle or new, set behavior.on.too.old=fail");
+    }
+
+    /** Without a dead letter queue, the time limit would stop the task or drop the record. */
+    static Optional<String> retryTime(Settings sink) {
+        boolean hasQueue = sink.has(QUEUE) && sink.is("errors.tolerance", "all");
+        return adviseIf(
+                sink.is("record.retry.timeout.ms", "(-1)?"),
+                "no time limit keeps a failing record from holding back its key and the committed offset; "
+                        + (hasQueue ? "" : "add a dead letter queue (docs/operating/go-live.md), and then ")
+                        + "set record.retry.timeout.ms=3600000");
+    }
+
+    static Optional<String> countedAttempts(Settings sink) {
+        return adviseIf(
+                sink.isPositive("record.max.attempts"),
+                "a short outage uses up the attempts of good records and rejects them; set record.max.attempts=-1");
+    }
+}

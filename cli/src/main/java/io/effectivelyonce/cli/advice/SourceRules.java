@@ -1,0 +1,95 @@
+package io.effectivelyonce.cli.advice;
+
+import static io.effectivelyonce.cli.advice.Rule.adviseIf;
+
+import io.effectivelyonce.cli.connect.SnapshotMode;
+import io.effectivelyonce.core.config.RawOptions;
+import java.util.Map;
+import java.util.Optional;
+
+/** The {@link Rule rules} for Debezium and outbox-source. */
+final class SourceRules {
+    private static final String MODE = "snapshot.mode";
+    private static final String CUSTOM_MODE = "snapshot.mode.custom.name";
+    private static final String INTERVAL = "heartbeat.interval.ms";
+    private static final String QUERY = "heartbeat.action.query";
+
+    /** Any other transform might fail at a heartbeat, or route it into a topic of events. */
+    private static final String IGNORES_HEARTBEATS =
+            "io\\.(effectivelyonce|debezium)\\..*(EventRouter|ExtractNewRecordState)";
+
+    private SourceRules() {}
+
+    static Optional<String> tolerance(Settings source) {
+        return adviseIf(
+                source.is("errors.tolerance", "all"),
+                "Connect drops a row that it can't convert or send; set errors.tolerance=none");
+    }
+
+    /** Modes such as no_data get no advice, because initial could publish the old rows that they have left out. */
+    static Optional<String> repeatedSnapshot(Settings source) {
+        return adviseIf(
+                source.connector().readsOutbox() && source.is(MODE, "always"),
+                "each start publishes the whole outbox again, and misses the rows that were deleted during the stop;"
+                        + " set snapshot.mode=initial");
+    }
+
+    /** The advice names no option, because slot.failover protects nothing without the settings of the servers. */
+    static Optional<String> failover(Settings source) {
+        Map<String, String> mode = Map.of(MODE, source.value(MODE), CUSTOM_MODE, source.value(CUSTOM_MODE));
+        boolean takesSnapshot = SnapshotMode.of(mode).matches("initial|always|when_needed");
+        return adviseIf(
+                source.connector().readsOutbox()
+                        && !SnapshotMode.resumesAtSlot(mode)
+                        && !source.is("slot.failover", "true"),
+                "after a failover of the database, Debezium can skip events without an error; choose a protection"
+                        + (takesSnapshot ? "" : " other than resume_at_slot, whose snapshot could publish old rows,")
+                        + " in docs/guides/outbox-debezium.md#choose-how-to-survive-a-failover");
+    }
+
+    static Optional<String> heartbeats(Settings source) {
+        boolean applies = source.is("plugin.name", "pgoutput")
+                && !source.is(MODE, "initial_only")
+                && RawOptions.list(source.connector().config(), "transforms").stream()
+                        .allMatch(name -> source.is("transforms." + name + ".type", IGNORES_HEARTBEATS));
+        String interval = source.isPositive(INTERVAL) ? source.written(INTERVAL) : "10000";
+        return adviseIf(
+                applies && !(source.isPositive(INTERVAL) && source.has(QUERY)),
+                "while the tables are quiet, the replication slot can fill the database's disk, and status can't tell"
+                        + " whether the connector publishes; make sure that it can write to the topic "
+                        + heartbeatTopic(source.connector().config()) + ", and then set " + INTERVAL + "=" + interval
+                        + (source.has(QUERY) ? "" : heartbeatQuery(source)));
+    }
+
+    private static String heartbeatTopic(Map<String, String> options) {
+        String prefix = options.getOrDefault("topic.heartbeat.prefix", "__debezium-heartbeat");
+        return options.getOrDefault("topic.heartbeat.name", prefix + "." + RawOptions.text(options, "topic.prefix"));
+    }
+
+    /** Debezium refuses a list of excluded prefixes beside a list of included ones. */
+    private static String heartbeatQuery(Settings source) {
+        String list = "message.prefix.exclude.list";
+        String exclusion = " and " + list + "=" + (source.has(list) ? source.written(list) + "," : "") + "heartbeat";
+        return (source.has("message.prefix.include.list") || source.is(list, "heartbeat") ? "" : exclusion) + " and "
+                + QUERY + "=select pg_logical_emit_message(true, 'heartbeat', '')";
+    }
+
+    static Optional<String> snapshotWithoutLock(Settings source) {
+        String option = "database.initial.statements";
+        return adviseIf(
+                source.is("snapshot.locking.mode", "none") && !source.is(option, ".*READ[\\s-]+COMMITTED.*"),
+                "a snapshot without a lock can miss rows that are written while it starts; "
+                        + (source.has(option) ? "append to " + option + " a semicolon and " : "set " + option + "=")
+                        + "SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED");
+    }
+
+    /** A standalone worker, which has no config topic, has no exactly-once support either. */
+    static Optional<String> exactlyOnce(Settings source) {
+        return adviseIf(
+                !source.ofWorker("config.storage.topic").isEmpty()
+                        && !source.ofWorker("exactly.once.source.support").equalsIgnoreCase("enabled"),
+                "after a crash the source can publish records twice; follow"
+                        + " docs/reference/deployment.md#exactly-once-sources to give the workers"
+                        + " exactly.once.source.support=enabled");
+    }
+}

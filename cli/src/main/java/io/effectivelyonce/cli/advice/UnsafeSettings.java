@@ -1,0 +1,73 @@
+package io.effectivelyonce.cli.advice;
+
+import io.effectivelyonce.cli.connect.Connector;
+import io.effectivelyonce.cli.connect.WorkerConfig;
+import io.effectivelyonce.cli.output.CommandException;
+import java.util.List;
+import java.util.Optional;
+
+/** Lists the rules for each kind of connector, with those against lost or doubled events first. */
+public final class UnsafeSettings {
+    private UnsafeSettings() {}
+
+    /** Returns the advice for a connector. Connectors other than ours and Debezium's sources get none. */
+    public static List<String> of(Connector connector, WorkerConfig worker) {
+        return of(connector, connector, worker);
+    }
+
+    /** Returns the advice for a file that is to replace a deployed connector, whose consumer name it must keep. */
+    public static List<String> of(Connector connector, Connector deployed, WorkerConfig worker) {
+        Settings settings = new Settings(connector, worker);
+        return rules(connector, deployed).stream()
+                .map(rule -> CommandException.valueOr(() -> rule.check(settings), Optional.<String>empty()))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private static List<Rule> rules(Connector connector, Connector deployed) {
+        return switch (connector.className().replaceAll("^io\\.(effectivelyonce|debezium)\\..*\\.|Connector$", "")) {
+            case "DedupeJdbcSink" ->
+                List.of(
+                        SinkRules::isolation,
+                        sink -> SinkRules.consumerOfClaims(sink, deployed),
+                        SinkRules::jdbcTables,
+                        SinkRules::converter,
+                        SinkRules::queueHeaders,
+                        SecurityRules::secrets,
+                        SecurityRules::tlsOfConnection);
+            case "IdempotentHttpSink", "SmtpSink" ->
+                List.of(
+                        SinkRules::isolation,
+                        sink -> SinkRules.consumerOfDeliveries(sink, deployed),
+                        SinkRules::deliveryTable,
+                        SinkRules::tooOld,
+                        SinkRules::retryTime,
+                        SinkRules::countedAttempts,
+                        SinkRules::converterOfDeliveries,
+                        SinkRules::queueHeaders,
+                        SecurityRules::secrets,
+                        SecurityRules::tlsOfDeliveryTable);
+            case "VersionedElasticsearchSink" ->
+                List.of(SinkRules::isolation, SinkRules::queueHeaders, SecurityRules::secrets);
+            case "PollingOutboxSource" ->
+                List.of(SourceRules::exactlyOnce, SecurityRules::secrets, SecurityRules::tlsOfConnection);
+            case "Postgres" ->
+                List.of(
+                        SourceRules::tolerance,
+                        SourceRules::repeatedSnapshot,
+                        SourceRules::failover,
+                        SourceRules::heartbeats,
+                        SourceRules::exactlyOnce,
+                        SecurityRules::secrets,
+                        SecurityRules::tlsOfDebezium);
+            case "MySql", "MariaDb" ->
+                List.of(
+                        SourceRules::tolerance,
+                        SourceRules::repeatedSnapshot,
+                        SourceRules::snapshotWithoutLock,
+                        SourceRules::exactlyOnce,
+                        SecurityRules::secrets);
+            default -> List.of();
+        };
+    }
+}

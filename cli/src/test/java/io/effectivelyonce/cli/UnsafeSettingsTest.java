@@ -1,0 +1,198 @@
+package io.effectivelyonce.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.effectivelyonce.cli.advice.UnsafeSettings;
+import io.effectivelyonce.cli.connect.ConfigFiles;
+import io.effectivelyonce.cli.connect.Connector;
+import io.effectivelyonce.cli.connect.WorkerConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Each case changes a sample that has followed the page "Go live". A name without a value removes the option, and the
+ * prefix {@code worker.} changes the worker's file. No server is contacted.
+ */
+class UnsafeSettingsTest {
+    private static final Path SAMPLES = Path.of(System.getProperty("project.root"), "connect-configs");
+
+    private final Map<String, String> options = new HashMap<>();
+
+    @TempDir
+    private Path folder;
+
+    /** The last column has a remedy only if the advice doesn't spell it out as options to set. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            sink-business | dedupe.consumer                                    | set dedupe.consumer=sink-business |
+            sink-emails   | delivery.consumer; name=mails                      | set delivery.consumer=mails |
+            sink-smtp     | delivery.consumer=                                 | set delivery.consumer=sink-smtp |
+            sink-business | errors.deadletterqueue.context.headers.enable      | re-drive |
+            sink-smtp     | errors.deadletterqueue.context.headers.enable      | re-drive |
+            sink-products | errors.deadletterqueue.context.headers.enable      | re-drive |
+            sink-business | dedupe.table.create; offsets.table.create=true     | creates empty |
+            sink-tables   | guard.table.create                                 | set guard.table.create=false |
+            sink-emails   | delivery.table.create                              | creates empty |
+            sink-business | worker.consumer.isolation.level                    | aborted |
+            sink-smtp     | worker.consumer.isolation.level=read_uncommitted   | aborted |
+            sink-products | consumer.override.isolation.level=read_uncommitted | aborted |
+            sink-business | value.converter                                    | loses digits |
+            sink-business | value.converter; event.id.from=value.eventId       | loses digits |
+            sink-emails   | value.converter=JsonConverter; value.converter.schemas.enable=false | loses digits |
+            sink-emails   | behavior.on.too.old                                | sent again |
+            sink-smtp     | behavior.on.too.old=skip                           | even if it never was |
+            sink-smtp     | record.retry.timeout.ms=-1                         | offset; set |
+            sink-emails   | record.retry.timeout.ms; errors.tolerance          | add a dead letter queue |
+            sink-smtp     | record.max.attempts=4                              | short outage |
+
+            sink-business | connection.password=PRIVATE       | in connection.password | connection.password=${env:SECRET}
+            sink-emails   | bearer.token=PRIVATE              | in bearer.token        | bearer.token=${env:SECRET}
+            sink-emails   | headers=X-Api-Key:PRIVATE         | in headers             | headers=X-Api-Key:${env:SECRET}
+            sink-products | connection.api.key=PRIVATE        | in connection.api.key  | connection.api.key=${env:SECRET}
+            source-outbox | database.password=PRIVATE         | in database.password   | database.password=${env:SECRET}
+            mysql/source-outbox | database.password=PRIVATE   | in database.password   | database.password=${env:SECRET}
+            polling/source-outbox | connection.password=PRIVATE | in connection.password | connection.password=${env:SECRET}
+            polling/source-outbox | connection.url=postgres://db.invalid/a            | set connection.sslmode |
+            sink-business | connection.url=jdbc:postgresql://localhost,db.invalid/a   | set connection.sslmode |
+            sink-business | connection.url=postgres://db.invalid/a?sslmode=require    | give connection.url | connection.url=postgres://db.invalid/a?sslmode=verify-full&sslrootcert=FILE
+            sink-smtp     | delivery.connection.url=jdbc:postgresql://db.invalid/a    | give delivery.connection.url | delivery.connection.url=jdbc:postgresql://db.invalid/a?sslmode=verify-full&sslrootcert=FILE
+            source-outbox | database.hostname=db.invalid                              | set database.sslmode |
+
+            source-outbox | errors.tolerance=all                | drops a row |
+            source-outbox | snapshot.mode=always                | whole outbox |
+            source-outbox | heartbeat.interval.ms=0             | __debezium-heartbeat.shop |
+            source-tables | heartbeat.action.query; message.prefix.exclude.list=audit | list=audit,heartbeat |
+            source-outbox | slot.failover; snapshot.mode        | #choose-how | snapshot.mode=custom; snapshot.mode.custom.name=resume_at_slot
+            source-outbox | slot.failover; snapshot.mode=no_data | other than resume_at_slot | slot.failover=true
+            source-outbox | worker.exactly.once.source.support  | twice | worker.exactly.once.source.support=enabled
+            polling/source-outbox | worker.exactly.once.source.support=preparing | twice | worker.exactly.once.source.support=enabled
+            mysql/source-outbox | errors.tolerance=ALL          | drops a row |
+            mysql/source-outbox | snapshot.locking.mode=none    | READ COMMITTED |
+            """)
+    void endsAdviceThatIsFollowed(String sample, String changes, String words, String remedy) throws Exception {
+        goLive(sample);
+        change(changes);
+        List<String> advice = advice();
+        assertThat(advice).singleElement().asString().contains(words).doesNotContain("PRIVATE", "db.invalid");
+
+        if (remedy == null) {
+            options.putAll(Run.advisedOptions(advice.get(0)));
+        } else {
+            change(remedy);
+        }
+
+        assertThat(advice()).isEmpty();
+        // The CLI doesn't have Debezium's classes, so AdviceIT lets a worker validate those options.
+        if (connector().className().startsWith("io.effectivelyonce.")) {
+            assertThat(validationErrors()).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            sink-business | dedupe.mode=none; dedupe.consumer; dedupe.table.create
+            sink-business | offsets.mode=none; offsets.table.create
+            sink-tables   | delete.mode=soft; guard.table.create
+            sink-emails   | delivery.consumer; redrive.dead.letters=true
+            sink-emails   | delivery.table; delivery.consumer; delivery.table.create; value.converter
+            sink-emails   | delivery.table; request.method=PUT; behavior.on.too.old
+            sink-smtp     | max.record.age.ms=60000; behavior.on.too.old=skip
+            sink-smtp     | template.password=Choose a new one
+            sink-business | value.converter; event.id.from=value.number; event.id.type=text
+            sink-business | value.converter; event.id.from=key,value.amount
+            sink-business | value.converter; pk.mode=record_value
+            sink-business | value.converter; transforms=flatten
+            sink-business | value.converter=JsonConverter
+            sink-business | worker.consumer.isolation.level=${env:UNSEEN}
+            sink-business | dedupe.table.create=${unknown:create}
+            sink-business | connection.url=jdbc:postgresql://localhost:5432,127.0.0.1,[::1]:5433/a
+            sink-business | connection.url=jdbc:postgresql://db.invalid/a?ssl=true
+            sink-business | connection.url=jdbc:postgresql://db.invalid/a?socketFactory=a.B&sslmode=disable
+            sink-business | connector.class=com.example.SmtpSinkConnector; connection.password=PRIVATE
+            source-outbox | database.hostname=localhost
+            source-outbox | snapshot.mode=no_data
+            source-outbox | heartbeat.interval.ms; transforms.outbox.type=org.apache.kafka.connect.transforms.RegexRouter
+            source-outbox | worker.exactly.once.source.support; worker.config.storage.topic
+            source-tables | snapshot.mode=always; slot.failover
+            """)
+    void omitsRuleThatIsUnsafeOrDoesNotApply(String sample, String changes) throws IOException {
+        goLive(sample);
+        change(changes);
+
+        assertThat(advice()).isEmpty();
+    }
+
+    @Test
+    void judgesNoWorkerWithoutItsFile() throws IOException {
+        WorkerConfig unknown = new WorkerConfig(Optional.empty(), Map.of(), List.of());
+        for (String sample : List.of("sink-business", "source-outbox")) {
+            goLive(sample);
+            change("value.converter");
+
+            assertThat(UnsafeSettings.of(connector(), unknown)).isEmpty();
+        }
+    }
+
+    private void goLive(String sample) throws IOException {
+        options.clear();
+        options.putAll(ConfigFiles.connector(SAMPLES.resolve(sample + ".json")));
+        ConfigFiles.properties(SAMPLES.resolve("worker.properties"))
+                .forEach((name, value) -> options.put("worker." + name, value));
+        change("worker.config.providers.env.param.allowlist.pattern=NONE");
+        switch (sample) {
+            case "sink-emails", "sink-smtp" -> change("delivery.table.create=false");
+            case "sink-tables" ->
+                change("dedupe.table.create=false; offsets.table.create=false; guard.table.create=false");
+            case "source-outbox" -> change("slot.failover=true");
+            default -> {}
+        }
+        assertThat(advice()).isEmpty();
+    }
+
+    private void change(String changes) {
+        for (String change : changes.split("; ", -1)) {
+            String[] parts = change.split("=", 2);
+            options.compute(parts[0], (name, before) -> parts.length == 2 ? parts[1] : null);
+        }
+    }
+
+    private Connector connector() {
+        Map<String, String> own = new HashMap<>(options);
+        own.keySet().removeIf(name -> name.startsWith("worker."));
+        return new Connector(own, Optional.empty());
+    }
+
+    private List<String> advice() throws IOException {
+        List<String> lines = ConfigFiles.under("worker.", options).entrySet().stream()
+                .map(Object::toString)
+                .toList();
+        Path file = Files.write(folder.resolve("worker.properties"), lines);
+        return UnsafeSettings.of(connector(), new WorkerConfig(Optional.of(file), Map.of(), List.of()));
+    }
+
+    private List<String> validationErrors() throws ReflectiveOperationException {
+        Map<String, String> config = new HashMap<>(connector().config());
+        config.replaceAll((name, value) -> value.replaceAll("\\$\\{env:\\w+_PORT}", "1")
+                .replaceAll("\\$\\{env:\\w+_URL}", "https://localhost")
+                .replaceAll("\\$\\{env:\\w+}", "localhost"));
+        config.put("connection.validate", "false");
+        return Class.forName(connector().className())
+                .asSubclass(org.apache.kafka.connect.connector.Connector.class)
+                .getConstructor()
+                .newInstance()
+                .validate(config)
+                .configValues()
+                .stream()
+                .flatMap(value -> value.errorMessages().stream())
+                .toList();
+    }
+}
