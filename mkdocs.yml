@@ -75,6 +75,7 @@ nav:
           - recipes/topic-to-topic.md
           - recipes/schema-registries.md
   - Operate:
+      - operating/go-live.md
       - operating/production-checklist.md
       - operating/monitoring.md
       - operating/troubleshooting.md

@@ -121,7 +121,9 @@ final class SinkRules {
         return adviseIf(
                 sink.is("record.retry.timeout.ms", "(-1)?"),
                 "no time limit keeps a failing record from holding back its key and the committed offset; "
-                        + (hasQueue ? "" : "add a dead letter queue (docs/operating/go-live.md), and then ")
+                        + (hasQueue
+                                ? ""
+                                : "add a dead letter queue (docs/operating/production-checklist.md#dead-letter-queues), and then ")
                         + "set record.retry.timeout.ms=3600000");
     }
 
