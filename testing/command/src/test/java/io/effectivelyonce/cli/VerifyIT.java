@@ -245,8 +245,8 @@ class VerifyIT extends AbstractVerifyIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"offset, value.v", "value.amount, offset"})
-    void findsUpdatesDroppedByOldVersions(String before, String after) throws Exception {
+    @CsvSource({"offset, value.v, -1", "value.amount, offset, null"})
+    void findsUpdatesDroppedByOldVersions(String before, String after, String cleared) throws Exception {
         stopAfterThreeChanges(before);
         Instant changed = resumeWith(after);
         send("a", change(1, 50));
@@ -257,7 +257,7 @@ class VerifyIT extends AbstractVerifyIT {
         run("verify NAME").exits(1).prints("dropped as stale", name + ":0:3");
         run("verify NAME --since " + changed).exits(1).prints("dropped as stale", name + ":0:3");
 
-        sql("update NAME set version = null");
+        sql("update NAME set version = " + cleared);
         run("verify NAME --since " + changed).exits(1).prints("cleared only later", name + ":0:3");
         send("a", change(2, 50));
         send("b", change(2, 60));
