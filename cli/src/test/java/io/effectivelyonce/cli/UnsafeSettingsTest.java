@@ -44,6 +44,7 @@ class UnsafeSettingsTest {
             sink-emails   | delivery.table.create                              | creates empty |
             sink-business | worker.consumer.isolation.level                    | aborted |
             sink-smtp     | worker.consumer.isolation.level=read_uncommitted   | aborted |
+            sink-business | worker.consumer.isolation.level; worker.connector.client.config.override.policy=Allowlist | restart the workers | worker.consumer.isolation.level=read_committed
             sink-products | consumer.override.isolation.level=read_uncommitted | aborted |
             sink-business | value.converter                                    | loses digits |
             sink-business | value.converter; event.id.from=value.eventId       | loses digits |

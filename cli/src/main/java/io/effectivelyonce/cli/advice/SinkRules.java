@@ -22,9 +22,12 @@ final class SinkRules {
     static Optional<String> isolation(Settings sink) {
         String own = "consumer.override.isolation.level";
         String level = sink.has(own) ? sink.value(own) : sink.ofWorker("consumer.isolation.level");
+        boolean mayOverride = sink.has(own)
+                || sink.ofWorker("connector.client.config.override.policy").matches("|All|.*AllConnector\\w+");
+        String remedy = mayOverride ? "set " + own : "restart the workers with consumer.isolation.level";
         return adviseIf(
                 !level.equalsIgnoreCase("read_committed"),
-                "the sink applies the records of aborted Kafka transactions; set " + own + "=read_committed");
+                "the sink applies the records of aborted Kafka transactions; " + remedy + "=read_committed");
     }
 
     static Optional<String> consumerOfClaims(Settings sink, Connector deployed) {
@@ -67,7 +70,7 @@ final class SinkRules {
                 .toList();
         return adviseIf(
                 !missing.isEmpty(),
-                "if the sink's own tables are lost, it creates empty ones and can apply events again; once they exist"
+                "if the sink's own tables are dropped, it creates empty ones and can apply events again; once they exist"
                         + " (docs/reference/tables.md), set " + String.join(" and ", missing));
     }
 
@@ -112,7 +115,7 @@ final class SinkRules {
         return adviseIf(
                 !repeatable && !sink.is("behavior.on.too.old", safe),
                 "an event that is older than the sink remembers " + effect
-                        + "; when the sink is idle or new, set behavior.on.too.old=fail");
+                        + "; when the sink is new or has caught up, set behavior.on.too.old=fail");
     }
 
     /** Without a dead letter queue, the time limit would stop the task or drop the record. */
