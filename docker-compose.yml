@@ -1,7 +1,7 @@
 # The servers of bin/stack as containers, for a machine with Docker:
 #
 #   ./mvnw -Pquick package
-#   echo POSTGRES_PASSWORD=choose-one >.env
+#   (umask 077; echo POSTGRES_PASSWORD=choose-one >.env)
 #   docker compose up
 #
 # docs/contributing/README.md has the addresses, and what to do about error messages.
