@@ -63,6 +63,9 @@ final class ConnectHealth {
         if (connector.failedWith(MessageParts.INVALID_ROW)) {
             return SourceRemedies.ofInvalidRow(connector);
         }
+        if (connector.failedWith(SourceRemedies.UNPARSED_DDL)) {
+            return SourceRemedies.ofUnparsedDdl(connector);
+        }
         boolean isSink = connector.status().orElseThrow().path("type").asText().equals("sink");
         boolean atRecord = connector.failedBeforeTheSink()
                 || RecordPosition.namedIn(failure).isPresent();

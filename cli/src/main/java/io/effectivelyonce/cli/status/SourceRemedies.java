@@ -6,10 +6,13 @@ import io.effectivelyonce.core.config.RawOptions;
 import java.util.Map;
 
 /**
- * The remedies for a source that has failed at a row. None of them changes the row, because Debezium would still read
- * the original from the database's log.
+ * The remedies for a source that has failed at a row or a DDL statement. None of them changes the row, because Debezium
+ * would still read the original from the database's log.
  */
 final class SourceRemedies {
+    /** Debezium's ParsingException and MultipleParsingExceptions are in this package. */
+    static final String UNPARSED_DDL = "io.debezium.text.";
+
     private static final String MAX_BYTES = "event.max.bytes";
     private static final String WITHOUT_KEY = "correct the option that names the key if it is wrong; if only this row"
             + " has no key, give the topic cleanup.policy=delete together with retention.ms=-1";
@@ -36,6 +39,13 @@ final class SourceRemedies {
             case UNCONFIRMED ->
                 "create any topic of the connector that was deleted, with as many partitions as it had, and check the brokers";
         };
+    }
+
+    static String ofUnparsedDdl(Connector connector) {
+        return "Debezium can't follow a DDL statement; GET /connectors/" + connector + "/status has the"
+                + " ParsingException. If that names a table that the connector doesn't capture, set"
+                + " schema.history.internal.skip.unparseable.ddl=true and leave it set. For its risk, and for a change"
+                + " of the outbox, see docs/reference/outbox-rules.md#if-debezium-fails-at-a-ddl-statement";
     }
 
     static String ofInvalidRow(Connector connector) {

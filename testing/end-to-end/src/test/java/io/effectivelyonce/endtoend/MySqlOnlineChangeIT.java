@@ -1,7 +1,9 @@
 package io.effectivelyonce.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.effectivelyonce.endtoend.environment.CommandRun;
 import io.effectivelyonce.endtoend.environment.MySqlSampleUser;
 import io.effectivelyonce.localstack.LocalStack;
 import io.effectivelyonce.localstack.Prerequisites;
@@ -11,20 +13,24 @@ import io.effectivelyonce.localstack.server.ManagedServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Debezium's samples for MySQL, with the samples' grants, while an outbox is replaced by an altered copy, as
- * pt-online-schema-change and gh-ost do it.
+ * pt-online-schema-change and gh-ost do it. Another test alters a table in a way that Debezium can't follow.
  */
 class MySqlOnlineChangeIT {
     private static final MySqlVersion VERSION = MySqlVersion.MYSQL_8_4;
+    private static final String SKIP = "schema.history.internal.skip.unparseable.ddl";
+    private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final Checkout CHECKOUT = Checkout.find();
     private static LocalStack stack;
 
@@ -82,14 +88,51 @@ class MySqlOnlineChangeIT {
         database.run("rename table %1$s to retired, altered to %1$s".formatted(table), "drop table retired");
 
         assertPublishesRow(source, database, table);
+        stack.connect().rest().delete(source);
     }
 
-    private void assertPublishesRow(String source, Database database, String table) throws SQLException {
+    @Test
+    void skipsDdlAsAdvised() throws SQLException {
+        String source = "source-store";
+        Database store = stack.mysql().database("store");
+        store.run("create table outbox like shop.outbox", "create table orders (total int, total_new bigint)");
+        Map<String, String> config = CHECKOUT.config("mysql/source-outbox");
+        config.replaceAll((option, value) -> value.replace("shop", "store"));
+        config.put("name", source);
+        config.put("transforms.outbox.route.topic.replacement", source);
+        stack.kafka().createTopic(source, 1);
+        stack.connect().rest().put(source, config);
+        assertPublishesRow(source, store, "outbox");
+
+        store.run(
+                "alter table orders rename column total_new to total, drop total",
+                "alter table orders modify total decimal(12,2)");
+        insertRow(store, "outbox");
+        await().atMost(LIMIT).until(() -> hasFailed(source));
+        assertThat(CommandRun.on(stack.connect(), "status " + source).output()).contains(SKIP + "=true");
+        assertThat(stack.connect().rest().status(source).at("/tasks/0/trace").asText())
+                .containsPattern("ParsingException.*store.orders");
+
+        config.put(SKIP, "true");
+        stack.connect().rest().put(source, config);
+        await().atMost(LIMIT).until(() -> !hasFailed(source));
+        assertPublishesRow(source, store, "outbox");
+        stack.connect().rest().stop(source);
+        stack.connect().rest().resume(source);
+        assertPublishesRow(source, store, "outbox");
+        stack.connect().rest().delete(source);
+    }
+
+    private void insertRow(Database database, String table) throws SQLException {
         String payload = "{\"number\": " + payloads.size() + "}";
         payloads.add(payload);
         database.run("""
                 insert into %s (id, aggregatetype, aggregateid, type, payload)
                 values (uuid_to_bin(uuid()), 'order', uuid(), 'Paid', '%s')""".formatted(table, payload));
+    }
+
+    private void assertPublishesRow(String source, Database database, String table) throws SQLException {
+        insertRow(database, table);
         RawTopic topic = new RawTopic(stack.kafka().bootstrapServers(), source);
         assertThat(topic.records(found -> found.size() >= payloads.size() || hasFailed(source)))
                 .map(record -> RawTopic.text(record.value()))
