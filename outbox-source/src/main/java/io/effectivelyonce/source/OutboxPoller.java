@@ -17,6 +17,7 @@ import io.effectivelyonce.source.table.Row;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -44,6 +45,7 @@ final class OutboxPoller {
     private final SourceMetrics metrics;
     private final MemoryPool.Share share;
     private final PollPause pause;
+    private final InstantSource clock;
     private final SizeCounter counter = new SizeCounter();
     private OutboxSession session;
     private boolean recovered;
@@ -58,7 +60,9 @@ final class OutboxPoller {
             RefreshableConnectionConfig connections,
             Optional<BatchOffset> committed,
             TaskMetrics shown,
-            MemoryPool memory) {
+            MemoryPool memory,
+            InstantSource clock) {
+        this.clock = clock;
         this.config = config;
         this.connections = connections;
         this.committed = committed;
@@ -145,7 +149,7 @@ final class OutboxPoller {
             disconnect();
         }
         if (session == null) {
-            session = new OutboxSession(connections.open(), config);
+            session = new OutboxSession(connections.open(), config, clock);
             firstTask |= session.own();
         }
         if (!recovered) {

@@ -19,6 +19,8 @@ import io.effectivelyonce.source.table.StateTables.Note;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -50,15 +52,17 @@ final class OutboxSession implements AutoCloseable {
     private final SourceConfig config;
     private final Marking marking;
     private final Dialect dialect;
+    private final InstantSource clock;
     private Outbox outbox;
     private StateTables state;
     private ChangeEvents events;
     private List<String> definitionVersion;
-    private long describedAt;
+    private Instant describedAt;
     private long primaryCheckedAt = System.nanoTime();
     private long usedAt = System.nanoTime();
 
-    OutboxSession(Connection connection, SourceConfig config) {
+    OutboxSession(Connection connection, SourceConfig config, InstantSource clock) {
+        this.clock = clock;
         this.connection = connection;
         this.config = config;
         this.dialect = Dialects.of(config);
@@ -155,7 +159,7 @@ final class OutboxSession implements AutoCloseable {
         outbox = current;
         state = current.state();
         definitionVersion = version;
-        describedAt = System.nanoTime();
+        describedAt = clock.instant();
     }
 
     /** Whether the server has closed the connection while it wasn't used, which is no outage. */
@@ -166,7 +170,9 @@ final class OutboxSession implements AutoCloseable {
     private void begin() throws SQLException {
         usedAt = System.nanoTime();
         dialect.begin(connection);
-        if (outbox == null || System.nanoTime() - describedAt > DEFINITION_AGE.toNanos()) {
+        // The age is negative if the clock was set back.
+        if (outbox == null
+                || Duration.between(describedAt, clock.instant()).abs().compareTo(DEFINITION_AGE) > 0) {
             describe();
         }
     }

@@ -34,6 +34,7 @@ public final class PollingOutboxSourceTask extends SourceTask {
 
     private static final MemoryPool MEMORY = MemoryPool.forPlugin();
 
+    private final InstantSource clock;
     private final ProducerSilence silence;
     private final MemoryPool memory;
     private volatile Batch batch = new Batch(List.of(), List.of(), List.of());
@@ -50,9 +51,10 @@ public final class PollingOutboxSourceTask extends SourceTask {
         this(InstantSource.system(), MEMORY);
     }
 
-    /** @param clock measures how long the producer has been silent */
+    /** @param clock measures how long the producer has been silent, and the age of the outbox's definition */
     PollingOutboxSourceTask(InstantSource clock, MemoryPool memory) {
         this.memory = memory;
+        this.clock = clock;
         this.silence = new ProducerSilence(clock);
     }
 
@@ -70,7 +72,7 @@ public final class PollingOutboxSourceTask extends SourceTask {
         connections = new RefreshableConnectionConfig(config.connection());
         metrics = TaskMetrics.of(context);
         cleaner = new OutboxCleaner(config, connections);
-        poller = new OutboxPoller(config, connections, committed, metrics, memory);
+        poller = new OutboxPoller(config, connections, committed, metrics, memory, clock);
         metrics.waiting().add(this::lateSince);
         watcher = new TaskThread(
                 "outbox-source-watcher",

@@ -3,9 +3,12 @@ package io.effectivelyonce.source;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.localstack.DatabaseExtension;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.source.SourceRecord;
@@ -54,7 +57,9 @@ abstract class AbstractOutboxMigrationIT extends SourceFixture {
     /** The two rows of one transaction have the same old key, and are published in different batches. */
     final void assertUsesWiderKey(String dropKey) throws Exception {
         createOutbox("int not null");
-        try (SourceHarness running = start("batch.size", "1")) {
+        // The clock stands still, because the task fails if the outbox has no key for ten seconds.
+        try (SourceHarness running = new SourceHarness(
+                SourceHarness.config(database, "batch.size", "1"), Map.of(), InstantSource.fixed(Instant.EPOCH))) {
             running.drain();
             database.run("alter table outbox_event " + dropKey);
             database.run("insert into outbox_event values (1, 'a', 1, 1, null), (1, 'b', 2, 2, null)");

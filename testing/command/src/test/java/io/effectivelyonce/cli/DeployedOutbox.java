@@ -10,6 +10,7 @@ import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.localstack.LocalStack;
 import io.effectivelyonce.localstack.connect.ConnectRest;
 import io.effectivelyonce.localstack.connect.ConnectWorker;
+import io.effectivelyonce.localstack.connect.RestFailedException;
 import io.effectivelyonce.localstack.database.Database;
 import io.effectivelyonce.localstack.postgres.PostgresServer;
 import java.io.IOException;
@@ -26,6 +27,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.awaitility.core.ConditionFactory;
+import org.awaitility.core.ThrowingRunnable;
 
 /**
  * An outbox in a database of its own, with a connector from the manual or the samples. In options and SQL, {@code NAME}
@@ -109,6 +111,11 @@ final class DeployedOutbox {
                 .pollInterval(Duration.ofSeconds(1));
     }
 
+    /** Repeats a command and its assertions, because the CLI gives up on a server that answers slowly. */
+    static void awaitAnswer(ThrowingRunnable assertions) {
+        patiently().pollInterval(Duration.ofSeconds(4)).untilAsserted(assertions);
+    }
+
     void set(String... options) {
         for (String option : options) {
             String[] parts = option.replace("NAME", name).split("=", 2);
@@ -126,7 +133,10 @@ final class DeployedOutbox {
 
     void deploy(String... options) {
         set(options);
-        connect().put(name, config);
+        // The worker handles the changes of all cases one by one, which can take longer than a request may.
+        patiently()
+                .ignoreException(RestFailedException.class)
+                .untilAsserted(() -> connect().put(name, config));
     }
 
     /** Deploys the connector, and returns when it has published a first row. */
@@ -174,9 +184,7 @@ final class DeployedOutbox {
     }
 
     void awaitStatus(int exitCode, String... texts) {
-        patiently()
-                .pollInterval(Duration.ofSeconds(4))
-                .untilAsserted(() -> run("status").prints(texts).exits(exitCode));
+        awaitAnswer(() -> run("status").prints(texts).exits(exitCode));
     }
 
     /**
@@ -186,11 +194,11 @@ final class DeployedOutbox {
         List<String> members = new ArrayList<>(List.of("connector", "state", "tasks", "lag", "since", "why", "do"));
         members.addAll(List.of(lines));
         AtomicReference<JsonNode> row = new AtomicReference<>();
-        patiently().pollInterval(Duration.ofSeconds(4)).untilAsserted(() -> {
+        awaitAnswer(() -> {
             row.set(run("status", "--json").exits(exitCode).json().at("/connectors/0"));
             assertThat(row.get().path("state").asText()).isEqualTo(state);
+            assertThat(row.get().fieldNames()).toIterable().containsExactlyInAnyOrderElementsOf(members);
         });
-        assertThat(row.get().fieldNames()).toIterable().containsExactlyInAnyOrderElementsOf(members);
         return row.get();
     }
 

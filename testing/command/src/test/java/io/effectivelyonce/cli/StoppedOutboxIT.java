@@ -4,6 +4,7 @@ import static io.effectivelyonce.cli.DeployedOutbox.Setup.GUIDE;
 import static io.effectivelyonce.cli.DeployedOutbox.Setup.GUIDE_EXACTLY_ONCE;
 import static io.effectivelyonce.cli.DeployedOutbox.Setup.POLLING_SAMPLE;
 import static io.effectivelyonce.cli.DeployedOutbox.Setup.SAMPLE;
+import static io.effectivelyonce.cli.DeployedOutbox.awaitAnswer;
 import static io.effectivelyonce.cli.DeployedOutbox.patiently;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -56,8 +57,8 @@ import org.junit.jupiter.api.TestFactory;
  * old. Each kind has one case here; {@code ObservedProgressTest} has the variants, and those that depend on timing.
  */
 class StoppedOutboxIT {
-    /** With the intervals of these tests, {@code status} regards an offset as old after 67 seconds. */
-    private static final Duration BEYOND_LIMIT = Duration.ofSeconds(68);
+    /** With the intervals of these tests, {@code status} regards an offset as old after this time. */
+    private static final Duration OFFSET_LIMIT = Duration.ofSeconds(67);
 
     private static final String RUNBOOK = "docs/runbook/dead-letters.md";
     private static final Path PARTS = SecuredStack.ROOT.resolve("testing/local-stack/parts");
@@ -279,12 +280,12 @@ class StoppedOutboxIT {
         outbox.startStreaming(
                 "driver.authenticationPluginClassName=" + TokenFileLogin.class.getName(), "driver.token.file=" + token);
         outbox.awaitJson(0, "running");
-        outbox.run("verify").exits(0).prints("2 published");
+        awaitAnswer(() -> outbox.run("verify").exits(0).prints("2 published"));
 
         // The connector keeps its sessions, so only the CLI has the wrong identity.
         Files.writeString(token, "of-another-identity");
         outbox.awaitJson(1, "cannot-know");
-        outbox.run("verify").prints("cannot know", "password refused");
+        awaitAnswer(() -> outbox.run("verify").prints("cannot know", "password refused"));
         Path ownLogin = Files.createFile(stack.folder().resolve("operator.properties"));
         outbox.run("status", "--command-config", ownLogin.toString()).exits(1).prints("could not be checked");
     }
@@ -296,7 +297,7 @@ class StoppedOutboxIT {
         copy.connect().awaitRunning(copy.name, DeployedOutbox.LIMIT);
         outbox.insert("order", 3, 0);
         outbox.awaitStatus(1, "shared: " + copy.name + " has the same slot.name");
-        copy.run("status", "--prometheus").exits(1).prints("kind=\"shared\"} 1");
+        awaitAnswer(() -> copy.run("status", "--prometheus").exits(1).prints("kind=\"shared\"} 1"));
 
         copy.connect().stop(copy.name);
         outbox.awaitJson(0, "running");
@@ -321,18 +322,45 @@ class StoppedOutboxIT {
         awaitRepaired(outbox);
     }
 
-    /** The slot is created only when the open transaction has ended, so the task starts long after it has connected. */
+    /**
+     * The slot is created only when the open transaction has ended, so the task starts long after it has connected.
+     * From then on, {@code status} accepts the task only until its limit. If the machine is too slow to ask in that
+     * time, the case is repeated with a longer limit.
+     */
     private void acceptsLateSlot(DeployedOutbox outbox) throws Exception {
+        // By default, Debezium waits only 90 seconds for its slot.
+        outbox.set("snapshot.delay.ms=3600000", "internal.create.slot.command.timeout=3600");
+        for (int minutes = 0; ; minutes++) {
+            // The limit includes two intervals between heartbeats.
+            Duration limit = OFFSET_LIMIT.plusMinutes(minutes);
+            outbox.set("heartbeat.interval.ms=" + (2_000 + 30_000 * minutes));
+            Instant released = deployWithBlockedSlot(outbox, limit);
+            outbox.connect().awaitRunning(outbox.name, DeployedOutbox.LIMIT);
+            Run status = patiently()
+                    .until(
+                            () -> outbox.run("status", "--json"),
+                            run -> run.out().matches("(?s).*\"(running|behind|stuck)\".*"));
+            if (Instant.now().isBefore(released.plus(limit))) {
+                assertThat(status.exits(0).json().at("/connectors/0/state").asText())
+                        .isEqualTo("running");
+                return;
+            }
+            outbox.set("slot.name=repeat_" + minutes);
+        }
+    }
+
+    /** Keeps the connector from creating its slot for longer than the limit, and returns when that ended. */
+    private static Instant deployWithBlockedSlot(DeployedOutbox outbox, Duration limit) throws SQLException {
         try (Connection other = outbox.database.connection()) {
             Sql.run(other, "begin; select txid_current()");
             String process = Sql.text(other, "select pg_backend_pid()").orElseThrow();
-            outbox.deploy("snapshot.delay.ms=3600000");
-            awaitRow(outbox, "select 1 from pg_replication_slots");
+            outbox.deploy();
+            awaitRow(outbox, "select 1 from pg_replication_slots where confirmed_flush_lsn is null");
             outbox.awaitStatus(1, "until the transaction of process " + process + " has ended");
-            awaitOldOffset();
+            awaitBeyond(limit);
             outbox.awaitJson(1, "unassigned");
+            return Instant.now();
         }
-        outbox.awaitJson(0, "running");
     }
 
     private static void awaitRow(DeployedOutbox outbox, String query) {
@@ -348,7 +376,7 @@ class StoppedOutboxIT {
         awaitOldOffset();
         assertThat(outbox.awaitJson(1, "behind", "stalled").path("why").asText())
                 .endsWith("behind the database");
-        outbox.run("status", "--prometheus").exits(1).prints("kind=\"stalled\"} 1");
+        awaitAnswer(() -> outbox.run("status", "--prometheus").exits(1).prints("kind=\"stalled\"} 1"));
 
         outbox.database.run("insert into heartbeat values ('')");
         outbox.awaitStatus(0, "running");
@@ -388,7 +416,11 @@ class StoppedOutboxIT {
 
     /** Lets the present offset and sessions become old, so that they no longer make the connector look healthy. */
     private static void awaitOldOffset() {
-        Instant end = Instant.now().plus(BEYOND_LIMIT);
+        awaitBeyond(OFFSET_LIMIT);
+    }
+
+    private static void awaitBeyond(Duration limit) {
+        Instant end = Instant.now().plus(limit).plusSeconds(1);
         patiently().until(() -> Instant.now().isAfter(end));
     }
 
@@ -499,7 +531,7 @@ class StoppedOutboxIT {
         assertThat(status.path("quarantined").asText()).contains("24 hours: 300;");
         assertThat(status.path("quarantined-rows").asInt()).isEqualTo(300);
         outbox.awaitPublishedOnce("order");
-        outbox.run("verify").exits(0).prints("300 quarantined");
+        awaitAnswer(() -> outbox.run("verify").exits(0).prints("300 quarantined"));
 
         runFromRunbook(topic, "kafka-get-offsets.sh .*?> quarantined.json");
         String repair = outbox.setup == POLLING_SAMPLE ? "update outbox set .*?;" : "begin;.*?drop table repaired;";
@@ -508,7 +540,7 @@ class StoppedOutboxIT {
 
         runFromRunbook(topic, "kafka-delete-records.sh .*?quarantined.json");
         outbox.awaitStatus(0, outbox.name);
-        outbox.run("verify").exits(0);
+        awaitAnswer(() -> outbox.run("verify").exits(0));
         outbox.insert("sales order", 1, 0);
         outbox.awaitStatus(1, "24 hours: 1;");
     }
