@@ -27,6 +27,9 @@ public record CatalogVersion(Map<String, String> digests, List<String> functions
      * subqueries, so that the server keeps one plan. Domains, functions and the role's exemption from row security can
      * change without a lock on the table, but a change that a write has seen is committed, and so the later comparison
      * sees it too.
+     *
+     * <p>The LIMIT removes no row, but makes the planner expect one table instead of ten. Otherwise the server would
+     * compile the query whenever it runs outside of the sink's transactions, which takes far longer than running it.
      */
     private static final String DIGESTS =
             """
@@ -60,7 +63,7 @@ public record CatalogVersion(Map<String, String> digests, List<String> functions
                 UNION ALL SELECT 1, '0'::xid WHERE row_security_active(named)
                 UNION ALL SELECT oid, xmin %s
                 UNION ALL SELECT oid, xmin FROM pg_proc WHERE proname = ANY ((SELECT ?::text[])::name[])) AS entries)
-            FROM unnest((SELECT ?::text[])) AS name, to_regclass(name) AS named""".formatted(RowOrder.SLOTS_OF_ALL_TABLES, TimestampTrigger.FROM_FUNCTIONS_WITH_SAME_NAME);
+            FROM unnest((SELECT ?::text[])) AS name, to_regclass(name) AS named LIMIT (SELECT NULL::bigint)""".formatted(RowOrder.SLOTS_OF_ALL_TABLES, TimestampTrigger.FROM_FUNCTIONS_WITH_SAME_NAME);
 
     /**
      * SQL has no conditional COMMIT, so this query makes a cast fail for an altered table, and the server then skips
