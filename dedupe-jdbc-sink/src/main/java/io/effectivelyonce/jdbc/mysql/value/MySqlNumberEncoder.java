@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.mysql.value;
 
 import io.effectivelyonce.core.data.ConnectValues;
 import io.effectivelyonce.core.data.LogicalType;
+import io.effectivelyonce.jdbc.encoding.LeadingZeros;
 import io.effectivelyonce.jdbc.encoding.NumberText;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.selector.SelectedValue;
@@ -9,7 +10,6 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.BitSet;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 
 /**
  * Encodes values for numeric columns. Ranges are checked here, because the server doesn't check the range of a key that
@@ -21,8 +21,6 @@ final class MySqlNumberEncoder {
 
     /** Calculating with more digits or a larger exponent could take minutes, and no column holds such a number. */
     private static final int LIMIT = 1_000;
-
-    private static final Pattern LEADING_ZERO = Pattern.compile("-?0\\d");
 
     private MySqlNumberEncoder() {}
 
@@ -36,11 +34,7 @@ final class MySqlNumberEncoder {
                     "a negative number",
                     "correct the record; if Debezium has read it from a bigint unsigned, set bigint.unsigned.handling.mode=precise there");
         }
-        if (selected.value() instanceof String text
-                && LEADING_ZERO.matcher(text).lookingAt()) {
-            warnings.accept("a text loses its leading zeros in " + type.declared()
-                    + ". Make the column varchar if they matter.");
-        }
+        LeadingZeros.check(selected.value(), type.declared(), warnings);
         return switch (type.family()) {
             case INTEGER -> whole(number, type);
             case DECIMAL -> decimal(number, type, warnings).toPlainString();

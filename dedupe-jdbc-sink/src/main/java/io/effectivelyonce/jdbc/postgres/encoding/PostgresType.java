@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.postgres.encoding;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.encoding.ColumnType;
 import io.effectivelyonce.jdbc.encoding.KeyType;
+import io.effectivelyonce.jdbc.encoding.LeadingZeros;
 import io.effectivelyonce.postgres.Catalog;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import java.sql.Connection;
@@ -79,6 +80,9 @@ public record PostgresType(String name) implements ColumnType {
             warnings.accept(
                     "a date such as 04/03/2026 can be read in two ways. The database's DateStyle decides, which is month first"
                             + " by default. Send it as 2026-03-04, or state its order in a statement, as in to_date(:name, 'DD/MM/YYYY').");
+        }
+        if (selected.value() instanceof String && number()) {
+            LeadingZeros.check(selected.value(), name, warnings);
         }
         return ValueEncoder.of(selected.schema(), selected.value(), this, decodesJson);
     }
