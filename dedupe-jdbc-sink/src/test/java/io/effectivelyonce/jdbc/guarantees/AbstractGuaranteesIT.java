@@ -126,6 +126,13 @@ abstract class AbstractGuaranteesIT {
     }
 
     @Nested
+    class GeneratedIds extends AbstractGeneratedIdsIT {
+        GeneratedIds() {
+            super(server());
+        }
+    }
+
+    @Nested
     class Migrations extends AbstractMigrationsIT {
         Migrations() {
             super(server());
