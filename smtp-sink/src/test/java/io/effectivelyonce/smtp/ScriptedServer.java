@@ -18,7 +18,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.UnaryOperator;
 
 /** A mail server on the loopback interface that relays nothing, and replies to each command as a test specifies. */
-final class ScriptedServer implements AutoCloseable {
+public final class ScriptedServer implements AutoCloseable {
     /** What the script gets for a new connection. */
     static final String CONNECT = "CONNECT";
 
@@ -41,7 +41,7 @@ final class ScriptedServer implements AutoCloseable {
     private final List<String> mails = new CopyOnWriteArrayList<>();
     private volatile UnaryOperator<String> script = command -> USUAL;
 
-    ScriptedServer() {
+    public ScriptedServer() {
         try {
             listener = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
         } catch (IOException e) {
@@ -64,7 +64,7 @@ final class ScriptedServer implements AutoCloseable {
         script(command -> USUAL);
     }
 
-    int port() {
+    public int port() {
         return listener.getLocalPort();
     }
 
@@ -83,7 +83,7 @@ final class ScriptedServer implements AutoCloseable {
                 .toList();
     }
 
-    long count(String beginning) {
+    public long count(String beginning) {
         return commands.stream()
                 .filter(command -> command.startsWith(beginning))
                 .count();

@@ -68,7 +68,7 @@ public final class TestConfigs {
     }
 
     /** Returns a record with a new event id, whose key, subject and recipient are this name. */
-    static SinkRecord mail(SinkRecords topic, String name) {
+    public static SinkRecord mail(SinkRecords topic, String name) {
         return topic.id(UUID.randomUUID()).key(name).value(Map.of("to", name + "@example.com", "subject", name));
     }
 

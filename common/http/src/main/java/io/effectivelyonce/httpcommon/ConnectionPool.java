@@ -31,14 +31,17 @@ final class ConnectionPool {
 
     private final HttpClientConfig config;
     private final Timeout connectTimeout;
+    private final TimeValue maxAge;
     private final AtomicReference<TlsContext> tls;
     private final AtomicInteger generation = new AtomicInteger();
     private HttpAsyncRequester requester;
     private boolean closed;
 
-    ConnectionPool(HttpClientConfig config, Duration connectTimeout) {
+    /** @param maxAge is checked only when a request needs a connection, so it never ends a request in flight */
+    ConnectionPool(HttpClientConfig config, Duration connectTimeout, Duration maxAge) {
         this.config = config;
         this.connectTimeout = Timeout.of(connectTimeout);
+        this.maxAge = TimeValue.of(maxAge);
         this.tls = new AtomicReference<>(config.tls());
         this.requester = start();
     }
@@ -56,7 +59,7 @@ final class ConnectionPool {
                 null,
                 // the sinks limit their requests in flight
                 new StrictConnPool<>(
-                        Integer.MAX_VALUE, Integer.MAX_VALUE, null, null, new DefaultDisposalCallback<>(), null),
+                        Integer.MAX_VALUE, Integer.MAX_VALUE, maxAge, null, new DefaultDisposalCallback<>(), null),
                 currentTls,
                 connectTimeout,
                 null,

@@ -31,6 +31,9 @@ public final class HttpSender implements AsyncSender {
 
     private static final int IDLE_THREAD_SECONDS = 10;
 
+    /** An older connection gets no further request, because its host name may have a new address. */
+    private static final Duration MAX_CONNECTION_AGE = Duration.ofMinutes(1);
+
     private final HttpClientConfig config;
     private final Duration timeout;
     private final ConnectionPool pool;
@@ -50,9 +53,13 @@ public final class HttpSender implements AsyncSender {
      * @param timeout how long a request may take from its start to the last byte of the response
      */
     public HttpSender(HttpClientConfig config, Duration connectTimeout, Duration timeout) {
+        this(config, connectTimeout, timeout, MAX_CONNECTION_AGE);
+    }
+
+    HttpSender(HttpClientConfig config, Duration connectTimeout, Duration timeout, Duration maxConnectionAge) {
         this.config = config;
         this.timeout = timeout;
-        this.pool = new ConnectionPool(config, connectTimeout);
+        this.pool = new ConnectionPool(config, connectTimeout, maxConnectionAge);
         threads.allowCoreThreadTimeOut(true);
     }
 

@@ -76,7 +76,7 @@ public final class MailServer implements AutoCloseable {
     SmtpConnection take() {
         SmtpConnection connection = idle.pollLast();
         if (connection == null) {
-            connection = new SmtpConnection(opener, timer);
+            connection = new SmtpConnection(opener, timer, System::nanoTime);
             connections.add(connection);
         }
         return connection;

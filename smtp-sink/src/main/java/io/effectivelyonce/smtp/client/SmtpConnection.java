@@ -11,29 +11,40 @@ import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /**
  * One connection to the mail server, which is opened when a mail needs it and then stays open. One thread at a time
  * sends over it, and any thread may {@link #close} it.
  */
 final class SmtpConnection {
-    /** Firewalls forget a connection that is idle for longer, and the next command then waits for its timeout. */
-    private static final Duration LONGEST_IDLE = Duration.ofMinutes(3);
+    /**
+     * An older session gets no further mail. The server's name may have a new address, or a firewall may have forgotten
+     * the connection, so that the next command would wait for its timeout.
+     */
+    private static final Duration MAX_AGE = Duration.ofMinutes(3);
+
+    private static final Duration QUIT_TIMEOUT = Duration.ofSeconds(1);
 
     private final SessionOpener opener;
     private final ScheduledExecutorService timer;
+    private final LongSupplier nanos;
     private volatile Socket socket = new Socket();
     private volatile boolean closed;
 
     /** Null while there is no session. */
     private SmtpTransport transport;
 
-    private long usedAt;
+    private long openedAt;
 
-    /** @param timer ends steps that take too long, because a socket has no timeout for writing */
-    SmtpConnection(SessionOpener opener, ScheduledExecutorService timer) {
+    /**
+     * @param timer ends steps that take too long, because a socket has no timeout for writing
+     * @param nanos the clock for the age of a session, normally {@link System#nanoTime()}
+     */
+    SmtpConnection(SessionOpener opener, ScheduledExecutorService timer, LongSupplier nanos) {
         this.opener = opener;
         this.timer = timer;
+        this.nanos = nanos;
     }
 
     /** Connects and logs in, and sends nothing. */
@@ -63,7 +74,8 @@ final class SmtpConnection {
      * {@link #finish} or {@link #disconnect} must follow.
      */
     Optional<Reply> upload(Mail mail, Login login, Duration timeout) throws ConnectionException {
-        if (transport != null && System.nanoTime() - usedAt < LONGEST_IDLE.toNanos()) {
+        quitIfOld();
+        if (transport != null) {
             Future<?> deadline = closeAfter(timeout);
             try {
                 Optional<Reply> refusal = upload(mail);
@@ -89,13 +101,20 @@ final class SmtpConnection {
 
     private Optional<Reply> upload(Mail mail) {
         Optional<Reply> refusal = transport.upload(mail);
-        usedAt = System.nanoTime();
         if (refusal.isPresent()
                 && (refusal.get().code() < 400
                         || !transport.command(Step.SENDER, "RSET").isPositive())) {
             disconnect();
         }
         return refusal;
+    }
+
+    private void quitIfOld() {
+        if (transport != null && nanos.getAsLong() - openedAt >= MAX_AGE.toNanos()) {
+            Future<?> deadline = closeAfter(QUIT_TIMEOUT);
+            quit();
+            deadline.cancel(false);
+        }
     }
 
     /** Returns whether the upload's timeout has left the connection open. */
@@ -108,7 +127,6 @@ final class SmtpConnection {
         Future<?> deadline = closeAfter(timeout);
         Reply reply = transport.command(Step.FINAL_DOT, ".");
         deadline.cancel(false);
-        usedAt = System.nanoTime();
         if (!reply.isPositive() && reply.code() < 400) {
             disconnect();
         }
@@ -118,6 +136,7 @@ final class SmtpConnection {
     private Future<?> newSocket(Duration timeout) {
         disconnect();
         socket = new Socket();
+        openedAt = nanos.getAsLong();
         if (closed) {
             closeQuietly(socket);
         }
