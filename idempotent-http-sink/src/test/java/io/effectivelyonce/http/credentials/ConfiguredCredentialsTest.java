@@ -207,7 +207,7 @@ class ConfiguredCredentialsTest {
         status = 400;
         answer = "{\"error\":\"invalid_grant\",\"error_description\":\"Private1\"}";
         assertThatThrownBy(() -> headers(credentials, request()))
-                .hasMessageContaining("refresh token")
+                .hasMessageContaining("rotates refresh tokens, first turn that off")
                 .hasMessageNotContaining("Private");
 
         status = 200;

@@ -45,7 +45,9 @@ final class TokenRequest implements OAuthTokens.Server {
             "invalid_client", CHECK_CLIENT + ", and " + OAuthOptions.AUTH_MODE,
             "invalid_grant",
                     "if " + OAuthOptions.FIELDS
-                            + " has a refresh token, replace it, because it may be expired or revoked; otherwise "
+                            + " has a refresh token, replace it, because it may be expired, revoked or used up. If the"
+                            + " token server rotates refresh tokens, first turn that off for this client, because"
+                            + " validation and every task use the same token. Without a refresh token, "
                             + CHECK_CLIENT,
             "invalid_scope", "check " + OAuthOptions.SCOPE,
             "invalid_request",
