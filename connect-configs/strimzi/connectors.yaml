@@ -312,7 +312,7 @@ spec:
     event.id.from: header.id
     idempotency.key.header: Idempotency-Key
     key.window.ms: 86400000
-    response.rules: 'reject:409:invalid_idempotent_request'
+    response.rules: 'reject:409:invalid_idempotent_request|retry:200:<html|retry:200:<HTML|retry:200:<!'
     record.retry.timeout.ms: 3600000
     response.error.max.length: 1000
     delivery.table: deliveries

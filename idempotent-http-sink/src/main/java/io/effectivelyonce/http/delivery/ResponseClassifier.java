@@ -131,6 +131,9 @@ final class ResponseClassifier {
 
     /** What to check after this response, as the end of a message. */
     static String remedy(int status, Supplier<String> body) {
+        if (status / 100 == 2) {
+            return "; by " + DeliveryOptions.RULES + " or success.status.codes, this response is no success";
+        }
         if (status == 407) {
             return "; the proxy refuses its login, so check http.proxy.user and http.proxy.password";
         }

@@ -24,6 +24,7 @@ public final class Samples {
                         option.getValue()
                                 .asText()
                                 .replace("${env:POSTGRES_PORT}", "5432")
+                                .replace("${env:MYSQL_PORT}", "3306")
                                 .replace("${env:MAIL_API_URL}", "https://api.resend.com")
                                 .replace("${env:WEBHOOK_URL}", "https://hooks.example.com/orders")
                                 .replace("${env:WEBHOOK_SECRET}", "whsec_AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=")
