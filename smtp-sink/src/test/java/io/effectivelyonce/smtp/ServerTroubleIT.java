@@ -141,6 +141,45 @@ class ServerTroubleIT {
         assertThat(server.subjects()).hasSize(3).doesNotHaveDuplicates();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "MAIL, 452 4.3.1 Insufficient system storage",
+        "MAIL, 451 4.7.1 Service unavailable - try again later",
+        "RCPT, 450 4.1.8 <shop@example.com>: Sender address rejected: Domain not found",
+        "., 451 4.3.0 Error: queue file write error"
+    })
+    void waitsWhileAllMailsAreDeferred(String command, String reply) {
+        config.put("record.retry.timeout.ms", "1");
+        server.reply(command, reply);
+        try (SinkTaskHarness task = start()) {
+            task.put(TestConfigs.mails(topic, 3));
+            Waiting.await()
+                    .until(() -> server.count(command) > 30
+                            || !task.poll().deadLetters().isEmpty());
+            assertThat(task.deadLetters()).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"MAIL FROM:<ann@.*", "MAIL .* SIZE=\\d{5}"})
+    void endsMailThatAloneIsDeferred(String command) {
+        config.putAll(Map.of("record.retry.timeout.ms", "1", "mail.from", "${to}", "template.text", "Hello {{text?}}"));
+        server.script(each -> each.matches(command) ? "452 4.3.1 Insufficient system storage" : ScriptedServer.USUAL);
+        SinkRecord deferred = topic.id(SinkRecords.id(1))
+                .key("ann")
+                .value(Map.of("to", "ann@example.com", "subject", "ann", "text", "word ".repeat(4_000)));
+        try (SinkTaskHarness task = start()) {
+            task.put(deferred).awaitWaiting();
+        }
+        try (SinkTaskHarness restarted = start()) {
+            restarted.put(deferred).awaitWaiting();
+            assertThat(restarted.write(TestConfigs.mail(topic, "bob")).deadLetters())
+                    .singleElement()
+                    .satisfies(letter -> assertThat(letter.reason()).contains("record.retry.timeout.ms"));
+        }
+        assertThat(server.subjects()).containsExactly("bob");
+    }
+
     @Test
     void waitsAtUnknownLimitByRule() {
         config.putAll(Map.of("record.max.attempts", "2", "response.rules", "wait:550:Try again later"));

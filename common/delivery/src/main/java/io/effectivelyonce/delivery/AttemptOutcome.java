@@ -20,6 +20,11 @@ public enum AttemptOutcome {
      * that can't be trusted yet.
      */
     UNRESOLVED,
+    /**
+     * A temporary error that usually concerns all records, as when a mail server is full. It counts against a record
+     * only while the receiver accepts others.
+     */
+    DEFERRED,
     /** The receiver refuses the account, the address or the method. That is rarely the fault of one record. */
     MISCONFIGURED,
     /** An outage in which the receiver refuses the credentials, unless it does so for only one record. */
@@ -47,7 +52,7 @@ public enum AttemptOutcome {
 
     /** Whether the receiver itself has responded with an error, so that the record may be the cause. */
     boolean isError() {
-        return this == REFUSED || this == FAILED || this == UNRESOLVED || this == MISCONFIGURED;
+        return this == REFUSED || this == FAILED || this == UNRESOLVED || this == DEFERRED || this == MISCONFIGURED;
     }
 
     public boolean isOutage() {

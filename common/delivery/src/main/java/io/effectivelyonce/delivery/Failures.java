@@ -15,6 +15,7 @@ final class Failures {
 
     private boolean lastWasRefusal;
     private boolean lastWasError;
+    private boolean othersSucceeded;
     private int refusals;
     private long errorNanos;
 
@@ -29,9 +30,8 @@ final class Failures {
         }
         // What would be an outage is none while other requests succeed between the attempts of this one.
         boolean failsAlone = lastEnded.stream().anyMatch(health::succeededAfter);
-        // Whatever fails now, a record that failed while others succeeded is at fault. Waiting would hold the offset
-        // below those others.
-        boolean suspectsRecord = !health.allFail() || firstErrorSent.stream().anyMatch(health::succeededAfter);
+        othersSucceeded = firstErrorSent.stream().anyMatch(health::succeededAfter);
+        boolean suspectsRecord = suspectsRecord(outcome, health);
         boolean isRefusal = switch (outcome) {
             case REFUSED -> true;
             case MISCONFIGURED, FORBIDDEN -> failsAlone && !result.isThrottling();
@@ -48,6 +48,22 @@ final class Failures {
         lastWasRefusal = suspectsRecord && isRefusal;
         refusals += lastWasRefusal ? 1 : 0;
         lastEnded = OptionalLong.of(now);
+    }
+
+    private boolean suspectsRecord(AttemptOutcome outcome, ReceiverHealth health) {
+        if (outcome == AttemptOutcome.DEFERRED) {
+            // A full server can accept a few mails and be full again, so a success counts only until a new record
+            // fails.
+            return othersSucceeded && !health.hasNewFailures();
+        }
+        // Whatever fails now, a record that failed while others succeeded is at fault. Waiting would hold the offset
+        // below those others.
+        return othersSucceeded || !health.allFail();
+    }
+
+    /** Whether another request has succeeded between the record's first error and its last attempt. */
+    boolean othersSucceeded() {
+        return othersSucceeded;
     }
 
     /** Whether the last attempt was a refusal that counts against the record. */

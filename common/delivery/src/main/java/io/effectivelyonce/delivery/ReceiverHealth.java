@@ -81,6 +81,11 @@ final class ReceiverHealth {
         return failedInRow >= OUTAGE;
     }
 
+    /** Whether a record has failed for its first time since the last success. */
+    boolean hasNewFailures() {
+        return failedInRow > 0;
+    }
+
     /** Whether a request that was sent after this time has succeeded. */
     boolean succeededAfter(long time) {
         return lastSuccess - time > 0;

@@ -21,6 +21,12 @@ final class RetryPolicy {
     /** A server may not know an address or a credential yet while a new version is being rolled out. */
     private static final int REFUSALS_OF_ADDRESS = 8;
 
+    /**
+     * While no request succeeds, a gateway may have lost its route to the receiver. With the default pauses, these
+     * refusals take four to five minutes.
+     */
+    private static final int REFUSALS_OF_ROUTE = 20;
+
     private final RetryConfig retry;
     private final Statuses statuses;
     private final RandomGenerator random;
@@ -30,6 +36,9 @@ final class RetryPolicy {
     private final boolean keyed;
     private final OptionalInt maxAttempts;
     private final boolean resendsUnknown;
+
+    /** False in a re-drive and in the CLI's other writes, where a person waits for the result and can try again. */
+    private final boolean waitsForRoute;
 
     /**
      * Whether there is a delivery table, which is also for receivers where even a second PUT or DELETE has a second
@@ -47,6 +56,7 @@ final class RetryPolicy {
         this.keyed = config.reliesOnKeys();
         this.maxAttempts = config.maxAttempts();
         this.resendsUnknown = config.onUnknown() == OnUnknown.RESEND;
+        this.waitsForRoute = !config.redrives();
         this.recorded = config.deliveryTable().isPresent();
     }
 
@@ -132,7 +142,7 @@ final class RetryPolicy {
         if (result.outcome() == AttemptOutcome.INVALID) {
             return Optional.of(result.message());
         }
-        if (failures.lastWasRefusal() && failures.refusals() >= maxRefusals(result)) {
+        if (failures.lastWasRefusal() && failures.refusals() >= maxRefusals(failures, result)) {
             return Optional.of(statuses.repeatedRefusal(result.message()));
         }
         if (!failures.lastWasError()) {
@@ -150,9 +160,13 @@ final class RetryPolicy {
         return Optional.empty();
     }
 
-    private int maxRefusals(AttemptResult refusal) {
-        return refusal.outcome() != AttemptOutcome.REFUSED || statuses.mayBeNewAddress(refusal.cause())
-                ? REFUSALS_OF_ADDRESS
-                : REFUSALS;
+    private int maxRefusals(Failures failures, AttemptResult refusal) {
+        if (refusal.outcome() != AttemptOutcome.REFUSED) {
+            return REFUSALS_OF_ADDRESS;
+        }
+        if (!statuses.mayBeNewAddress(refusal.cause())) {
+            return REFUSALS;
+        }
+        return waitsForRoute && !failures.othersSucceeded() ? REFUSALS_OF_ROUTE : REFUSALS_OF_ADDRESS;
     }
 }

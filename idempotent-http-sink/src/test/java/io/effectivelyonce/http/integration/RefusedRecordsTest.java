@@ -3,10 +3,13 @@ package io.effectivelyonce.http.integration;
 import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.http.IdempotentHttpSinkTask;
 import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.sink.task.DetachedTask;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import io.effectivelyonce.sink.testing.Waiting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +44,25 @@ class RefusedRecordsTest {
             assertThat(receiver.done()).contains("after it").doesNotContain("bad");
             assertThat(task.count("dead-letters-total", Integer.toString(status)))
                     .isEqualTo(1);
+        }
+    }
+
+    /** The CLI's re-drive and its test write through such a task. */
+    @Test
+    void waitsForNoRouteInRedrive() {
+        try (Receiver receiver = Receiver.start().treating(mail -> Reply.refused(404));
+                DetachedTask task = new DetachedTask(
+                        new IdempotentHttpSinkTask(),
+                        Map.of(
+                                "name",
+                                "redrive",
+                                "http.api.url",
+                                receiver.url() + "/${key}",
+                                "retry.backoff.max.ms",
+                                "1"))) {
+            assertThat(task.write(mails.mail("a", "bad"), Waiting.LIMIT).outcome())
+                    .isEqualTo(Outcome.REJECTED);
+            assertThat(receiver.arrivals()).hasSize(8);
         }
     }
 

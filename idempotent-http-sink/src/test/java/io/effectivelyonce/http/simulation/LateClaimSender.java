@@ -97,6 +97,7 @@ final class LateClaimSender implements Sender<DeliveryRequest> {
         return switch (status) {
             case 200 -> AttemptResult.delivered(cause);
             case 422 -> AttemptResult.of(AttemptOutcome.INVALID, cause, "no such recipient");
+            case 452 -> AttemptResult.of(AttemptOutcome.DEFERRED, cause, "no room");
             case 429 -> AttemptResult.of(AttemptOutcome.THROTTLED, cause, "too many mails");
             default ->
                 method.equals(UPLOAD)

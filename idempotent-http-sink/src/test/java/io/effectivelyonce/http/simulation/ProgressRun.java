@@ -139,14 +139,15 @@ final class ProgressRun implements SimulatedSink {
     }
 
     private void receive(SimulatedSender.Request request, Consumer<HttpResult> respond) {
+        String event = request.key().orElse(request.event());
         boolean hasEffect = request.method().equals("POST");
         // A mail server refuses a recipient before the final dot.
-        int answer = hasEffect && setup.claimsLate() ? 200 : answer(request.event());
+        int answer = hasEffect && setup.claimsLate() ? 200 : answer(event);
         scheduler.start(network, () -> {
             pass(latency);
             if (hasEffect && answer == 200) {
-                sent.add(request.event());
-                unsentGood.remove(request.event());
+                sent.add(event);
+                unsentGood.remove(event);
             }
             respond.accept(
                     answer == DOWN

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -173,6 +174,44 @@ class ProgressTest {
         run.addGood(records);
         run.run(() -> run.requireGoodSentWithin(Duration.ofSeconds(2L * seconds * records / quota)));
         assertThat(run.attempts).isLessThanOrEqualTo(maxRequests);
+    }
+
+    /** One accepted mail shows that the server works, so the time limit needs no further traffic. */
+    @ParameterizedTest
+    @CsvSource({"1, 1", "4, 1", "4, 8"})
+    void passesDeferredMailsAndEndsThem(int inFlight, int deferred) {
+        ProgressRun run = new ProgressRun(SEED, Protection.LATE_CLAIMS, 1, inFlight);
+        run.config.put("record.retry.timeout.ms", "600000");
+        run.failingStatus = 452;
+        run.addFailing(deferred, FOREVER);
+        run.run(() -> {
+            for (int restart = 0; restart < 2; restart++) {
+                run.inject(ConnectFault.RESTART);
+                run.pass(Duration.ofMinutes(1));
+                run.addGood(3);
+                run.requireGoodSentWithin(deferred == 1 ? Duration.ofSeconds(2) : BOUND);
+            }
+            run.pass(Duration.ofMinutes(9));
+            assertThat(run.rejected).isEmpty();
+            run.pass(Duration.ofMinutes(3));
+            assertThat(run.rejected).hasSize(deferred);
+        });
+    }
+
+    @Test
+    void waitsForMailServerThatIsFullAgain() {
+        ProgressRun run = new ProgressRun(SEED, Protection.LATE_CLAIMS, 1, 4);
+        run.config.put("record.retry.timeout.ms", "600000");
+        int onlyAcceptedAttempt = 20;
+        run.status = () -> run.attempts == onlyAcceptedAttempt ? 200 : 452;
+        run.addGood(3);
+        run.run(() -> {
+            run.pass(Duration.ofMinutes(5));
+            run.addGood(1);
+            run.pass(Duration.ofMinutes(20));
+            run.status = () -> 200;
+            run.requireGoodSentWithin(BOUND);
+        });
     }
 
     /** Eight attempts are made before five have failed, and then one after each pause. That makes about 27. */

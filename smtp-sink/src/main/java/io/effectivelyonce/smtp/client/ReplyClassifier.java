@@ -68,6 +68,15 @@ final class ReplyClassifier implements Statuses {
     private static final Pattern OFF_TEXT =
             Pattern.compile("(?i)shut(ting )?down|(not |un)available|timeout|(system|configuration) error");
 
+    /** The statuses for a mail system that has a fault, is full, accepts no mail or is misconfigured (RFC 3463). */
+    private static final Pattern SERVER_FAULT = Pattern.compile("4\\.3\\.[0125]");
+
+    /** The same in words. Postfix says that the service is unavailable if it can't reach a mail filter. */
+    private static final Pattern SERVER_FAULT_TEXT =
+            Pattern.compile("(?i)system storage|disk space|service unavailable");
+
+    private static final String SERVER_FULL = "4.3.1";
+
     private static final Pattern GREYLISTING_TEXT = Pattern.compile("(?i)gr[ae]y-?list");
     private static final Pattern RECIPIENT_TEXT = Pattern.compile("(?i)recipient (address )?(rejected|blocked|denied)");
     private static final Pattern RELAY_TEXT = Pattern.compile("(?i)relay|authenticat|rcpthosts|remote domains");
@@ -163,6 +172,9 @@ final class ReplyClassifier implements Statuses {
         boolean isBusy = reply.code() == CLOSING || reply.code() == TOO_MANY_CONNECTIONS;
         if (!isFull && (isBusy || namesQuota(reply))) {
             if (!isBusy && LIMIT_OF_MAIL_TEXT.matcher(words).find()) {
+                if (reply.status().equals(SERVER_FULL)) {
+                    return ofTemporaryRefusal(reply, words);
+                }
                 // Throttling is waited out for ever, but the user's own limits must be able to end such a mail.
                 return result(AttemptOutcome.FAILED, reply, "the limit is for this mail or its recipient" + TIME_LIMIT);
             }
@@ -206,13 +218,7 @@ final class ReplyClassifier implements Statuses {
                             + ", " + MailOptions.BOUNCE + " and " + ServerOptions.USER);
         }
         if (reply.code() < 500) {
-            // Any number of these replies come from a server that works, so they must not look like an outage.
-            boolean concernsRecipient = MAILBOX_FULL.matcher(reply.status()).matches()
-                    || GREYLISTING_TEXT.matcher(words).find();
-            return result(
-                    concernsRecipient ? AttemptOutcome.UNRESOLVED : AttemptOutcome.FAILED,
-                    reply,
-                    "the refusal is temporary" + TIME_LIMIT);
+            return ofTemporaryRefusal(reply, words);
         }
         if (deniesRecipient(reply, words)) {
             return result(AttemptOutcome.FAILED, reply, "the refusal is for this recipient" + TIME_LIMIT);
@@ -223,6 +229,29 @@ final class ReplyClassifier implements Statuses {
                 "if this reply means that the record is invalid, add reject:"
                         + reply.code() + ":TEXT to " + DeliveryOptions.RULES
                         + ", with a text that only those replies contain");
+    }
+
+    private AttemptResult ofTemporaryRefusal(Reply reply, String words) {
+        // Any number of these replies come from a server that works, so they must not look like an outage.
+        boolean concernsRecipient = MAILBOX_FULL.matcher(reply.status()).matches()
+                || GREYLISTING_TEXT.matcher(words).find();
+        if (!concernsRecipient && mayConcernAllMails(reply, words)) {
+            return result(
+                    AttemptOutcome.DEFERRED,
+                    reply,
+                    "the server is full, has a fault or defers this sender; see its log if that lasts");
+        }
+        return result(
+                concernsRecipient ? AttemptOutcome.UNRESOLVED : AttemptOutcome.FAILED,
+                reply,
+                "the refusal is temporary" + TIME_LIMIT);
+    }
+
+    private static boolean mayConcernAllMails(Reply reply, String words) {
+        return reply.step() == Step.SENDER
+                || SENDER_TEXT.matcher(words).find()
+                || SERVER_FAULT.matcher(reply.status()).matches()
+                || SERVER_FAULT_TEXT.matcher(words).find();
     }
 
     /** Postfix can also say this to a client without a login, so only the user's own limits reject such a mail. */
