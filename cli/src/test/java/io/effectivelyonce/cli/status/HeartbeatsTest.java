@@ -29,6 +29,14 @@ class HeartbeatsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"custom, resume_at_slot, true", "custom, other, false", "initial_only, resume_at_slot, false"})
+    void knowsResumeAtSlot(String mode, String name, boolean streams) {
+        Map<String, String> options = Map.of("snapshot.mode", mode, "snapshot.mode.custom.name", name);
+
+        assertThat(of("source-outbox", options).isPresent()).isEqualTo(streams);
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             heartbeat.interval.ms  | 0
             heartbeat.action.query | update unpublished set at = now()
