@@ -68,6 +68,12 @@ public final class MySqlSessions {
         Sql.run(connection, "SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED");
         Sql.run(connection, "SET time_zone = '+00:00'");
         limit(connection, LOCK_WAIT, IDLE);
+        // A Galera node may not have applied yet what was committed on another node, so an UPDATE could miss its row.
+        // The bits 1, 2 and 4 make a transaction wait for those commits, whether it begins with a read or a write.
+        if (Sql.text(connection, "SHOW VARIABLES WHERE variable_name = 'wsrep_on' AND value = 'ON'")
+                .isPresent()) {
+            Sql.run(connection, "SET wsrep_sync_wait = @@wsrep_sync_wait | 7");
+        }
     }
 
     /**
