@@ -15,6 +15,7 @@ import io.effectivelyonce.jdbc.mysql.claims.MySqlOffsetsTable;
 import io.effectivelyonce.jdbc.mysql.claims.MySqlTransactionControl;
 import io.effectivelyonce.jdbc.mysql.claims.MySqlTransactionStarter;
 import io.effectivelyonce.jdbc.mysql.table.MySqlTriggersAndCascades;
+import io.effectivelyonce.mysql.MySqlSessions;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -96,12 +97,14 @@ final class MySqlSession extends JdbcSession {
 
     /**
      * Pings a connection that has been idle, because MySQL's timeout for idle transactions also closes idle
-     * connections. That must not count as an outage.
+     * connections. That must not count as an outage. The session also ends if the server has become read-only: a former
+     * primary still has the commits that its successor has lost, so a check of the offsets would find no loss.
      */
     @Override
     public boolean closed() {
         try {
-            if (System.nanoTime() - lastUse > IDLE.toNanos() && !connection.isValid(PING_SECONDS)) {
+            if (System.nanoTime() - lastUse > IDLE.toNanos()
+                    && (!connection.isValid(PING_SECONDS) || MySqlSessions.isReadOnly(connection))) {
                 close();
             }
         } catch (SQLException e) {

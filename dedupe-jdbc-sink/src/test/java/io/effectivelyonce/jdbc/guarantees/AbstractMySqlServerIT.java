@@ -30,13 +30,7 @@ abstract class AbstractMySqlServerIT extends SuitePart {
     @Test
     void commitsThatAReplicaNeverReceivedAreWrittenAgain() throws SQLException {
         FakeCluster cluster = new FakeCluster().append(payments(0, 10));
-        try (SinkTaskHarness first = server.counting().start(cluster, 0)) {
-            first.awaitOutcomes();
-        }
-        db.server().stop();
-        MySqlServer replica = ((MySqlServer) db.server()).copy("replica");
-        db.server().start();
-        replica.start();
+        MySqlServer replica = startReplicaAfterWriting(cluster);
         Database behind = replica.database(db.name());
         behind.run("SET GLOBAL read_only = ON");
         // the replica comes first, and would let root write
@@ -57,6 +51,44 @@ abstract class AbstractMySqlServerIT extends SuitePart {
         } finally {
             replica.kill();
         }
+    }
+
+    /** No event arrives after the failover, and the former primary still responds. */
+    @Test
+    void leavesReadOnlyServerWhileIdle() throws SQLException {
+        FakeCluster cluster = new FakeCluster().append(payments(0, 10));
+        MySqlServer replica = startReplicaAfterWriting(cluster);
+        Database behind = replica.database(db.name());
+        try (SinkTaskHarness task = server.counting()
+                .set("connection.url", server.url(db.server().port(), replica.port()))
+                .start(cluster, 10)) {
+            cluster.append(payments(10, 30));
+            task.awaitOutcomes();
+            assertThat(balance()).isEqualTo("30");
+
+            db.run("SET GLOBAL read_only = ON");
+
+            await().atMost(Duration.ofMinutes(2))
+                    .pollInSameThread()
+                    .until(() -> task.poll().rewinds() == 1);
+            task.awaitOutcomes();
+            assertThat(behind.rows("SELECT sum(balance) FROM accounts")).containsExactly("30");
+        } finally {
+            replica.kill();
+            db.run("SET GLOBAL read_only = OFF");
+        }
+    }
+
+    /** Starts a server that has the cluster's current records, and gets no later changes. */
+    private MySqlServer startReplicaAfterWriting(FakeCluster cluster) {
+        try (SinkTaskHarness first = server.counting().start(cluster, 0)) {
+            first.awaitOutcomes();
+        }
+        db.server().stop();
+        MySqlServer replica = ((MySqlServer) db.server()).copy("replica-" + db.name());
+        db.server().start();
+        replica.start();
+        return replica;
     }
 
     @Test
