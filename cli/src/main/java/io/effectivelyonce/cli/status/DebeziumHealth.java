@@ -120,7 +120,7 @@ final class DebeziumHealth {
         return unpublished.isPresent() ? unpublished.get() : checkGrants(connection, options);
     }
 
-    private static String snapshotPage(Connector connector) {
+    static String snapshotPage(Connector connector) {
         return connector.readsOutbox()
                 ? "docs/runbook/failover.md#if-debezium-reads-the-database"
                 : "docs/guides/jdbc-tables.md#after-a-failover-of-the-source";

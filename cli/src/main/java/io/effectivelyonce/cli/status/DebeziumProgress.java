@@ -40,11 +40,23 @@ record DebeziumProgress(Connector connector, Cluster cluster, Heartbeats heartbe
                     AND (stream IS NULL AND backend_start > recently
                         OR backend_xmin IS NOT NULL AND (state = 'active' OR state_change > recently) IS NOT FALSE)""";
 
+    /** A standby is left out, because it may only be behind. */
+    private static final String IS_BEYOND_LOG =
+            "SELECT 1 WHERE CASE WHEN NOT pg_is_in_recovery() THEN pg_current_wal_lsn() - '0/0' < ? END";
+
     /** Returns empty if the connector is up to date, or has had no time for that yet. */
     Optional<Health> check(Connection database, String slot) throws SQLException {
         OffsetSample before = sampleOffsets(database, slot);
         if (!before.isOverdue(heartbeats.maxOffsetAge())) {
             return Optional.empty();
+        }
+        long lsn =
+                before.offsets().stream().mapToLong(DebeziumOffset::lsn).min().orElse(0);
+        if (Sql.text(database, IS_BEYOND_LOG, lsn).isPresent()) {
+            return Optional.of(Health.stuck(
+                    "its offset is beyond the end of the database's log, as after an upgrade or a restore, so it skips"
+                            + " every change",
+                    "take a new snapshot, with the steps in " + DebeziumHealth.snapshotPage(connector)));
         }
         ObservedProgress.Topics topics = watchTopics();
         OffsetSample after = sampleOffsets(database, slot);
