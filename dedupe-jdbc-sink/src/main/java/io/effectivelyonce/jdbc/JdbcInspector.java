@@ -12,6 +12,7 @@ import io.effectivelyonce.jdbc.config.OffsetOptions;
 import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.dialect.Dialect;
 import io.effectivelyonce.jdbc.mode.WriteMode;
+import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.jdbc.offsets.PartitionStarts;
 import io.effectivelyonce.jdbc.writer.JdbcEvent;
 import io.effectivelyonce.jdbc.writer.JdbcRecordConverter;
@@ -24,9 +25,11 @@ import io.effectivelyonce.sink.inspect.Finding;
 import io.effectivelyonce.sink.inspect.InspectorProvider;
 import io.effectivelyonce.sink.inspect.RowVersion;
 import io.effectivelyonce.sink.inspect.SinkInspector;
+import io.effectivelyonce.sink.inspect.SinkInspector.ConvertedRecord;
 import io.effectivelyonce.sink.inspect.TestTarget;
 import io.effectivelyonce.sink.inspect.WriteSet;
 import io.effectivelyonce.sink.task.DetachedTask;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Collections;
 import java.util.HashMap;
@@ -110,8 +113,10 @@ public final class JdbcInspector extends SinkInspector<JdbcEvent> {
     }
 
     private Evidence unclaimed(ConvertedRecord<JdbcEvent> read, LocalDate cutoff, Optional<PartitionStarts> starts) {
-        if (starts.isPresent() && starts.get().claimsBeginAfter(read.record()).isPresent()) {
-            return Evidence.tooOld(config.tooOld(), "the claims of this dedupe.consumer begin at a later offset");
+        Optional<OffsetsTable.Start> begin = starts.flatMap(known -> known.claimsBeginAfter(read.record()));
+        if (begin.isPresent()) {
+            return Evidence.tooOld(config.tooOld(), "the claims of this dedupe.consumer begin at a later offset")
+                    .withClaimsBegan(Instant.ofEpochMilli(begin.get().millis()));
         }
         return read.event()
                 .day()

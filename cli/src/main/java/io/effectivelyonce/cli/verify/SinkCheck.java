@@ -20,6 +20,7 @@ import io.effectivelyonce.cli.verify.Tally.Example;
 import io.effectivelyonce.cli.verify.Tally.Grade;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -210,7 +211,7 @@ final class SinkCheck {
         if (judgement.gap() == Judgement.Gap.UNRECORDED
                 && record.isPassed()
                 && record.consumer().isPresent()) {
-            tally.leaveOut("records from before the rows of its table, which began later or has lost its older rows");
+            tally.leaveOut(describeUnrecorded(record));
         }
         RecordState state = judgement.state();
         boolean overdue = raw.timestamp() < since.toEpochMilli();
@@ -228,6 +229,20 @@ final class SinkCheck {
         } else {
             tally.add(grade, state, 1);
         }
+    }
+
+    /**
+     * A takeover from another consumer leaves the same rows as a restore of the database, so only the operator can tell
+     * them apart. The time is in minutes, so that partitions that began together share a line.
+     */
+    private static String describeUnrecorded(RecordEvidence record) {
+        return record.target()
+                .claimsBegan()
+                .map(time -> "records of " + record.raw().topic() + " from before its claims, which began at "
+                        + time.truncatedTo(ChronoUnit.MINUTES) + ". If that was its first write after a restore or a"
+                        + " failover, the database has lost these events; replay them as in"
+                        + " docs/runbook/failover.md#if-the-standby-was-older-than-the-sink")
+                .orElse("records from before the rows of its table, which began later or has lost its older rows");
     }
 
     /**

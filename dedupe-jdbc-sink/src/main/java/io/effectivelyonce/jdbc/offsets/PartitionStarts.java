@@ -12,7 +12,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -153,15 +153,15 @@ public final class PartitionStarts {
     }
 
     /**
-     * Returns the offset at which the partition's claims begin if the record lies before that offset. A record that was
+     * Returns where and when the partition's claims begin if the record lies before that offset. A record that was
      * created after the claims began belongs to a recreated topic, and gives no result.
      */
-    public OptionalLong claimsBeginAfter(SinkRecord record) {
+    public Optional<Start> claimsBeginAfter(SinkRecord record) {
         Start begin = claimsBegin.get(new TopicPartition(record.originalTopic(), record.originalKafkaPartition()));
         boolean before = begin != null
                 && record.originalKafkaOffset() < begin.offset()
                 && (record.timestamp() == null || record.timestamp() <= begin.millis() + CLOCK_SKEW.toMillis());
-        return before ? OptionalLong.of(begin.offset()) : OptionalLong.empty();
+        return before ? Optional.of(begin) : Optional.empty();
     }
 
     /** Returns the mark of the partition's stored first record, if the given record has the same offset. */

@@ -5,6 +5,7 @@ import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.jdbc.dialect.WriteSession;
 import io.effectivelyonce.jdbc.offsets.OffsetUpdates;
+import io.effectivelyonce.jdbc.offsets.OffsetsTable;
 import io.effectivelyonce.jdbc.offsets.PartitionStarts;
 import io.effectivelyonce.jdbc.sharing.Attempt;
 import io.effectivelyonce.sink.DeadLetterConverter;
@@ -51,6 +52,7 @@ final class OffsetSteps {
         Map<EventId, Long> begins = new HashMap<>();
         for (PendingRecord<JdbcEvent> record : records) {
             starts.claimsBeginAfter(redrives ? DeadLetterConverter.original(record.record()) : record.record())
+                    .map(OffsetsTable.Start::offset)
                     .ifPresent(offset -> begins.put(record.event().id().orElseThrow(), offset));
         }
         return begins;

@@ -10,8 +10,18 @@ import java.util.Optional;
  * @param at when the sink recorded the event, if it stores that; for {@link Finding#UNCOVERED}, the time of the table's
  *     first row
  * @param protectedUntil when the idempotency key that prevents a second effect may expire at the service
+ * @param claimsBegan when the sink's claims began in the record's partition, if they begin at a later offset
  */
-public record Evidence(Finding finding, String reason, Optional<Instant> at, Optional<Instant> protectedUntil) {
+public record Evidence(
+        Finding finding,
+        String reason,
+        Optional<Instant> at,
+        Optional<Instant> protectedUntil,
+        Optional<Instant> claimsBegan) {
+
+    public Evidence(Finding finding, String reason, Optional<Instant> at, Optional<Instant> protectedUntil) {
+        this(finding, reason, at, protectedUntil, Optional.empty());
+    }
 
     public Evidence(Finding finding, String reason, Optional<Instant> at) {
         this(finding, reason, at, Optional.empty());
@@ -28,5 +38,9 @@ public record Evidence(Finding finding, String reason, Optional<Instant> at, Opt
             case SKIP, REJECT -> Finding.TOO_OLD;
         };
         return new Evidence(finding, reason);
+    }
+
+    public Evidence withClaimsBegan(Instant time) {
+        return new Evidence(finding, reason, at, protectedUntil, Optional.of(time));
     }
 }
