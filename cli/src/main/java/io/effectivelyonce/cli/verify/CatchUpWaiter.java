@@ -55,6 +55,20 @@ record CatchUpWaiter(Verification run, Connector debezium, OnDemandConnection da
     }
 
     /**
+     * Returns the remedy for a connector that hasn't caught up. On MySQL, status can't tell whether Debezium publishes.
+     */
+    static String remedyForLag(Connector connector) {
+        String status = "effectively-once status " + connector;
+        if (!connector.className().matches("(io\\.debezium\\..*\\.)?(MySql|MariaDb)(Connector)?")
+                || !connector.is("RUNNING")) {
+            return status;
+        }
+        return "after a failover, Debezium may still read the former primary. Restart its task if it uses GTIDs, and"
+                + " take a new snapshot if it doesn't or if the restart fails; see"
+                + " docs/runbook/failover.md#if-debezium-reads-mysql. Without a failover, see: " + status;
+    }
+
+    /**
      * Returns whether Debezium has published all that its database has committed so far. Also returns true as soon as
      * the wait isn't needed.
      */
@@ -122,14 +136,22 @@ record CatchUpWaiter(Verification run, Connector debezium, OnDemandConnection da
     }
 
     private Supplier<Progress> inMySql() {
-        BinlogPosition position = database.run("reading the position of the binary log", BinlogPosition::current);
+        BinlogPosition position = endOfBinlog();
         return () -> {
-            if (debezium.status().isPresent()
-                    && run.cluster.connect().offsets(debezium.name()).stream().anyMatch(position::isReachedBy)) {
+            List<JsonNode> offsets =
+                    debezium.status().isPresent() ? run.cluster.connect().offsets(debezium.name()) : List.of();
+            // An offset beyond the end of this server's log is from a former primary, and proves nothing.
+            if (offsets.stream()
+                    .anyMatch(offset ->
+                            position.isReachedBy(offset) && !endOfBinlog().isPassedBy(offset))) {
                 return Progress.CONFIRMED;
             }
             return query(SENT_ALL).isPresent() ? Progress.SENT : Progress.BEHIND;
         };
+    }
+
+    private BinlogPosition endOfBinlog() {
+        return database.run("reading the position of the binary log", BinlogPosition::current);
     }
 
     private Optional<String> query(String sql, Object... arguments) {
@@ -145,6 +167,10 @@ record CatchUpWaiter(Verification run, Connector debezium, OnDemandConnection da
                 // MariaDB and MySQL before 8.2 have only the older statement.
                 return Sql.query(connection, "SHOW MASTER STATUS", reader).get(0);
             }
+        }
+
+        boolean isPassedBy(JsonNode stored) {
+            return new BinlogPosition(file, offset + 1).isReachedBy(stored);
         }
 
         boolean isReachedBy(JsonNode stored) {

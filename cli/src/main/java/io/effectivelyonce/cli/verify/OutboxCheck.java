@@ -256,7 +256,7 @@ final class OutboxCheck {
         Instant time = event.time().orElse(Instant.EPOCH);
         Instant earliest = time.minus(outbox.timeTolerance()).minus(Verification.CLOCK_SKEW);
         if (sourceLags) {
-            String remedy = "effectively-once status " + connector;
+            String remedy = CatchUpWaiter.remedyForLag(connector);
             countUnknown(outbox, event, absent + ", and the source hasn't caught up", remedy);
         } else if (search.removals(event.topic()).byCompaction()) {
             tally.add(Grade.UNCHECKABLE, RowOutcome.CANNOT_KNOW, 1);
@@ -275,7 +275,8 @@ final class OutboxCheck {
         } else {
             String why = absent + (polled ? ", though it is marked as published" : ", though the source has passed it");
             String first = "look for its effect in the target, because another relay may have sent it."
-                    + " If it is there, change nothing";
+                    + " If it is there, change nothing. A repair comes too late for the order: the event will follow"
+                    + " the later events of its aggregate, and overwrite their values unless the sink compares versions";
             String remedy = "only if the effect is absent and still wanted, "
                     + (polled
                             ? "clear the row's mark and reset any status"

@@ -308,7 +308,7 @@ final class RowCheck {
         }
         if (lagging.isPresent()) {
             why += ", but " + lagging.get() + " hasn't caught up";
-            return new Example(copy.toString(), "", why, "", "effectively-once status " + lagging.get(), values);
+            return new Example(copy.toString(), "", why, "", CatchUpWaiter.remedyForLag(lagging.get()), values);
         }
         if (ReusedOffsets.canAffect(followed.sink()::option)) {
             // The sink would drop a snapshot too, if its records had offsets that the sink has seen before.

@@ -439,7 +439,7 @@ class VerifyIT extends AbstractVerifyIT {
         sql(
                 "insert into NAME (aggregateid, published_at, created_at) values ('forgotten', now(), now() - interval '2 days')");
         verify(source() + " --since 1h", 1, "applied=1500 waiting=1 missing=1")
-                .prints(idOf("forgotten"), "clear the row's mark");
+                .prints(idOf("forgotten"), "clear the row's mark", "too late for the order");
 
         sql("update NAME set published_at = null where aggregateid = 'forgotten'");
         connect().resume(source());
@@ -472,7 +472,7 @@ class VerifyIT extends AbstractVerifyIT {
         sql("alter publication NAME add table NAME");
 
         verify(source(), 1, "applied=1 missing=1")
-                .prints(idOf("unseen"), "only if the effect is absent", "insert it again");
+                .prints(idOf("unseen"), "only if the effect is absent", "insert it again", "too late for the order");
 
         sql(
                 "with gone as (delete from NAME where aggregateid = 'unseen' returning *) insert into NAME select * from gone");

@@ -46,6 +46,12 @@ public final class NightlyScript {
         return Files.readString(folder.resolve("effectively-once.prom"));
     }
 
+    /** Runs the crontab's line for every quarter of an hour, and returns its output and its exit code. */
+    public static String verifySource(ConnectWorker worker) throws IOException, InterruptedException {
+        String schedule = "*/15 * * * * kafka ";
+        return runAsCron(textBetween(schedule, "\n").replace(schedule, ""), worker);
+    }
+
     private static String textBetween(String beginning, String end) throws IOException {
         String page = Files.readString(Checkout.find().root().resolve("docs/operating/monitoring.md"));
         int from = page.indexOf(beginning);

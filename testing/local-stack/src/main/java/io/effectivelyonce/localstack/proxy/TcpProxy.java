@@ -99,6 +99,11 @@ public final class TcpProxy implements AutoCloseable {
         cut();
     }
 
+    /** Forwards new connections to another port and keeps the existing ones, as when a name gets a new address. */
+    public void leadNewConnectionsTo(int otherPort) {
+        serverPort = otherPort;
+    }
+
     /** Delays all data of new connections in both directions, however much is in transit. */
     public TcpProxy delay(Duration oneWay) {
         delay = oneWay;
