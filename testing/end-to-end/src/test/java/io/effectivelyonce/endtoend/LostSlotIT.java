@@ -90,9 +90,10 @@ class LostSlotIT {
 
     private void followRunbook(PostgresServer server, Path folder) throws Exception {
         ProcessBuilder bash = new ProcessBuilder().directory(folder.toFile());
-        CommandLineTools.equip(bash, checkout);
         bash.environment()
                 .putAll(Map.of(
+                        "PATH",
+                        checkout.root().resolve("cli/src/main/sh") + ":" + System.getenv("PATH"),
                         "CONNECT",
                         pipeline.stack().connect().url(),
                         "PGHOST",

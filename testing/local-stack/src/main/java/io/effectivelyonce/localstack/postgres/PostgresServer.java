@@ -219,7 +219,8 @@ public final class PostgresServer extends DatabaseServer {
         }
     }
 
-    private void runClient(String program, String... arguments) throws IOException {
+    /** Runs one of PostgreSQL's client programs, such as {@code pg_restore}, against this server. */
+    public void runClient(String program, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(programs.program(program)));
         command.addAll(List.of(arguments));
         ServerProcess.run(
