@@ -534,7 +534,7 @@ class StoppedOutboxIT {
         awaitAnswer(() -> outbox.run("verify").exits(0).prints("300 quarantined"));
 
         runFromRunbook(topic, "kafka-get-offsets.sh .*?> quarantined.json");
-        String repair = outbox.setup == POLLING_SAMPLE ? "update outbox set .*?;" : "begin;.*?drop table repaired;";
+        String repair = outbox.setup == POLLING_SAMPLE ? "update outbox set .*?;" : "begin;.*?commit;";
         outbox.database.run(DeployedOutbox.excerpt(RUNBOOK, repair));
         assertThat(outbox.awaitPublished("order")).hasSize(601);
 
