@@ -1,0 +1,102 @@
+package io.effectivelyonce.site;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.commonmark.node.AbstractVisitor;
+import org.commonmark.node.FencedCodeBlock;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests that each block that a user pastes stops at its first error. */
+@Tag("system")
+class BlocksOnPagesTest {
+    private static final Path DOCS = Sources.ROOT.resolve("docs");
+
+    /** The SQL of these pages goes into the files of a migration tool, which has its own transactions. */
+    private static final List<String> MIGRATIONS = List.of("reference/tables.md", "recipes/stored-function.md");
+
+    @Test
+    void stopsEveryBlockAtFirstError() throws IOException {
+        List<String> findings = new ArrayList<>();
+        int checked = 0;
+        for (Path page : pages()) {
+            for (FencedCodeBlock block : blocks(page)) {
+                for (String remedy : check(page, block)) {
+                    findings.add(DOCS.relativize(page) + ": " + remedy + ":\n" + block.getLiteral());
+                }
+                checked++;
+            }
+        }
+        assertThat(checked).isGreaterThan(200);
+        assertThat(findings).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "stop_connector a\npsql -c 'truncate t'\n",
+                "for name in a b; do stop_connector $name; done\n",
+                "set -euo pipefail\nstop_connector a\n",
+                "(\nset -euo pipefail\nstop_connector a\n)\nstop_connector b\n",
+                "(\nset -euo pipefail\nstop_connector a\n) && stop_connector b\n",
+                "(\nset -euo pipefail\nstop_connector a && stop_connector b\nstop_connector c\n)\n",
+                "curl -sS -X PUT $CONNECT/connectors/a/stop\n",
+                "psql <<'END'\ntruncate t;\nEND\n",
+                "connect PUT /connectors/a/config \"$(config_of b)\"\n"
+            })
+    void findsCommandsThatContinue(String block) {
+        assertThat(BlockRules.checkShell(block)).isNotEmpty();
+    }
+
+    @Test
+    void findsStatementsWithoutTransaction() {
+        assertThat(BlockRules.checkSql("truncate a;\ntruncate b;\n")).isNotEmpty();
+    }
+
+    private static List<String> check(Path page, FencedCodeBlock block) {
+        String text = block.getLiteral();
+        return switch (block.getInfo()) {
+            case "sh", "shell", "bash" ->
+                isNightlyScript(text) || showsResult(block) ? List.of() : BlockRules.checkShell(text);
+            case "sql" -> MIGRATIONS.stream().anyMatch(page::endsWith) ? List.of() : BlockRules.checkSql(text);
+            default -> List.of();
+        };
+    }
+
+    /** That script is saved as a file, and must run its other checks after one has failed. */
+    private static boolean isNightlyScript(String block) {
+        return block.contains("failed=1");
+    }
+
+    /** The pages' tests repeat a block until it prints the output below it, so such a block is harmless to repeat. */
+    private static boolean showsResult(FencedCodeBlock block) {
+        return block.getNext() instanceof FencedCodeBlock next && next.getInfo().equals("text");
+    }
+
+    private static List<FencedCodeBlock> blocks(Path page) throws IOException {
+        List<FencedCodeBlock> blocks = new ArrayList<>();
+        Page.read(page).document().accept(new AbstractVisitor() {
+            @Override
+            public void visit(FencedCodeBlock block) {
+                blocks.add(block);
+            }
+        });
+        return blocks;
+    }
+
+    private static List<Path> pages() throws IOException {
+        try (Stream<Path> files = Files.walk(DOCS)) {
+            return files.filter(
+                            file -> file.toString().endsWith(".md") && !file.startsWith(DOCS.resolve("contributing")))
+                    .toList();
+        }
+    }
+}
