@@ -7,6 +7,7 @@ public enum RepeatReason {
     BEFORE_CLAIMS("records lie before the claims of their partition"),
     TABLES_READ("the tables had to be read"),
     TABLE_ALTERED("the table was altered in the meantime"),
+    COLUMN_TYPE_CHANGED("a column of table %s has another type"),
     STATEMENT_PLANS_OUTDATED("a table of the statements has been altered"),
     PARAMETER_TYPES_OUTDATED("a table or a function of the statements has been altered"),
     KEY_SPELLINGS("records write one key in several ways"),

@@ -1,12 +1,15 @@
 package io.effectivelyonce.jdbc.table;
 
 import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.DatabaseKind;
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.repeat.RepeatException;
 import io.effectivelyonce.jdbc.repeat.RepeatReason;
 import io.effectivelyonce.jdbc.repeat.SingleEventMigrationCheck;
 import io.effectivelyonce.jdbc.row.RowChange;
+import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,6 +28,7 @@ final class SchemaChangeDetector {
     private final TableDefinitions definitions;
     private final Map<TableName, String> digests = new HashMap<>();
     private final Map<TableName, String> definitionDigests = new HashMap<>();
+    private final Map<TableName, Map<String, ColumnShape>> firstColumns = new HashMap<>();
     private final TableRestrictions restrictions;
     private final SingleEventMigrationCheck singleEvents = new SingleEventMigrationCheck();
 
@@ -54,11 +58,29 @@ final class SchemaChangeDetector {
         for (Map.Entry<TableName, String> table : current.entrySet()) {
             if (!table.getValue().equals(digests.get(table.getKey()))) {
                 definitions.hasChangedSinceRead(table.getKey());
+                reconnectIfTypeChanged(table.getKey());
                 restrictions.forget(table.getKey());
                 digests.put(table.getKey(), table.getValue());
             }
         }
         definitionDigests.putAll(ofDefinitions);
+    }
+
+    /**
+     * PostgreSQL compiles a trigger's function once for each session, so the function would go on rounding its values
+     * to a column's old type.
+     */
+    private void reconnectIfTypeChanged(TableName table) throws RepeatException {
+        TableDefinition definition = definitions.of(table);
+        if (access.kind() != DatabaseKind.POSTGRES || definition == null) {
+            return;
+        }
+        Map<String, ColumnShape> first = firstColumns.computeIfAbsent(table, name -> new HashMap<>());
+        definition.columns().forEach(first::putIfAbsent);
+        if (!first.entrySet().containsAll(definition.columns().entrySet())) {
+            Sql.closeQuietly(access.connection());
+            throw new RepeatException(RepeatReason.COLUMN_TYPE_CHANGED, table.toString());
+        }
     }
 
     /** A new session refuses such cascades too, but a migration can add one at any time. */

@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc.integration;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.localstack.PostgresExtension;
@@ -121,7 +122,72 @@ class ConcurrentMigrationsIT {
     }
 
     @Test
+    void refusesTableThatLostItsKey() {
+        assertWaitsForKey("ALTER TABLE orders DROP CONSTRAINT orders_pkey", "orders");
+    }
+
+    @Test
+    void refusesViewThatLostItsKey() {
+        postgres.run("CREATE VIEW shown AS TABLE orders");
+
+        assertWaitsForKey(
+                "CREATE TABLE keyless AS TABLE orders; CREATE OR REPLACE VIEW shown AS TABLE keyless", "shown");
+    }
+
+    /** The server would accept an update without a unique key, and change every row that has the key's value. */
+    private static void assertWaitsForKey(String migration, String table) {
+        postgres.run("INSERT INTO orders SELECT generate_series(0, " + WARM_UP + "), 0");
+        try (LogCapture log = new LogCapture();
+                SinkTaskHarness task = sink(true)
+                        .set("table.name.format", table)
+                        .set("insert.mode", "update")
+                        .set("pk.mode", "record_value")
+                        .set("pk.fields", "id")
+                        .start()) {
+            warmUp(task);
+            postgres.run(migration);
+            task.put(order(WARM_UP)).awaitWaiting();
+
+            await().untilAsserted(() -> assertThat(log.text()).contains("has no unique index"));
+        }
+        assertThat(postgres.rows("SELECT code FROM " + table + " WHERE id = " + WARM_UP))
+                .containsOnly("0");
+    }
+
+    /** The new field makes the task read the table before any write could notice the migration. */
+    @Test
+    void renewsTriggerWithNewField() {
+        postgres.run("""
+                ALTER TABLE orders ADD share numeric(9,2);
+                CREATE FUNCTION divide() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN new.share = new.code / 3.0; RETURN new; END';
+                CREATE TRIGGER divide BEFORE INSERT ON orders FOR EACH ROW EXECUTE FUNCTION divide()""");
+        try (SinkTaskHarness task = sink(true).start()) {
+            warmUp(task);
+            postgres.run("ALTER TABLE orders ALTER share TYPE numeric(9,4), ADD note text");
+            task.write(SinkRecords.event(
+                    WARM_UP, SinkRecords.id(WARM_UP), "Placed", Map.of("id", WARM_UP, "code", 7, "note", "new")));
+        }
+
+        assertThat(postgres.rows("SELECT share FROM orders WHERE note = 'new'")).containsExactly("2.3333");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void warnsOnceOfLeadingZeros(boolean tableMode) {
+        try (LogCapture log = new LogCapture();
+                SinkTaskHarness task = sink(tableMode).start()) {
+            warmUp(task);
+            postgres.run("ALTER TABLE orders ALTER code TYPE varchar");
+            task.write(order(WARM_UP));
+
+            assertThat(log.text()).containsOnlyOnce("a text loses its leading zeros in int4");
+        }
+        assertThat(codesAfterWarmUp()).containsExactly("007");
+    }
+
+    @Test
     void refusesNewCascadeOnReplica() {
+        postgres.run("ALTER TABLE orders ADD parent int");
         String role = postgres.name() + "_copy";
         postgres.run(
                 "CREATE ROLE %1$s LOGIN PASSWORD 'secret'; GRANT ALL ON SCHEMA public TO %1$s; GRANT ALL ON orders TO %1$s"
@@ -133,7 +199,8 @@ class ConcurrentMigrationsIT {
                         .set("session.replication.role", "replica")
                         .start()) {
             warmUp(task);
-            postgres.run("ALTER TABLE orders ADD parent int CONSTRAINT parent REFERENCES orders ON DELETE CASCADE");
+            postgres.run(
+                    "ALTER TABLE orders ADD CONSTRAINT parent FOREIGN KEY (parent) REFERENCES orders ON DELETE CASCADE");
             task.put(order(WARM_UP)).awaitWaiting();
             assertThat(codesAfterWarmUp()).isEmpty();
 

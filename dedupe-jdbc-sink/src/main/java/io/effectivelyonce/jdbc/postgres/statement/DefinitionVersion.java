@@ -13,21 +13,18 @@ import java.util.Set;
  */
 public record DefinitionVersion(Map<String, String> digests, List<String> functions) {
     /**
-     * A constraint counts only by its id, and a unique index by its columns, because REINDEX CONCURRENTLY writes their
-     * rows again.
+     * Covers the columns, the unique keys, the triggers with those of foreign keys, a view's query, whether other
+     * tables inherit, and the functions. A unique index counts only by its columns, because REINDEX CONCURRENTLY writes
+     * its row again.
      */
     private static final String DIGESTS = """
             SELECT name, (SELECT concat(count(*), ' ', sum(hashtextextended(concat(id, ' ', written), 0))) FROM (
                 SELECT attrelid AS id, xmin AS written FROM pg_attribute WHERE attrelid = named AND attnum > 0
-                UNION ALL SELECT oid, '0'::xid FROM pg_constraint WHERE conrelid = named AND conparentid = 0
                 UNION ALL SELECT DISTINCT hashtext(concat(indkey, indpred IS NULL))::oid, '0'::xid FROM pg_index
                     WHERE indrelid = named AND indisunique AND indisvalid
                 UNION ALL SELECT oid, xmin FROM pg_trigger WHERE tgrelid = named
                 UNION ALL SELECT oid, xmin FROM pg_rewrite WHERE ev_class = named
-                UNION ALL SELECT hashtext(concat(relrowsecurity, relforcerowsecurity, relhassubclass))::oid, '0'::xid
-                    FROM pg_class WHERE oid = named
-                UNION ALL SELECT oid, xmin FROM pg_type WHERE oid = ANY (ARRAY(
-                    SELECT atttypid FROM pg_attribute WHERE attrelid = named AND atttypid >= 16384))
+                UNION ALL SELECT oid, '0'::xid FROM pg_class WHERE oid = named AND relhassubclass
                 UNION ALL SELECT oid, xmin FROM pg_proc WHERE proname = ANY ((SELECT ?::text[])::name[])) AS entries)
             FROM unnest((SELECT ?::text[])) AS name, to_regclass(name) AS named""";
 

@@ -45,7 +45,8 @@ public final class PostgresStatements implements Statements {
     /** Selects the tables whose names occur among the words of a statement. */
     private static final String TABLES = """
             SELECT oid::regclass::text FROM pg_class WHERE relname = ANY (?::text[]::name[]) AND relkind IN ('r', 'p', 'v', 'f')
-                AND (pg_table_is_visible(oid) OR relnamespace::regnamespace::text = ANY (?::text[]))
+                AND (pg_table_is_visible(oid)
+                    OR relnamespace IN (SELECT oid FROM pg_namespace WHERE nspname = ANY (?::text[]::name[])))
                 AND has_schema_privilege(relnamespace, 'USAGE')""";
 
     private final Connection connection;
