@@ -189,6 +189,7 @@ final class DeployedOutbox {
 
     /**
      * Waits for the exit code and the state, and asserts that the JSON has exactly the usual members and these lines.
+     * It may also have advice, which follows the settings and not the state.
      */
     JsonNode awaitJson(int exitCode, String state, String... lines) {
         List<String> members = new ArrayList<>(List.of("connector", "state", "tasks", "lag", "since", "why", "do"));
@@ -197,7 +198,10 @@ final class DeployedOutbox {
         awaitAnswer(() -> {
             row.set(run("status", "--json").exits(exitCode).json().at("/connectors/0"));
             assertThat(row.get().path("state").asText()).isEqualTo(state);
-            assertThat(row.get().fieldNames()).toIterable().containsExactlyInAnyOrderElementsOf(members);
+            assertThat(row.get().fieldNames())
+                    .toIterable()
+                    .filteredOn(name -> !name.equals("advice"))
+                    .containsExactlyInAnyOrderElementsOf(members);
         });
         return row.get();
     }

@@ -269,8 +269,9 @@ class StoppedOutboxIT {
 
     private void acceptsNoHeartbeats(DeployedOutbox outbox) throws Exception {
         outbox.start("heartbeat.interval.ms=0");
-        assertThat(outbox.awaitJson(0, "running", "advice").path("advice").asText())
-                .contains("can't tell");
+        JsonNode status = outbox.awaitJson(0, "running");
+        assertThat(status.path("why").asText()).contains("can't tell");
+        assertThat(status.path("advice").asText()).contains("disk");
     }
 
     private void acceptsLoginPlugin(DeployedOutbox outbox) throws Exception {
