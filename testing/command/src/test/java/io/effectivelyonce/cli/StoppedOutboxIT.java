@@ -346,6 +346,7 @@ class StoppedOutboxIT {
                         .isEqualTo("running");
                 return;
             }
+            outbox.connect().delete(outbox.name);
             outbox.set("slot.name=repeat_" + minutes);
         }
     }
