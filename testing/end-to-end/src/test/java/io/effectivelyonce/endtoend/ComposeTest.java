@@ -290,7 +290,7 @@ class ComposeTest {
     void dockerNeverCreatesTheFoldersOfTheBuild() {
         assertThat((List<?>) service("connect").get("volumes"))
                 .filteredOn(volume -> mount(volume).contains("/target/"))
-                .hasSize(4)
+                .hasSize(5)
                 .allSatisfy(volume -> assertThat(volume).asString().contains("create_host_path=false"));
     }
 
