@@ -17,7 +17,7 @@ import java.util.Optional;
  */
 final class CommandLineTools {
     private static final Duration LIMIT = Duration.ofMinutes(5);
-    private static final String CURL_OPTIONS = "fail\nretry = 60\nretry-all-errors\nretry-delay = 1\n";
+    private static final String CURL_OPTIONS = "retry = 60\nretry-all-errors\nretry-delay = 1\n";
 
     private static Path folder;
 
