@@ -88,7 +88,10 @@ nav:
           - runbook/topics-and-indices.md
       - operating/performance.md
       - compatibility.md
-      - older-versions.md
+      - Upgrades:
+          - upgrades/0.11.0.md
+          - upgrades/0.10.0.md
+          - older-versions.md
   - Reference:
       - Options:
           - outbox-smt: reference/outbox-smt.md
