@@ -81,7 +81,7 @@ class BlocksOnPagesTest {
         return block.getNext() instanceof FencedCodeBlock next && next.getInfo().equals("text");
     }
 
-    private static List<FencedCodeBlock> blocks(Path page) throws IOException {
+    static List<FencedCodeBlock> blocks(Path page) throws IOException {
         List<FencedCodeBlock> blocks = new ArrayList<>();
         Page.read(page).document().accept(new AbstractVisitor() {
             @Override
@@ -92,7 +92,7 @@ class BlocksOnPagesTest {
         return blocks;
     }
 
-    private static List<Path> pages() throws IOException {
+    static List<Path> pages() throws IOException {
         try (Stream<Path> files = Files.walk(DOCS)) {
             return files.filter(
                             file -> file.toString().endsWith(".md") && !file.startsWith(DOCS.resolve("contributing")))
