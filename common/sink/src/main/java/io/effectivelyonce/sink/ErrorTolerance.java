@@ -19,8 +19,11 @@ public final class ErrorTolerance {
     private static final String QUEUE = "errors.deadletterqueue.topic.name";
     private static final String HEADERS = "errors.deadletterqueue.context.headers.enable";
 
+    /** Connect would create the topic with a retention, and fails to create it with fewer than three brokers. */
+    private static final String NEW_QUEUE = QUEUE + " (create that topic first) and " + HEADERS + "=true";
+
     /** The options that a message names if it advises a dead letter queue. */
-    public static final String QUEUE_OPTIONS = TOLERANCE + "=all, " + QUEUE + " and " + HEADERS + "=true";
+    public static final String QUEUE_OPTIONS = TOLERANCE + "=all, " + NEW_QUEUE;
 
     private final ErrantRecordReporter reporter;
     private final String whyNot;
@@ -41,8 +44,8 @@ public final class ErrorTolerance {
         }
         ErrantRecordReporter reporter = context.errantRecordReporter();
         if (reporter == null) {
-            return stopping("errors.tolerance is all, but there is no dead letter queue: set " + QUEUE + " and "
-                    + HEADERS + "=true (or errors.log.enable=true to log such records and drop them)");
+            return stopping("errors.tolerance is all, but there is no dead letter queue: set " + NEW_QUEUE
+                    + " (or errors.log.enable=true to log such records and drop them)");
         }
         return new ErrorTolerance(reporter, "", namesQueue(config), enablesLog(config));
     }
@@ -54,8 +57,8 @@ public final class ErrorTolerance {
         if (tolerates(config) && !namesQueue(config) && !enablesLog(config)) {
             rules.report(
                     TOLERANCE,
-                    "all without a dead letter queue or a log would lose records silently: set " + QUEUE + " and "
-                            + HEADERS + "=true, or errors.log.enable=true to only log them");
+                    "all without a dead letter queue or a log would lose records silently: set " + NEW_QUEUE
+                            + ", or errors.log.enable=true to only log them");
         }
     }
 
