@@ -95,7 +95,9 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unsettle
                                 + ", the limit may concern only that record; see docs/reference/retries.md#throttling");
             case RECORD ->
                 Health.stuck(
-                        "record " + first + " is refused, or waits for a row that it refers to",
+                        "record " + first
+                                + " is refused, and the task tries it again; the cause can be the record, a missing row"
+                                + " that it refers to, or a server that is being deployed",
                         "see the worker's log, and: effectively-once preview " + sink.name() + " --record " + first);
             case TARGET ->
                 Health.stuck(
