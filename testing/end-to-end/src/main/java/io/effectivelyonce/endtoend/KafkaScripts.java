@@ -12,13 +12,22 @@ import java.util.Map;
  * classes.
  */
 final class KafkaScripts {
+    private static final String TOOLS = "org.apache.kafka.tools.";
     private static final Map<String, String> CLASSES = Map.of(
-            "kafka-topics.sh", "TopicCommand",
-            "kafka-get-offsets.sh", "GetOffsetShell",
-            "kafka-delete-records.sh", "DeleteRecordsCommand",
-            "kafka-consumer-groups.sh", "consumer.group.ConsumerGroupCommand",
-            "kafka-console-producer.sh", "ConsoleProducer",
-            "kafka-console-consumer.sh", "consumer.ConsoleConsumer");
+            "kafka-configs.sh",
+            "kafka.admin.ConfigCommand",
+            "kafka-topics.sh",
+            TOOLS + "TopicCommand",
+            "kafka-get-offsets.sh",
+            TOOLS + "GetOffsetShell",
+            "kafka-delete-records.sh",
+            TOOLS + "DeleteRecordsCommand",
+            "kafka-consumer-groups.sh",
+            TOOLS + "consumer.group.ConsumerGroupCommand",
+            "kafka-console-producer.sh",
+            TOOLS + "ConsoleProducer",
+            "kafka-console-consumer.sh",
+            TOOLS + "consumer.ConsoleConsumer");
 
     /**
      * The first run of a tool writes an archive of its classes, with which later runs start faster. The archive gets
@@ -29,7 +38,7 @@ final class KafkaScripts {
             archive=%s
             if [ -f "$archive" ]; then classes=-XX:SharedArchiveFile=$archive; else classes=%s; fi
             %s -XX:+UseSerialGC -XX:TieredStopAtLevel=1 "$classes" -Xlog:disable -Dorg.slf4j.simpleLogger.defaultLogLevel=warn \\
-                -XX:-UseDynamicNumberOfCompilerThreads -XX:MetaspaceSize=256m -cp %s org.apache.kafka.tools.%s "$@"
+                -XX:-UseDynamicNumberOfCompilerThreads -XX:MetaspaceSize=256m -cp %s %s "$@"
             status=$?
             if [ -f "$archive.$$" ]; then mv -f "$archive.$$" "$archive"; fi
             exit $status
