@@ -337,6 +337,7 @@ spec:
   class: io.effectivelyonce.smtp.SmtpSinkConnector
   tasksMax: 1
   # This sink sends the same e-mails as sink-emails. Keep one of the two, and remove this line if it is this one.
+  # Do that before you apply the file, because Strimzi before 1.2 starts a new connector before it stops it.
   state: stopped
   listOffsets:
     toConfigMap:
