@@ -1,7 +1,7 @@
 package io.effectivelyonce.jdbc.integration;
 
+import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.localstack.PostgresExtension;
