@@ -69,7 +69,7 @@ final class MemoryRows implements RowStore {
     TableModeContext access() {
         return new TableModeContext(
                 DatabaseKind.POSTGRES,
-                only(Connection.class, Map.of("rollback", none -> client.rollback())),
+                only(Connection.class, Map.of("rollback", none -> client.rollback(), "close", none -> disconnect())),
                 config,
                 catalog,
                 only(
@@ -84,6 +84,12 @@ final class MemoryRows implements RowStore {
                 null, // the sink alters no table here
                 this,
                 deletedRows);
+    }
+
+    /** The rollback lets the client know that its connection is closed. */
+    private boolean disconnect() {
+        client.close();
+        return client.rollback();
     }
 
     /** An object with these methods of a large interface. Each gets its first argument. */
