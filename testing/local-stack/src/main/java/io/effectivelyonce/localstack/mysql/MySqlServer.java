@@ -165,6 +165,10 @@ public final class MySqlServer extends DatabaseServer {
 
     @Override
     protected void probe() throws SQLException {
-        connect("").close();
+        try (Connection connection = connect("");
+                Statement statement = connection.createStatement()) {
+            // A Galera node accepts logins before it has joined its cluster, but refuses this statement meanwhile.
+            statement.execute("DO 0");
+        }
     }
 }
