@@ -15,14 +15,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.sql.SQLException;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * MySQL fails over under Debezium's sample, and the former primary keeps running. The test is slow because verify waits
- * over a minute for the connector.
- */
-@Tag("slow")
+/** MySQL fails over under Debezium's sample, and the former primary keeps running. */
 class MySqlFailoverIT {
     private static final MySqlVersion VERSION = MySqlVersion.MYSQL_8_4;
     private static final String SOURCE = "source-outbox";

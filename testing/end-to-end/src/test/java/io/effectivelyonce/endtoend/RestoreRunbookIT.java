@@ -68,6 +68,8 @@ class RestoreRunbookIT {
 
     private final String polling = name + "-polling";
     private final String produced = name + "-produced";
+    private final Map<String, String> debeziumOptions = new HashMap<>(
+            Map.of("topic.prefix", name, "heartbeat.interval.ms", "500", "status.update.interval.ms", "500"));
     private LocalStack servers;
     private PostgresServer old;
     private PostgresServer next;
@@ -107,23 +109,35 @@ class RestoreRunbookIT {
     @Test
     void appliesEachEventOnceThroughUpgrade() throws Exception {
         startPipeline();
+        assertExactUpgrade("initial");
+    }
+
+    @Test
+    @Tag("slow")
+    void upgradesWithResumeAtSlot() throws Exception {
+        debeziumOptions.putAll(OutboxReader.RESUME_AT_SLOT);
+        startPipeline();
+        assertExactUpgrade("custom");
+    }
+
+    private void assertExactUpgrade(String mode) throws Exception {
         ProgramOutput mistyped = paste(text(Block.STOP_FOR_UPGRADE).replace("outbox_slot", "mistyped"), old);
         assertThat(mistyped.code()).as(mistyped.text()).isNotZero();
-        assertThat(snapshotMode()).isEqualTo("initial");
+        assertThat(snapshotMode()).isEqualTo(mode);
         sendEvents(old);
 
         follow(text(Block.STOP_FOR_UPGRADE), old);
         lockOut();
         restoreWhileEventsArrive(old.dump(old.database("shop")));
         follow(text(Block.LET_IN), next);
-        follow(text(Block.RESUME_AFTER_UPGRADE), next);
-        // A new task must take no snapshot, although it has the mode initial again.
+        follow(text(Block.RESUME_AFTER_UPGRADE).replace("initial", mode), next);
+        // A new task must take no snapshot, although it has its former mode again.
         pipeline.rest().stop(debezium);
         pipeline.rest().resume(debezium);
 
         sendEvents(next);
         assertEachEventOnce(next);
-        assertThat(snapshotMode()).isEqualTo("initial");
+        assertThat(snapshotMode()).isEqualTo(mode);
         assertThat(topic(debezium).records())
                 .hasSameSizeAs(next.database("shop").rows("select id from outbox"));
     }
@@ -186,7 +200,6 @@ class RestoreRunbookIT {
 
     /** Repeats the upgrade without the runbook, and has to wait a minute until the connector's offset is overdue. */
     @Test
-    @Tag("slow")
     void advisesSnapshotForOffsetBeyondLog() throws Exception {
         for (int segment = 0; segment < 5; segment++) {
             old.database("shop").run("select pg_logical_emit_message(true, 'heartbeat', '')", "select pg_switch_wal()");
@@ -234,10 +247,7 @@ class RestoreRunbookIT {
     }
 
     private void startPipeline() throws Exception {
-        registerSource(
-                debezium,
-                "source-outbox",
-                Map.of("topic.prefix", name, "heartbeat.interval.ms", "500", "status.update.interval.ms", "500"));
+        registerSource(debezium, "source-outbox", debeziumOptions);
         registerSource(polling, "polling/source-outbox", Map.of("table.name", "polled"));
         registerSink("fail", debezium, polling, produced);
         sendEvents(old);

@@ -66,7 +66,10 @@ class ResumeAtSlotIT extends AbstractResumeAtSlotIT {
         }
     }
 
-    /** A copy gets every change of the new primary, but keeps the row that only the old one had. */
+    /**
+     * A copy gets every change of the new primary, but keeps the row that only the old one had. A new snapshot into the
+     * emptied table repairs that.
+     */
     @Test
     @Tag("slow")
     void continuesCopiedTable() throws Exception {
@@ -87,6 +90,14 @@ class ResumeAtSlotIT extends AbstractResumeAtSlotIT {
 
             awaitOrders(copy, "after", "lost");
             assertThat(command("verify --rows " + SINK).output()).contains("1 equal, 1 extra");
+
+            pipeline.rest().stop(SOURCE);
+            pipeline.rest().resetOffsets(SOURCE);
+            copy.run("truncate orders");
+            pipeline.rest().resume(SOURCE);
+            awaitOrders(copy, "after");
+            insertOrder("repaired");
+            awaitOrders(copy, "after", "repaired");
         } finally {
             pipeline.rest().delete(SINK);
             pipeline.rest().delete(SOURCE);
