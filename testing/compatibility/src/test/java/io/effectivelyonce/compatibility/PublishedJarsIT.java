@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests the source and Javadoc jars that a public repository requires. The build checks the required contents of the
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PublishedJarsIT {
     @ParameterizedTest
     @MethodSource("io.effectivelyonce.localstack.ShippedModules#all")
+    @ValueSource(strings = "debezium-resume")
     void everyClassHasItsSourceAndTheModuleHasJavadoc(String module) throws IOException {
         Set<String> classes = entries(module, "", "class");
         Set<String> sources = entries(module, "-sources", "java");

@@ -45,6 +45,7 @@ class LinksTest {
     void thePagesThatCodeAlertsDashboardsAndSamplesNameExist() throws IOException {
         List<String> places = new ArrayList<>(List.of("connect-configs", "docker-compose.yml", "bin", "bundle/src"));
         ShippedModules.all().forEach(module -> places.add(module + "/src/main"));
+        places.add("debezium-resume/src/main");
         List<Path> files = new ArrayList<>();
         for (String place : places) {
             try (Stream<Path> found = Files.walk(Sources.ROOT.resolve(place))) {
