@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.commonmark.node.FencedCodeBlock;
@@ -20,7 +21,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * fail at every step, so no program runs here; the pages' own tests run the blocks on servers.
  */
 class FailingStepsIT {
-    private static final Pattern VARIABLE = Pattern.compile("\\$\\{?([A-Za-z]\\w*)");
+    private static final Pattern VARIABLE = Pattern.compile("(?<=\\$\\{?)[A-Za-z]\\w*|\\b[A-Z_]{2,}\\b");
+    private static final Pattern FILE = Pattern.compile("(?<!\\S)\\w[\\w/-]*\\.(sh|sql|txt|json)\\b");
 
     /** A block of such lines changes nothing, so it may go on after an error. */
     private static final Pattern ONLY_READS = Pattern.compile(
@@ -40,6 +42,7 @@ class FailingStepsIT {
               fi
               echo t || true
             }
+            export -f command_not_found_handle
             """;
 
     @TempDir
@@ -57,6 +60,7 @@ class FailingStepsIT {
         for (FencedCodeBlock block : BlocksOnPagesTest.blocks(page)) {
             String commands = block.getLiteral();
             if (block.getInfo().matches("sh|shell|bash") && !commands.lines().allMatch(ONLY_READS.asMatchPredicate())) {
+                createFiles(commands);
                 int steps = stepsTaken(commands, 0).size();
                 for (int failing = 1; failing <= steps; failing++) {
                     assertThat(stepsTaken(commands, failing)).as(commands).hasSize(failing);
@@ -71,14 +75,25 @@ class FailingStepsIT {
                 .containsExactly("stop_connector", "psql");
     }
 
+    /** Creates the files that a block reads or runs. Each is a script of one step. */
+    private void createFiles(String commands) throws IOException {
+        for (MatchResult name : FILE.matcher(commands).results().toList()) {
+            Path file = folder.resolve(name.group());
+            Files.createDirectories(file.getParent());
+            Files.writeString(file, "step\n");
+            assertThat(file.toFile().setExecutable(true)).isTrue();
+        }
+    }
+
     private List<String> stepsTaken(String commands, int failingStep) throws IOException, InterruptedException {
         Path steps = Files.writeString(folder.resolve("steps"), "");
         Path output = folder.resolve("output");
-        ProcessBuilder bash = new ProcessBuilder("bash", "-c", SHELL + commands + "echo The shell is open.")
+        ProcessBuilder bash = new ProcessBuilder(
+                        "bash", "-c", SHELL + commands + "echo The shell is open after exit code $?.")
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
-        VARIABLE.matcher(commands).results().forEach(name -> bash.environment().put(name.group(1), "value"));
+        VARIABLE.matcher(commands).results().forEach(name -> bash.environment().put(name.group(), "value"));
         bash.environment().put("STEPS", steps.toString());
         bash.environment().put("FAILING_STEP", Integer.toString(failingStep));
         Process shell = bash.start();
@@ -89,7 +104,11 @@ class FailingStepsIT {
             shell.descendants().forEach(ProcessHandle::destroyForcibly);
             shell.destroyForcibly();
         }
-        assertThat(output).content().as(commands).contains("The shell is open.");
+        assertThat(output).content().as(commands).contains("The shell is open");
+        if (failingStep == 0) {
+            // A block that ended early would leave its later steps untried.
+            assertThat(output).content().as(commands).contains("after exit code 0.");
+        }
         return Files.readAllLines(steps);
     }
 }
