@@ -20,7 +20,8 @@ public final class ErrorTolerance {
     private static final String HEADERS = "errors.deadletterqueue.context.headers.enable";
 
     /** Connect would create the topic with a retention, and fails to create it with fewer than three brokers. */
-    private static final String NEW_QUEUE = QUEUE + " (create that topic first) and " + HEADERS + "=true";
+    private static final String NEW_QUEUE =
+            QUEUE + " (create that topic first, with retention.ms=-1) and " + HEADERS + "=true";
 
     /** The options that a message names if it advises a dead letter queue. */
     public static final String QUEUE_OPTIONS = TOLERANCE + "=all, " + NEW_QUEUE;
