@@ -54,6 +54,8 @@ class PublishedJarsIT {
             List<Path> found = files.filter(file -> file.getFileName()
                             .toString()
                             .matches("[a-z-]+-[\\d.]+(-SNAPSHOT)?" + classifier + "\\.jar"))
+                    // The release has a copy of debezium-resume's jar under this name.
+                    .filter(file -> !file.getFileName().toString().startsWith("effectivelyonce-"))
                     .toList();
             assertThat(found).hasSize(1);
             return found.get(0);
