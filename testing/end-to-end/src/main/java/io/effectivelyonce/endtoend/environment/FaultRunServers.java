@@ -17,10 +17,8 @@ final class FaultRunServers {
     /** Longer than a killed broker needs to return; see {@link #equip}. */
     private static final Duration TRANSACTION = Duration.ofSeconds(20);
 
-    private static final Duration BROKER_RETURN = Duration.ofSeconds(15);
-
-    /** A transaction without a write for this long is hanging. */
-    static final Duration HANGING = TRANSACTION.multipliedBy(2).plus(BROKER_RETURN);
+    /** A transaction that a running broker leaves open for this long is hanging. */
+    static final Duration HANGING = TRANSACTION.multipliedBy(3);
 
     /**
      * Topics accept larger records than producers send by default, so that tests reach the limit of the producer, not

@@ -2,6 +2,7 @@ package io.effectivelyonce.endtoend.environment;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -26,9 +27,9 @@ import org.apache.kafka.common.TopicPartition;
  * <p>A run needs this only with a {@code broker.version} of 4.3.0 to 4.4.0, which drops markers while it restarts
  * (KAFKA-20734). If the marker was that of a commit, the run then loses those events, and reports it.
  *
- * <p>A transaction counts as hanging if nothing was written to it for longer than its timeout plus the broker's
- * downtime, in two checks in a row, because a broker that has just restarted may be about to end it. Aborting a live
- * transaction would lose the records that it commits afterwards.
+ * <p>A transaction counts as hanging if it stays open for longer than its timeout while the broker answers. The time of
+ * an outage doesn't count, because a broker that has just restarted may be about to complete the transaction's commit.
+ * Aborting it then would lose its records.
  */
 final class HangingTransactions implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
@@ -40,10 +41,12 @@ final class HangingTransactions implements AutoCloseable {
         thread.setDaemon(true);
         return thread;
     });
-    private Set<Open> suspects = Set.of();
+    /** When each open transaction was first seen since the last outage, by {@link System#nanoTime}. */
+    private final Map<Open, Long> firstSeen = new HashMap<>();
+
     private int aborted;
 
-    /** @param age how long a transaction must be without a write to count as hanging */
+    /** @param age how long a transaction must stay open to count as hanging */
     HangingTransactions(Admin admin, Duration age) {
         this.admin = admin;
         this.age = age;
@@ -69,17 +72,17 @@ final class HangingTransactions implements AutoCloseable {
     /** Aborts the transactions that are hanging now, unless the broker is down. */
     synchronized void abort() {
         try {
-            Set<Open> hanging = new HashSet<>();
+            Set<Open> stillOpen = new HashSet<>();
             for (Map.Entry<TopicPartition, PartitionProducerState> each :
                     get(admin.describeProducers(partitions()).all()).entrySet()) {
                 for (ProducerState producer : each.getValue().activeProducers()) {
-                    if (hangs(producer)) {
+                    if (producer.currentTransactionStartOffset().isPresent()) {
                         Open open = new Open(
                                 each.getKey(),
                                 producer.producerId(),
                                 producer.currentTransactionStartOffset().getAsLong());
-                        hanging.add(open);
-                        if (suspects.contains(open)) {
+                        stillOpen.add(open);
+                        if (hangs(open)) {
                             get(admin.abortTransaction(spec(each.getKey(), producer))
                                     .all());
                             aborted++;
@@ -87,9 +90,10 @@ final class HangingTransactions implements AutoCloseable {
                     }
                 }
             }
-            suspects = hanging;
+            firstSeen.keySet().retainAll(stillOpen);
         } catch (ExecutionException | TimeoutException e) {
             // the broker is down or still starting; the next check tries again
+            firstSeen.clear();
         }
     }
 
@@ -104,9 +108,9 @@ final class HangingTransactions implements AutoCloseable {
         return partitions;
     }
 
-    private boolean hangs(ProducerState producer) {
-        return producer.currentTransactionStartOffset().isPresent()
-                && System.currentTimeMillis() - producer.lastTimestamp() > age.toMillis();
+    private boolean hangs(Open open) {
+        Long since = firstSeen.putIfAbsent(open, System.nanoTime());
+        return since != null && System.nanoTime() - since > age.toNanos();
     }
 
     private static AbortTransactionSpec spec(TopicPartition partition, ProducerState producer) {

@@ -62,6 +62,13 @@ class HangingTransactionsIT {
             try (HangingTransactions old = new HangingTransactions(admin, Duration.ofMillis(-1))) {
                 old.abort();
                 assertThat(old.aborted()).as("a broker may be about to end it").isZero();
+                stack.kafka().freeze();
+                old.abort();
+                stack.kafka().thaw();
+                old.abort();
+                assertThat(old.aborted())
+                        .as("the time of an outage doesn't count")
+                        .isZero();
                 old.watched(Duration.ofMillis(100));
                 await().atMost(Duration.ofMinutes(3))
                         .untilAsserted(() -> assertThat(committedEnd(admin)).isEqualTo(2));
