@@ -18,8 +18,6 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /** Compares the events of products with the index during a run. */
 public final class InterimProductAudit {
-    private static final Limit PUBLISHED = Limit.ofSeconds(300);
-
     private final Environment environment;
     private final SearchApi search;
     private final TopicWatch watch;
@@ -33,7 +31,7 @@ public final class InterimProductAudit {
 
     /** Waits until every event about a product is on its topic. The load must be paused. */
     public void awaitPublished() {
-        PUBLISHED.await(
+        environment.await(
                 () -> environment.quiescence().hasArrived(Topic.PRODUCTS),
                 () -> "an event about a product isn't on its topic");
     }

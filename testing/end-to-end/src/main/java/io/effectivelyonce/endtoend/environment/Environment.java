@@ -12,6 +12,8 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartition;
@@ -212,11 +214,36 @@ public final class Environment implements AutoCloseable {
     }
 
     /**
+     * Waits for a condition that needs running connectors, and restarts those that fail meanwhile. Calling
+     * {@link #awaitRunning} first isn't enough: after an outage of the broker, the workers still report the states from
+     * before it, and a task may fail later.
+     *
+     * @param report describes what is missing
+     * @throws IllegalStateException after the time limit; it says whether events are held up, and where
+     */
+    public void await(BooleanSupplier condition, Supplier<String> report) {
+        QUIESCENCE.await(
+                () -> {
+                    operator.restartFailed();
+                    return condition.getAsBoolean();
+                },
+                () -> "%s; in progress: %s; failures: %s; restarts: %d; hanging transactions aborted: %d"
+                        .formatted(
+                                report.get(),
+                                quiescence.pending(sinks.values()),
+                                operator.failures(),
+                                operator.restarts(),
+                                faultPoints
+                                        .map(FaultPoints::abortedTransactions)
+                                        .orElse(0)));
+    }
+
+    /**
      * Waits until every topic has a record. A source connector that is stopped before it has an offset takes its
      * snapshot again, and may publish events twice that are committed in the meantime.
      */
     public void awaitFlow() {
-        QUIESCENCE.await(
+        await(
                 () -> Stream.of(Topic.values()).allMatch(topic -> watch.count(topic.title()) > 0),
                 () -> "one of the topics is still empty");
     }
@@ -224,7 +251,7 @@ public final class Environment implements AutoCloseable {
     /** Waits until a sink has committed the current end of its topic. */
     public void awaitPassed(Sink sink) {
         Map<TopicPartition, Long> ends = watch.ends(sink.topic());
-        QUIESCENCE.await(() -> quiescence.hasPassed(sink, ends), () -> sink.name() + " has not read up to " + ends);
+        await(() -> quiescence.hasPassed(sink, ends), () -> sink.name() + " has not read up to " + ends);
     }
 
     /**

@@ -84,19 +84,25 @@ public final class Operator {
      * @throws IllegalStateException with the reasons, if a connector has failed that must not fail
      */
     public void requireNoFailure() {
-        if (System.nanoTime() - nextLook < 0) {
-            return;
-        }
-        nextLook = System.nanoTime() + BETWEEN_LOOKS.toNanos();
-        try {
-            rest.get().connectors().forEach(name -> look(name, new ArrayList<>()));
-        } catch (RestFailedException e) {
-            // the worker is busy; the next check tries again
-            return;
-        }
+        restartFailed();
         if (!failures.isEmpty()) {
             throw new IllegalStateException("A connector has failed: " + String.join("; ", failures));
         }
+    }
+
+    /** Restarts what has failed, at most once a second. A sink that {@link #mustStop} is left to its fault. */
+    void restartFailed() {
+        if (System.nanoTime() - nextLook < 0) {
+            return;
+        }
+        try {
+            rest.get().connectors().stream()
+                    .filter(name -> !reasons.containsKey(name) || repairs.containsKey(name))
+                    .forEach(name -> look(name, new ArrayList<>()));
+        } catch (RestFailedException e) {
+            // the worker is busy; the next check tries again
+        }
+        nextLook = System.nanoTime() + BETWEEN_LOOKS.toNanos();
     }
 
     /** The first line of a stack trace, and of each of its causes. */

@@ -1,6 +1,5 @@
 package io.effectivelyonce.endtoend.fault.repairs;
 
-import io.effectivelyonce.endtoend.Limit;
 import io.effectivelyonce.endtoend.environment.Connector;
 import io.effectivelyonce.endtoend.environment.Environment;
 import io.effectivelyonce.endtoend.environment.Sink;
@@ -12,8 +11,6 @@ import io.effectivelyonce.endtoend.fault.ShopRun;
  * command.
  */
 public record RedriveOrder() implements Fault {
-    private static final Limit LIMIT = Limit.ofSeconds(120);
-
     @Override
     public String kind() {
         return "operator re-drives a rejected order";
@@ -31,12 +28,9 @@ public record RedriveOrder() implements Fault {
         String redrive;
         try (RefusedOrder order = new RefusedOrder(run)) {
             run.expectRejection(order.key);
-            LIMIT.await(
-                    () -> {
-                        environment.awaitRunning();
-                        return environment.watch().records(sink.deadLetters()).stream()
-                                .anyMatch(letter -> order.key.equals(letter.key()));
-                    },
+            environment.await(
+                    () -> environment.watch().records(sink.deadLetters()).stream()
+                            .anyMatch(letter -> order.key.equals(letter.key())),
                     () -> order.key + " has not become a dead letter");
             redrive = "dead-letters redrive " + sink.name() + " --key " + order.key + " --execute";
         }

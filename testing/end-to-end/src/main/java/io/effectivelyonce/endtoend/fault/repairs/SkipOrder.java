@@ -1,6 +1,5 @@
 package io.effectivelyonce.endtoend.fault.repairs;
 
-import io.effectivelyonce.endtoend.Limit;
 import io.effectivelyonce.endtoend.environment.Connector;
 import io.effectivelyonce.endtoend.environment.Environment;
 import io.effectivelyonce.endtoend.environment.Sink;
@@ -12,8 +11,6 @@ import io.effectivelyonce.endtoend.fault.ShopRun;
  * constraint, and reapplies it.
  */
 public record SkipOrder() implements Fault {
-    private static final Limit LIMIT = Limit.ofSeconds(120);
-
     @Override
     public String kind() {
         return "operator skips an order and reapplies it";
@@ -37,7 +34,7 @@ public record SkipOrder() implements Fault {
         environment.awaitRunning();
         String record;
         try (RefusedOrder order = new RefusedOrder(run)) {
-            LIMIT.await(
+            environment.await(
                     () -> environment.operator().hasStopped(sink), () -> order.key + " has not stopped " + sink.name());
             record = environment
                     .command("skip " + sink.name() + " --json")

@@ -1,6 +1,5 @@
 package io.effectivelyonce.endtoend.fault.servers;
 
-import io.effectivelyonce.endtoend.Limit;
 import io.effectivelyonce.endtoend.environment.Connector;
 import io.effectivelyonce.endtoend.environment.Environment;
 import io.effectivelyonce.endtoend.environment.Sink;
@@ -15,9 +14,6 @@ import java.util.stream.Stream;
 
 /** A standby replaces the business database. It lacks the last invoices, although their e-mails have been sent. */
 public record FailOverBusinessDatabase(int lostMails) implements Fault {
-
-    private static final Limit MAILS = Limit.ofSeconds(120);
-
     @Override
     public String kind() {
         return "business database fails over and loses commits";
@@ -57,7 +53,7 @@ public record FailOverBusinessDatabase(int lostMails) implements Fault {
     private void awaitMailsOfLaterCommits(Environment environment) throws SQLException {
         Set<String> kept =
                 Set.copyOf(environment.pipeline().business().rows("select 'Your order ' || order_id from invoices"));
-        MAILS.await(
+        environment.await(
                 () -> environment.pipeline().mail().accepted().stream()
                                 .filter(mail -> !kept.contains(mail.subject()))
                                 .count()

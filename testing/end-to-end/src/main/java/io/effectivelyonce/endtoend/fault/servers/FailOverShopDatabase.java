@@ -1,6 +1,5 @@
 package io.effectivelyonce.endtoend.fault.servers;
 
-import io.effectivelyonce.endtoend.Limit;
 import io.effectivelyonce.endtoend.environment.Environment;
 import io.effectivelyonce.endtoend.environment.OutboxSource;
 import io.effectivelyonce.endtoend.fault.Fault;
@@ -17,8 +16,6 @@ import java.util.UUID;
  * audit would take lost orders for effects without a cause.
  */
 public record FailOverShopDatabase(int rows) implements Fault {
-
-    private static final Limit LIMIT = Limit.ofSeconds(120);
     private static final String TOPIC = "outbox.event.failover";
     private static final String INSERT = """
             insert into outbox (id, aggregatetype, aggregateid, type, version, payload)
@@ -48,7 +45,7 @@ public record FailOverShopDatabase(int rows) implements Fault {
         try (Standby standby = environment.pipeline().stack().postgres().startStandby("shop-standby")) {
             run.load().pause();
             // an order whose mark is lost would be published again, which the audit of the topics doesn't allow
-            LIMIT.await(() -> isDrained(environment), () -> "the outbox of the shop is not published");
+            environment.await(() -> isDrained(environment), () -> "the outbox of the shop is not published");
             standby.fallBehind();
             // keeps the next batch unmarked, and is lost with it
             shop.run("alter table outbox add constraint unmarked check (published_at is null) not valid");
@@ -70,7 +67,6 @@ public record FailOverShopDatabase(int rows) implements Fault {
     }
 
     private static boolean isDrained(Environment environment) {
-        environment.awaitRunning();
         try {
             return environment
                     .pipeline()
@@ -83,14 +79,11 @@ public record FailOverShopDatabase(int rows) implements Fault {
     }
 
     private void awaitEvents(Environment environment, String key) {
-        LIMIT.await(
-                () -> {
-                    environment.awaitRunning();
-                    return environment.watch().records(TOPIC).stream()
-                                    .filter(record -> record.key().equals(key))
-                                    .count()
-                            >= rows;
-                },
+        environment.await(
+                () -> environment.watch().records(TOPIC).stream()
+                                .filter(record -> record.key().equals(key))
+                                .count()
+                        >= rows,
                 () -> "lost: not all " + rows + " events with the key " + key + " were published");
     }
 }

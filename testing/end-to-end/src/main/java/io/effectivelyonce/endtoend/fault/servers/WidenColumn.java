@@ -1,8 +1,8 @@
 package io.effectivelyonce.endtoend.fault.servers;
 
-import io.effectivelyonce.endtoend.Limit;
 import io.effectivelyonce.endtoend.audit.AuditResult;
 import io.effectivelyonce.endtoend.audit.TableAudit;
+import io.effectivelyonce.endtoend.environment.Environment;
 import io.effectivelyonce.endtoend.environment.Pipeline;
 import io.effectivelyonce.endtoend.fault.Fault;
 import io.effectivelyonce.endtoend.fault.ShopRun;
@@ -48,19 +48,19 @@ public record WidenColumn(int events) implements Fault {
     }
 
     private void sendSingly(ShopRun run) {
-        long last = awaitLedger(run.environment().pipeline()) + events;
+        long last = awaitLedger(run.environment()) + events;
         do {
             run.load().step();
-        } while (awaitLedger(run.environment().pipeline()) < last);
+        } while (awaitLedger(run.environment()) < last);
     }
 
     /** Waits until the ledger has an entry for each event about an order, and returns their number. */
-    private static long awaitLedger(Pipeline pipeline) {
+    private static long awaitLedger(Environment environment) {
+        Pipeline pipeline = environment.pipeline();
         long due = count(pipeline.shop(), "orders") + count(pipeline.shop(), "orders where status = 'cancelled'");
-        new Limit(PATIENCE)
-                .await(
-                        () -> count(pipeline.business(), "ledger") >= due,
-                        () -> "the ledger has fewer than " + due + " entries");
+        environment.await(
+                () -> count(pipeline.business(), "ledger") >= due,
+                () -> "the ledger has fewer than " + due + " entries");
         return due;
     }
 
