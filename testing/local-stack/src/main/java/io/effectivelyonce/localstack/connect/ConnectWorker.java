@@ -62,6 +62,8 @@ public final class ConnectWorker extends JavaServer {
             Map.entry("config.providers.env.class", "org.apache.kafka.common.config.provider.EnvVarConfigProvider"),
             // A busy machine can stall a worker for longer than the default of ten seconds.
             Map.entry("session.timeout.ms", WorkerSettings.LONG_TIMEOUT_MS),
+            // By default, Connect fails a starting exactly-once source if the machine stalls for three seconds.
+            Map.entry("worker.sync.timeout.ms", "20000"),
             // Each rebalance waits for the members' next heartbeats.
             Map.entry("heartbeat.interval.ms", "2000"),
             Map.entry("consumer.heartbeat.interval.ms", "2000"),
