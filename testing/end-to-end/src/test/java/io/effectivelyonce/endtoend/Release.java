@@ -75,9 +75,14 @@ enum Release {
             "0.9.0",
             "common/core common/sink common/http common/database common/delivery outbox-smt outbox-source dedupe-jdbc-sink"
                     + " es-versioned-sink idempotent-http-sink smtp-sink"),
-    LAST(
+    ELEVENTH(
             "ac7394e7ffffbdddcacc5b3d2b9441c9b1bb1044",
             "0.10.0",
+            "common/core common/sink common/http common/database common/delivery outbox-smt outbox-source dedupe-jdbc-sink"
+                    + " es-versioned-sink idempotent-http-sink smtp-sink"),
+    LAST(
+            "a1fbd8cada13934c587861b198a20912dc299ef9",
+            "0.11.0",
             "common/core common/sink common/http common/database common/delivery outbox-smt outbox-source dedupe-jdbc-sink"
                     + " es-versioned-sink idempotent-http-sink smtp-sink");
 

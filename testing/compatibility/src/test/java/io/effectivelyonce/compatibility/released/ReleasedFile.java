@@ -45,7 +45,8 @@ record ReleasedFile(Path path) {
                         "769836ce/",
                         "d038ef7a/",
                         "d5c29f32/",
-                        "ac7394e7/")
+                        "ac7394e7/",
+                        "a1fbd8ca/")
                 .map(folder -> of(folder + name))
                 .filter(file -> Files.exists(file.path()))
                 .toList();

@@ -34,7 +34,8 @@ class SampleConfigurationsIT {
                         ReleasedFile.in("20a29de4/connect-configs"),
                         ReleasedFile.in("cc7c8925/connect-configs"),
                         ReleasedFile.in("5646f170/connect-configs"),
-                        ReleasedFile.in("786fdcd7/connect-configs"))
+                        ReleasedFile.in("786fdcd7/connect-configs"),
+                        ReleasedFile.in("a1fbd8ca/connect-configs"))
                 .flatMap(files -> files)
                 .filter(file -> file.toString().endsWith(".json"));
     }
