@@ -1,5 +1,28 @@
 package io.effectivelyonce.jdbc.guarantees;
 
+import io.effectivelyonce.jdbc.guarantees.claims.AbstractClaimsBeginIT;
+import io.effectivelyonce.jdbc.guarantees.claims.AbstractClaimsIT;
+import io.effectivelyonce.jdbc.guarantees.claims.AbstractLostRowsIT;
+import io.effectivelyonce.jdbc.guarantees.claims.AbstractOffsetsIT;
+import io.effectivelyonce.jdbc.guarantees.claims.AbstractOwnClaimsIT;
+import io.effectivelyonce.jdbc.guarantees.claims.AbstractRecreatedTopicIT;
+import io.effectivelyonce.jdbc.guarantees.claims.AbstractRetentionIT;
+import io.effectivelyonce.jdbc.guarantees.claims.AbstractSinkTablesIT;
+import io.effectivelyonce.jdbc.guarantees.connections.AbstractLoginPluginsIT;
+import io.effectivelyonce.jdbc.guarantees.connections.AbstractSessionIT;
+import io.effectivelyonce.jdbc.guarantees.crashes.AbstractOutageIT;
+import io.effectivelyonce.jdbc.guarantees.crashes.AbstractRandomEventsIT;
+import io.effectivelyonce.jdbc.guarantees.crashes.AbstractRandomRowsIT;
+import io.effectivelyonce.jdbc.guarantees.errors.AbstractExpectedRowsIT;
+import io.effectivelyonce.jdbc.guarantees.errors.AbstractPoisonIT;
+import io.effectivelyonce.jdbc.guarantees.errors.AbstractUnlistedErrorsIT;
+import io.effectivelyonce.jdbc.guarantees.statements.AbstractGeneratedIdsIT;
+import io.effectivelyonce.jdbc.guarantees.statements.AbstractLockOrderIT;
+import io.effectivelyonce.jdbc.guarantees.statements.AbstractOneByOneIT;
+import io.effectivelyonce.jdbc.guarantees.support.ServerUnderTest;
+import io.effectivelyonce.jdbc.guarantees.tables.AbstractMigrationsIT;
+import io.effectivelyonce.jdbc.guarantees.tables.AbstractTableModeIT;
+import io.effectivelyonce.jdbc.guarantees.tables.AbstractVersionGuardIT;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 

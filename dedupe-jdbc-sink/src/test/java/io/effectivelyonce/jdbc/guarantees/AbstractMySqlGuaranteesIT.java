@@ -1,5 +1,16 @@
 package io.effectivelyonce.jdbc.guarantees;
 
+import io.effectivelyonce.jdbc.guarantees.mysql.AbstractMySqlHandlersIT;
+import io.effectivelyonce.jdbc.guarantees.mysql.AbstractMySqlKeysIT;
+import io.effectivelyonce.jdbc.guarantees.mysql.AbstractMySqlLocksIT;
+import io.effectivelyonce.jdbc.guarantees.mysql.AbstractMySqlMessagesIT;
+import io.effectivelyonce.jdbc.guarantees.mysql.AbstractMySqlParametersIT;
+import io.effectivelyonce.jdbc.guarantees.mysql.AbstractMySqlSchemasIT;
+import io.effectivelyonce.jdbc.guarantees.mysql.AbstractMySqlServerIT;
+import io.effectivelyonce.jdbc.guarantees.mysql.AbstractMySqlStatementsIT;
+import io.effectivelyonce.jdbc.guarantees.mysql.AbstractMySqlTablesIT;
+import io.effectivelyonce.jdbc.guarantees.mysql.AbstractMySqlTransactionsIT;
+import io.effectivelyonce.jdbc.guarantees.mysql.AbstractMySqlValuesIT;
 import org.junit.jupiter.api.Nested;
 
 /** Adds the ways in which MySQL and MariaDB could break the guarantees. */

@@ -2,6 +2,9 @@ package io.effectivelyonce.jdbc.guarantees;
 
 import io.effectivelyonce.jdbc.comparison.Case;
 import io.effectivelyonce.jdbc.comparison.Comparison;
+import io.effectivelyonce.jdbc.guarantees.crashes.AbstractCrashPointsIT;
+import io.effectivelyonce.jdbc.guarantees.mysql.AbstractMySqlValuesIT;
+import io.effectivelyonce.jdbc.guarantees.support.ServerUnderTest;
 import io.effectivelyonce.localstack.MySqlExtension;
 import io.effectivelyonce.localstack.mysql.MySqlVersion;
 import java.util.List;

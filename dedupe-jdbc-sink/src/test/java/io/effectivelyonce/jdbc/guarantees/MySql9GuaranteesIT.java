@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.guarantees;
 
+import io.effectivelyonce.jdbc.guarantees.support.ServerUnderTest;
 import io.effectivelyonce.localstack.MySqlExtension;
 import io.effectivelyonce.localstack.mysql.MySqlVersion;
 import org.junit.jupiter.api.Tag;

@@ -1,5 +1,8 @@
 package io.effectivelyonce.jdbc.guarantees;
 
+import io.effectivelyonce.jdbc.guarantees.claims.AbstractRetentionIT;
+import io.effectivelyonce.jdbc.guarantees.crashes.AbstractCrashPointsIT;
+import io.effectivelyonce.jdbc.guarantees.support.ServerUnderTest;
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.jdbc.statement.OptimisticWrites;
 import io.effectivelyonce.localstack.PostgresExtension;

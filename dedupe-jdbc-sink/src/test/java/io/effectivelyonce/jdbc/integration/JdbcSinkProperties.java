@@ -90,7 +90,7 @@ public final class JdbcSinkProperties {
     }
 
     /** Lets records wait for other rows during this number of the clock's steps. */
-    JdbcSinkProperties waitingForRows(SteppedClock clock, int steps) {
+    public JdbcSinkProperties waitingForRows(SteppedClock clock, int steps) {
         newTask = clock::newTask;
         return set("foreign.key.wait.ms", clock.millisOf(steps));
     }

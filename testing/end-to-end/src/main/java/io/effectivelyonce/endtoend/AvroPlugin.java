@@ -13,13 +13,13 @@ import java.util.jar.JarOutputStream;
  * {@code plugin.discovery=service_load} wouldn't find it. As docs/recipes/schema-registries.md says, a jar with the
  * declaration is added.
  */
-final class AvroPlugin {
+public final class AvroPlugin {
     private static final String SERVICE = "META-INF/services/org.apache.kafka.connect.storage.Converter";
     private static final String CONVERTER = "io.apicurio.registry.utils.converter.AvroConverter";
 
     private AvroPlugin() {}
 
-    static Path in(Checkout checkout, Path folder) throws IOException {
+    public static Path in(Checkout checkout, Path folder) throws IOException {
         Path plugin = Files.createDirectories(folder.resolve("apicurio-avro"));
         Path jars = checkout.root().resolve("testing/local-stack/parts/apicurio-avro/target/lib");
         try (DirectoryStream<Path> found = Files.newDirectoryStream(jars, "*.jar")) {

@@ -11,7 +11,7 @@ import java.util.Map;
  * The scripts of Kafka that the manual uses. The originals are only in Kafka's archive, so these start the same
  * classes.
  */
-final class KafkaScripts {
+public final class KafkaScripts {
     private static final String TOOLS = "org.apache.kafka.tools.";
     private static final Map<String, String> CLASSES = Map.of(
             "kafka-configs.sh",
@@ -57,7 +57,7 @@ final class KafkaScripts {
     private KafkaScripts() {}
 
     /** Writes the scripts into the folder, which is created if it is missing. */
-    static void write(Checkout checkout, Path folder) throws IOException {
+    public static void write(Checkout checkout, Path folder) throws IOException {
         Files.createDirectories(folder);
         String java =
                 quoted(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -74,7 +74,7 @@ final class KafkaScripts {
     }
 
     /** The text as one word of a shell. */
-    static String quoted(String text) {
+    public static String quoted(String text) {
         return "'" + text.replace("'", "'\\''") + "'";
     }
 }

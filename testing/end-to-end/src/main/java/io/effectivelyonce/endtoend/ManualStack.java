@@ -20,11 +20,12 @@ import java.util.stream.Stream;
  * guides start this stack. It has MariaDB and Mailpit only on a system that can get them, because each of these servers
  * is needed by just one guide.
  */
-record ManualStack(Pipeline pipeline, SchemaRegistry registry, Optional<Mailpit> mailpit) implements AutoCloseable {
+public record ManualStack(Pipeline pipeline, SchemaRegistry registry, Optional<Mailpit> mailpit)
+        implements AutoCloseable {
     private static final String MARIADB_CLIENT = "usr/bin/mariadb";
 
     /** Starts the stack with its data in the folder, and writes {@link #variablesFile}. */
-    static ManualStack start(Checkout checkout, Path folder) throws IOException, SQLException {
+    public static ManualStack start(Checkout checkout, Path folder) throws IOException, SQLException {
         Optional<Mailpit> mailpit = Mailpit.startIfAvailable(folder.resolve("servers"));
         try {
             return start(checkout, folder, mailpit);
@@ -67,7 +68,7 @@ record ManualStack(Pipeline pipeline, SchemaRegistry registry, Optional<Mailpit>
     }
 
     /** The file with the shell commands that set the manual's variables and put its programs on the PATH. */
-    static Path variablesFile(Path folder) {
+    public static Path variablesFile(Path folder) {
         return folder.resolve("env.sh");
     }
 

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  * The part of Apicurio Registry's API version 2 that its converter uses: it registers schemas and returns them by their
  * number.
  */
-final class SchemaRegistry implements AutoCloseable {
+public final class SchemaRegistry implements AutoCloseable {
     private static final String BASE = "/apis/registry/v2";
     private static final Pattern LOOK_UP = Pattern.compile(BASE + "/ids/(?:globalIds|contentIds)/(\\d+)(/references)?");
 
@@ -26,28 +26,28 @@ final class SchemaRegistry implements AutoCloseable {
     private final HttpServer server;
 
     /** A schema with the name that the converter gave it. */
-    record Artifact(String id, String schema) {}
+    public record Artifact(String id, String schema) {}
 
     private record Answer(int status, String text) {}
 
-    SchemaRegistry() throws IOException {
+    public SchemaRegistry() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext(BASE, this::serve);
         server.start();
     }
 
     /** The value for a converter's {@code apicurio.registry.url}. */
-    String url() {
+    public String url() {
         return "http://127.0.0.1:" + server.getAddress().getPort() + BASE;
     }
 
     /** All registered schemas. The number of a schema is its position, counted from 1. */
-    List<Artifact> artifacts() {
+    public List<Artifact> artifacts() {
         return List.copyOf(artifacts);
     }
 
     /** Registers a schema as a producer would, and returns its number. */
-    synchronized int add(String name, String schema) {
+    public synchronized int add(String name, String schema) {
         artifacts.add(new Artifact(name, schema));
         return artifacts.size();
     }

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The addresses and the process of the stack in the background, in a file that exists while it runs. */
-final class StackState {
+public final class StackState {
     private final ObjectMapper json = new ObjectMapper();
     private final Path file;
 
@@ -60,7 +60,7 @@ final class StackState {
      * @param smtp the host and port of Mailpit's SMTP server; null if the stack has no Mailpit
      * @param mailpit the URL of Mailpit's page; null if the stack has no Mailpit
      */
-    record Running(
+    public record Running(
             long pid,
             long began,
             String connect,
@@ -77,7 +77,7 @@ final class StackState {
             String logs) {
 
         /** The state of a stack that runs in this process. */
-        static Running of(Pipeline pipeline, Optional<Mailpit> mailpit) {
+        public static Running of(Pipeline pipeline, Optional<Mailpit> mailpit) {
             return new Running(
                     ProcessHandle.current().pid(),
                     startOf(ProcessHandle.current()),
@@ -96,7 +96,7 @@ final class StackState {
         }
 
         /** The variables that the commands of the manual use. */
-        Map<String, String> variables() {
+        public Map<String, String> variables() {
             URI postgres = URI.create(shop.substring("jdbc:".length()));
             Map<String, String> variables = new LinkedHashMap<>();
             variables.put("CONNECT", connect);

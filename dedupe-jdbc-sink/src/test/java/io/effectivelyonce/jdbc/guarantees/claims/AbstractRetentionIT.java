@@ -1,0 +1,219 @@
+package io.effectivelyonce.jdbc.guarantees.claims;
+
+import static io.effectivelyonce.sink.testing.SinkRecords.id;
+import static io.effectivelyonce.sink.testing.Waiting.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.effectivelyonce.jdbc.guarantees.support.ServerUnderTest;
+import io.effectivelyonce.jdbc.guarantees.support.SuitePart;
+import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
+import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Events whose claims may have been deleted. */
+public abstract class AbstractRetentionIT extends SuitePart {
+    private static final LocalTime SHORTLY_BEFORE_MIDNIGHT = LocalTime.of(23, 56);
+
+    private final String layout;
+    private LocalDate today;
+
+    protected AbstractRetentionIT(ServerUnderTest server, String layout) {
+        super(server);
+        this.layout = layout;
+    }
+
+    /** Ensures that no test runs past midnight. */
+    @BeforeEach
+    void waitForMidnightIfItIsNear() {
+        await().atMost(Duration.ofMinutes(10))
+                .until(() -> LocalTime.now(ZoneOffset.UTC).isBefore(SHORTLY_BEFORE_MIDNIGHT));
+        today = LocalDate.now(ZoneOffset.UTC);
+    }
+
+    /** Claims are kept for ten days. */
+    private JdbcSinkProperties keeping() {
+        return server.payments()
+                .set("dedupe.table.layout", layout)
+                .set("event.time.from", "value.at")
+                .set("dedupe.retention.ms", Long.toString(Duration.ofDays(10).toMillis()));
+    }
+
+    private List<String> amounts() {
+        return db.rows("SELECT amount FROM payments ORDER BY amount");
+    }
+
+    /** The partition of a day. */
+    private String partition(LocalDate day) {
+        return "processed_events_" + day.format(DateTimeFormatter.BASIC_ISO_DATE);
+    }
+
+    @Test
+    void eventsOfDifferentDaysAreClaimedAndFoundAgain() {
+        List<SinkRecord> events = new ArrayList<>();
+        for (int n = 0; n < 9; n++) {
+            events.add(paidDaysAgo(n, n, n));
+        }
+        try (SinkTaskHarness task = keeping().start()) {
+            task.write(events);
+        }
+        try (SinkTaskHarness task = keeping().start()) {
+            task.write(events);
+            assertThat(task.count(Outcome.DUPLICATE)).isEqualTo(9);
+        }
+        assertThat(db.count("payments")).isEqualTo(9);
+        assertThat(db.count("processed_events WHERE event_day = current_date - interval '3' day"))
+                .isEqualTo(1);
+    }
+
+    @Test
+    void validationRefusesToRemoveARetentionButNotToRaiseIt() {
+        try (SinkTaskHarness task = keeping().start()) {
+            task.write(paidDaysAgo(0, 1, 1));
+        }
+
+        assertThat(server.payments().problems().get("dedupe.retention.ms"))
+                .singleElement()
+                .asString()
+                .contains("from before " + today.minusDays(10), "Set a long retention");
+        assertThat(keeping()
+                        .set(
+                                "dedupe.retention.ms",
+                                Long.toString(Duration.ofDays(9_000).toMillis()))
+                        .problems())
+                .isEmpty();
+        db.run("DELETE FROM processed_events_horizon");
+        assertThat(server.payments().problems()).doesNotContainKey("dedupe.retention.ms");
+    }
+
+    @Test
+    void aConsumerWithoutRetentionNeedNotReadTheCutoffsOfOthers() {
+        try (SinkTaskHarness task = keeping().start()) {
+            task.write(paidDaysAgo(0, 1, 1));
+        }
+        JdbcSinkProperties other = server.asUser(
+                server.payments().set("dedupe.consumer", "other"),
+                "SELECT, INSERT, UPDATE",
+                "payments",
+                "accounts",
+                "processed_events",
+                "processed_offsets");
+
+        assertThat(other.problems()).doesNotContainKey("dedupe.retention.ms");
+    }
+
+    @Test
+    void stopsAtEventBeforeCutoff() {
+        try (SinkTaskHarness task = keeping().start()) {
+            assertThatThrownBy(() -> task.write(
+                            paidDaysAgo(0, 1, 1), paidDaysAgo(1, 2, 2), paidDaysAgo(2, 3, 40), paidDaysAgo(3, 4, 1)))
+                    .isInstanceOf(ConnectException.class)
+                    .hasMessageContaining("offset 2")
+                    .hasMessageContaining(id(3).toString())
+                    .hasMessageContaining("behavior.on.too.old=apply");
+            assertThat(task.committable()).isEqualTo(2);
+        }
+        assertThat(amounts()).containsExactly("1", "2");
+        assertThat(db.count("processed_events")).isEqualTo(2);
+    }
+
+    @Test
+    void rejectsEventBeforeCutoff() {
+        try (SinkTaskHarness task =
+                keeping().set("behavior.on.too.old", "reject").start()) {
+            task.write(paidDaysAgo(0, 1, 1), paidDaysAgo(1, 2, 40), paidDaysAgo(2, 2, 40), paidDaysAgo(3, 4, 1));
+            assertThat(task.deadLetters()).hasSize(2);
+            assertThat(task.deadLetters().get(0).error())
+                    .hasMessageContaining("offset 1")
+                    .hasMessageContaining(id(2).toString())
+                    .hasMessageContaining("dedupe.retention.ms");
+        }
+        assertThat(amounts()).containsExactly("1", "4");
+        assertThat(db.count("processed_events")).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"40,1", "1,40"})
+    void appliesIdWithTwoTimesOnce(int first, int second) {
+        try (SinkTaskHarness task = keeping().start()) {
+            task.write(paidDaysAgo(0, 1, first), paidDaysAgo(1, 1, second));
+            assertThat(task.count(Outcome.DUPLICATE)).isEqualTo(1);
+        }
+        assertThat(amounts()).containsExactly("1");
+    }
+
+    @Test
+    void recognisesRecentDuplicateBeforeCutoff() {
+        JdbcSinkProperties applying = keeping().set("behavior.on.too.old", "apply");
+        for (int round = 0; round < 3; round++) {
+            try (SinkTaskHarness task = applying.start()) {
+                task.write(paidDaysAgo(0, 1, 40), paidDaysAgo(1, 1, 40), paidDaysAgo(2, 2, 1));
+            }
+        }
+        assertThat(balance()).isEqualTo("3");
+    }
+
+    @Test
+    void anEventFromBeforeTheCutoffThatIsStillClaimedIsADuplicate() {
+        try (SinkTaskHarness task = keeping().start()) {
+            task.write(paidDaysAgo(0, 1, 5), paidDaysAgo(1, 2, 1));
+            db.run("UPDATE processed_events_horizon SET forgotten_before = current_date - interval '2' day");
+            task.write(paidDaysAgo(2, 1, 5), paidDaysAgo(3, 3, 1));
+            assertThat(task.count(Outcome.DUPLICATE)).isEqualTo(1);
+        }
+        assertThat(amounts()).containsExactly("1", "2", "3");
+    }
+
+    /** Another task, or a configuration with a shorter retention, may delete claims while this task runs. */
+    @ParameterizedTest
+    @CsvSource({"careful", "trusting"})
+    void rollsBackClaimThatReplacesDeletedOne(String form) {
+        db.run("ALTER TABLE payments DROP "
+                + server.pick(
+                        "CONSTRAINT payments_pkey", "PRIMARY KEY")); // so that only the claim recognises the event
+        try (SinkTaskHarness task =
+                keeping().set("behavior.on.too.old", "reject").start()) {
+            task.write(paidDaysAgo(0, 1, 5));
+            if (form.equals("trusting")) {
+                task.write(paidDaysAgo(1, 2, 1));
+            }
+            db.run("UPDATE processed_events_horizon SET forgotten_before = current_date - interval '2' day");
+            db.run(
+                    layout.equals("plain")
+                            ? "DELETE FROM processed_events WHERE event_day < current_date - interval '2' day"
+                            : "DROP TABLE " + partition(today.minusDays(5)));
+            task.write(paidDaysAgo(2, 1, 5), paidDaysAgo(3, 3, 1));
+            assertThat(task.deadLetters()).hasSize(1);
+            assertThat(task.deadLetters().get(0).error()).hasMessageContaining("no longer kept");
+        }
+        assertThat(db.count("payments WHERE amount = 1")).isEqualTo(1);
+        assertThat(db.count("payments WHERE amount = 3")).isEqualTo(1);
+    }
+
+    @Test
+    void aLongerRetentionDoesNotRestoreDeletedClaims() {
+        try (SinkTaskHarness task = keeping().start()) {
+            task.write(paidDaysAgo(0, 1, 1));
+        }
+        String horizon =
+                db.rows("SELECT forgotten_before FROM processed_events_horizon").get(0);
+        try (SinkTaskHarness task = keeping()
+                .set("dedupe.retention.ms", Long.toString(Duration.ofDays(100).toMillis()))
+                .start()) {
+            assertThatThrownBy(() -> task.write(paidDaysAgo(1, 2, 20))).hasMessageContaining("before " + horizon);
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** Tests logins and sessions on every database. */
+package io.effectivelyonce.jdbc.guarantees.connections;

@@ -1,0 +1,330 @@
+package io.effectivelyonce.jdbc.guarantees.mysql;
+
+import static io.effectivelyonce.sink.testing.SinkRecords.fields;
+import static io.effectivelyonce.sink.testing.SinkRecords.row;
+import static io.effectivelyonce.sink.testing.SinkRecords.versionedRow;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.effectivelyonce.jdbc.JdbcInspector;
+import io.effectivelyonce.jdbc.guarantees.support.ServerUnderTest;
+import io.effectivelyonce.jdbc.guarantees.support.TableModePart;
+import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
+import io.effectivelyonce.jdbc.integration.copy.SourceRows;
+import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.sink.inspect.Effect;
+import io.effectivelyonce.sink.inspect.SinkInspector;
+import io.effectivelyonce.sink.testing.LogCapture;
+import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import io.effectivelyonce.sink.testing.Waiting;
+import java.math.BigDecimal;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.apache.kafka.connect.data.Decimal;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaAndValue;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tables are created, altered, checked and previewed. */
+public abstract class AbstractMySqlSchemasIT extends TableModePart {
+    protected AbstractMySqlSchemasIT(ServerUnderTest server) {
+        super(server);
+    }
+
+    private static Object struct(Object... fields) {
+        return new SourceRows("orders").event("Order", 0, fields).value();
+    }
+
+    private JdbcSinkProperties copy(String tables) {
+        return SourceRows.sink(db, tables)
+                .set("connection.url", server.rows().config().get("connection.url"));
+    }
+
+    @Test
+    void aCreatedTableKeepsSimilarKeysApart() {
+        try (SinkTaskHarness task = guarded("hard")
+                .set("auto.create", "true")
+                .set("table.name.format", "`Order-Lines`")
+                .start()) {
+            List<String> keys = List.of("a", "A", "a ", "😀", "😁", "k".repeat(768), "a");
+            task.write(IntStream.range(0, keys.size())
+                    .mapToObj(
+                            n -> versionedRow(n, n, struct("id", keys.get(n)), struct("se`lect ?", "x".repeat(70_000))))
+                    .toList());
+            assertThat(task.count(Outcome.APPLIED)).isEqualTo(7);
+        }
+        assertThat(db.count("`Order-Lines`")).isEqualTo(6);
+    }
+
+    @Test
+    void tasksAddColumnsAtOnceAndCommitNoClaimByIt() {
+        db.run("CREATE TABLE orders (id int PRIMARY KEY CHECK (id < 9))");
+        JdbcSinkProperties setup = upserts().set("auto.evolve", "true").set("offsets.mode", "none");
+        try (SinkTaskHarness one = setup.start();
+                SinkTaskHarness other = setup.start()) {
+            one.put(row(0, 1, struct("a", 1, "b", "b")));
+            other.write(row(1, 9, struct("a", 1, "c", true)), row(2, 2, struct("x".repeat(65), 1)));
+            one.awaitOutcomes();
+            assertThat(other.deadLetters()).hasSize(2);
+        }
+        assertThat(db.rows("SELECT id, a, b, c FROM orders")).containsExactly("1 1 b null");
+        assertThat(db.count("processed_events")).isEqualTo(1);
+    }
+
+    @Test
+    void aColumnOrAUniqueKeyThatIsAddedByHandIsNoticed() {
+        db.run("CREATE TABLE orders (id int PRIMARY KEY, v char(1))");
+        try (SinkTaskHarness task = upserts().set("foreign.key.wait.ms", "0").start()) {
+            task.write(row(0, 1, struct("v", "a")));
+            db.run("ALTER TABLE orders ADD paid boolean");
+            task.write(row(1, 1, struct("v", "a", "paid", true)));
+            db.run("ALTER TABLE orders ADD UNIQUE (v)");
+            task.write(row(2, 2, struct("v", "a", "paid", false)));
+            assertThat(task.deadLetters()).hasSize(1);
+        }
+        assertThat(db.rows("SELECT id, v, paid + 0 FROM orders")).containsExactly("1 a 1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"TRADITIONAL", "ANSI"})
+    void theColumnsOfACopyAreWidenedAndKeepTheirAttributes(String mode) {
+        db.run(
+                "CREATE TABLE orders (id int PRIMARY KEY, n int NOT NULL DEFAULT 5 COMMENT 'kept', d decimal(3,1),"
+                        + " v varchar(2) COLLATE utf8mb4_bin UNIQUE, at datetime DEFAULT now(), e enum('a'), kafka_offset bigint)");
+        SinkRecord wide = new SourceRows("orders")
+                .put(
+                        1,
+                        "n",
+                        1L << 40,
+                        "d",
+                        new SchemaAndValue(Decimal.schema(3), new BigDecimal("1.550")),
+                        "v",
+                        "long",
+                        "at",
+                        AbstractMySqlValuesIT.debezium("time.MicroTimestamp", 1L),
+                        "e",
+                        "b");
+        try (LogCapture log = new LogCapture();
+                SinkTaskHarness task =
+                        copy("orders").set("auto.evolve", "false").start()) {
+            task.put(wide).awaitWaiting();
+            Waiting.await().until(() -> log.text().contains("MODIFY `n` bigint NOT NULL"));
+        }
+        try (SinkTaskHarness task = copy("orders")
+                .set("connection.sessionVariables", "sql_mode=" + mode)
+                .start()) {
+            task.write(wide);
+        }
+        assertThat(db.rows("SELECT n, d, v, microsecond(at), e FROM orders"))
+                .containsExactly("1099511627776 1.550 long 1 b");
+        assertThat(db.rows("SHOW CREATE TABLE orders").get(0))
+                .containsPattern("NOT NULL DEFAULT '?5'? COMMENT 'kept'")
+                .contains("COLLATE utf8mb4_bin");
+    }
+
+    private static SchemaAndValue decimal(String text) {
+        return new SchemaAndValue(Decimal.schema(new BigDecimal(text).scale()), new BigDecimal(text));
+    }
+
+    @Test
+    void aCreatedDecimalGetsThePlacesThatItsSourceGets() {
+        SourceRows source = new SourceRows("orders");
+        try (SinkTaskHarness task = copy("orders").set("auto.create", "true").start()) {
+            task.write(source.put(1, "id", 1, "d", decimal("1.23")));
+            task.write(source.put(2, "id", 2, "d", decimal("1.2345")));
+        }
+        assertThat(db.rows("SELECT d FROM orders ORDER BY id")).containsExactly("1.2300", "1.2345");
+    }
+
+    @Test
+    void onlyACreatedDecimalGrowsWithEventsThatFollowNoTable() {
+        db.run("CREATE TABLE orders (id int PRIMARY KEY, own decimal(9, 2))");
+        try (SinkTaskHarness task = upserts().set("auto.evolve", "true").start()) {
+            task.write(row(0, 1, struct("own", decimal("1.23"), "added", decimal("1.23"))));
+            task.write(row(1, 2, struct("own", decimal("1.2345"), "added", decimal("1.2345"))));
+        }
+        assertThat(db.rows("SELECT own, added FROM orders WHERE id = 2")).containsExactly("1.23 1.2345");
+    }
+
+    @Test
+    void theColumnsOfACopyGetTheCharactersThatTheyLack() {
+        db.run("CREATE TABLE orders (id int PRIMARY KEY, a varchar(9) NOT NULL, b varchar(2) COLLATE utf8mb3_bin,"
+                + " c text CHARACTER SET latin1, d varchar(2)) CHARSET utf8mb3");
+        try (SinkTaskHarness task = copy("orders").start()) {
+            task.write(new SourceRows("orders").put(1, "a", "😀", "b", "long 😀", "c", "Łódź", "d", "long"));
+        }
+        assertThat(db.rows("SELECT a, b, c, d FROM orders")).containsExactly("😀 long 😀 Łódź long");
+        assertThat(db.rows("SHOW CREATE TABLE orders").get(0))
+                .containsPattern("`a` varchar\\(9\\) .*utf8mb4_general_ci NOT NULL")
+                .containsPattern("`b` varchar\\(255\\) .*utf8mb4_bin");
+    }
+
+    @Test
+    void aRecordThatLosesAgainstAnotherSpellingOfItsKeyNamesTheKey() {
+        db.run("CREATE TABLE orders (id varchar(9) PRIMARY KEY, n int, kafka_offset bigint);"
+                + " INSERT INTO orders VALUES ('Ann', 1, 100)");
+        SinkRecord row = new SourceRows("orders").put(1, "n", 2);
+        long neverBeforeTheStart = Long.MAX_VALUE / 2;
+        SinkRecord justMade = row.newRecord(
+                row.topic(),
+                row.kafkaPartition(),
+                Schema.STRING_SCHEMA,
+                "ann",
+                row.valueSchema(),
+                row.value(),
+                neverBeforeTheStart);
+        String log = LogCapture.during(() -> {
+            try (SinkTaskHarness task = copy("orders").start()) {
+                task.write(justMade);
+            }
+        });
+        assertThat(log).contains("If the key (id) of table orders ignores case").doesNotContain("another topic");
+    }
+
+    @Test
+    void aTableWithZeroDatesIsWidenedAndGetsColumns() {
+        db.run(
+                "SET sql_mode = ''; CREATE TABLE orders (id int PRIMARY KEY, n int, at datetime NOT NULL DEFAULT '0000-00-00');"
+                        + " INSERT INTO orders (id) VALUES (1); SET sql_mode = DEFAULT");
+        try (SinkTaskHarness task = copy("orders").start()) {
+            task.write(new SourceRows("orders").put(2, "n", 1L << 40, "at", "2026-01-01 00:00:00", "more", 1));
+        }
+        assertThat(db.rows("SELECT n, more FROM orders WHERE id = 2")).containsExactly("1099511627776 1");
+    }
+
+    @Test
+    void theSqlThatIsAdvisedForAColumnUnderForeignKeysWorks() {
+        db.run("""
+                SET sql_mode = ''; CREATE TABLE customers (id int PRIMARY KEY, since date DEFAULT '0000-00-00'); SET sql_mode = DEFAULT;
+                CREATE TABLE notes (customer int NOT NULL, FOREIGN KEY (customer) REFERENCES customers (id) ON DELETE CASCADE);
+                CREATE TABLE orders (id int PRIMARY KEY, customer int, CONSTRAINT buyer FOREIGN KEY (customer) REFERENCES customers (id))""");
+        try (LogCapture log = new LogCapture();
+                SinkTaskHarness task = copy("orders")
+                        .set("session.replication.role", "replica")
+                        .start()) {
+            task.put(new SourceRows("orders").put(1, "customer", 1L << 40)).awaitWaiting();
+            Waiting.await().until(() -> log.text().contains("foreign_key_checks = 1"));
+            assertThat(log.text()).containsPattern("widening it failed with .*buyer.*; widen it with");
+            db.run(log.text().replaceFirst("(?s).*?widen it with: (.*?foreign_key_checks = 1).*", "$1"));
+            db.run("SET sql_mode = DEFAULT");
+            task.awaitOutcomes();
+        }
+        assertThat(db.rows("SELECT customer FROM orders")).containsExactly("1099511627776");
+        assertThat(db.rows("SHOW CREATE TABLE notes").get(0)).contains("bigint", "NOT NULL", "ON DELETE CASCADE");
+        assertThat(db.rows("SHOW CREATE TABLE orders").get(0)).contains("buyer");
+    }
+
+    @Test
+    void aUserWhoCannotSeeTriggersIsToldSoAndGetsTheGrant() {
+        db.run("CREATE TABLE orders (id int PRIMARY KEY, n int, kafka_offset bigint)");
+        JdbcSinkProperties setup = server.asUser(copy("orders"), "SELECT, INSERT, UPDATE, DELETE, CREATE")
+                .set("delete.enabled", "false");
+        SourceRows source = new SourceRows("orders");
+        Supplier<String> logOfAStart = () -> LogCapture.during(() -> {
+            try (SinkTaskHarness task = setup.start()) {
+                task.write(source.put(1, "n", 1));
+            }
+        });
+        String blind = logOfAStart.get();
+        assertThat(blind).contains("shows no triggers of [orders], but it may hide them");
+        db.run(blind.replaceFirst("(?s).*(GRANT TRIGGER [^\\n]*).*", "$1"));
+        assertThat(logOfAStart.get()).doesNotContain("trigger");
+        db.run("CREATE TRIGGER stamps BEFORE UPDATE ON orders FOR EACH ROW SET NEW.n = 0");
+        assertThat(logOfAStart.get()).contains("trigger stamps of orders");
+        db.run("DROP TRIGGER stamps; REVOKE TRIGGER ON orders FROM " + db.name() + "; GRANT TRIGGER ON `te%`.* TO "
+                + db.name());
+        assertThat(logOfAStart.get())
+                .as("the grant on the exact name hides the one on the pattern")
+                .contains("may hide them");
+        db.run("REVOKE ALL ON * FROM " + db.name() + "; GRANT ALL ON `te%`.* TO " + db.name());
+        assertThat(logOfAStart.get()).doesNotContain("trigger");
+    }
+
+    @Test
+    void aChildWaitsForItsParentUnlessTheTablesAreDeclaredACopy() {
+        db.run(
+                "CREATE TABLE orders (id int PRIMARY KEY, parent int, CONSTRAINT up FOREIGN KEY (parent) REFERENCES orders (id) ON DELETE CASCADE)");
+        SourceRows source = new SourceRows("orders");
+        try (LogCapture log = new LogCapture();
+                SinkTaskHarness task = copy("orders").start()) {
+            task.write(source.put(2, "parent", 1), source.put(1, "parent", 1));
+            assertThat(log.text()).contains("foreign key up of orders");
+        }
+        try (SinkTaskHarness task =
+                copy("orders").set("session.replication.role", "replica").start()) {
+            task.write(source.delete(1), source.put(3, "parent", 9));
+        }
+        assertThat(db.rows("SELECT id FROM orders ORDER BY id")).containsExactly("2", "3");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "TABLE orders (id int PRIMARY KEY) ENGINE=MyISAM | InnoDB",
+                "VIEW orders AS SELECT 1 AS id | name its table",
+                "TABLE orders (id text, UNIQUE (id(3))) | no unique index",
+                "TABLE Orders (id int PRIMARY KEY) | does not exist"
+            })
+    void validationAndTheTaskRefuseAnUnsafeTable(String definition, String problem) {
+        db.run("CREATE " + definition);
+        assertThat(upserts().problems().toString()).contains(problem);
+        try (SinkTaskHarness task = upserts().start()) {
+            assertThatThrownBy(() -> task.write(row(0, 1, fields()))).hasMessageContaining(problem);
+        }
+    }
+
+    @Test
+    void theGrantsThatValidationNamesSuffice() {
+        db.run(ORDERS + "; CREATE USER clerk IDENTIFIED BY ''; GRANT SELECT ON orders TO clerk");
+        JdbcSinkProperties setup = guarded("hard")
+                .set("dedupe.mode", "none")
+                .set("offsets.mode", "none")
+                .set("connection.user", "clerk")
+                .set("connection.password", "");
+        List<String> problems =
+                setup.problems().values().stream().flatMap(List::stream).toList();
+        assertThat(problems).hasSize(3);
+        problems.forEach(problem -> db.run(problem.replaceFirst(".*(run|with): ", "")));
+        db.run("GRANT SELECT, INSERT, UPDATE ON deleted_rows TO clerk");
+        assertThat(setup.problems()).isEmpty();
+        try (SinkTaskHarness task = setup.start()) {
+            task.write(
+                    versionedRow(0, 1, 1, fields("v", "a")),
+                    versionedRow(1, 1, 2, fields()),
+                    versionedRow(2, 2, 2, null));
+        }
+        assertThat(living()).containsExactly("1 a 1");
+    }
+
+    @Test
+    void thePreviewedSqlWritesTheRow() throws SQLException {
+        db.run("CREATE TABLE orders (id int PRIMARY KEY, v char(1) UNIQUE, version bigint)");
+        try (SinkInspector<?> inspector =
+                        new JdbcInspector.Provider().inspect(guarded("hard").config());
+                Connection connection = db.connection()) {
+            for (String value : List.of("a", "b")) {
+                Effect effect = inspector
+                        .preview(versionedRow(0, value.charAt(0), 7, fields("v", value)))
+                        .orElseThrow()
+                        .get(0);
+                assertThat(orders()).doesNotContain("7 " + value);
+                PreparedStatement statement = connection.prepareStatement(effect.sql());
+                int index = 0;
+                for (String parameter : effect.values().values()) {
+                    statement.setString(++index, parameter);
+                }
+                statement.execute();
+                assertThat(orders()).containsExactly("7 " + value);
+            }
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package io.effectivelyonce.jdbc.guarantees.statements;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.effectivelyonce.jdbc.comparison.Case;
+import io.effectivelyonce.jdbc.comparison.Comparison;
+import io.effectivelyonce.jdbc.comparison.RandomCases;
+import io.effectivelyonce.jdbc.guarantees.support.ServerUnderTest;
+import io.effectivelyonce.jdbc.guarantees.support.TableModePart;
+import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
+import io.effectivelyonce.sink.testing.LogCapture;
+import io.effectivelyonce.sink.testing.SinkRecords;
+import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+
+/** A batch has the result of its events one by one, whatever a transaction shares and however keys are spelt. */
+public abstract class AbstractOneByOneIT extends TableModePart {
+
+    protected AbstractOneByOneIT(ServerUnderTest server) {
+        super(server);
+    }
+
+    @TestFactory
+    Stream<DynamicTest> knownCasesHaveTheResultOfTheEventsOneByOne() {
+        boolean mariaDb = db.rows("SELECT version()").get(0).contains("MariaDB");
+        return compared(Stream.concat(
+                Case.in(server.pick("/one-by-one-postgres.txt", "/one-by-one-mysql.txt")),
+                mariaDb ? Case.in("/one-by-one-mariadb.txt") : Stream.empty()));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> randomCasesHaveTheResultOfTheEventsOneByOne() {
+        return compared(RandomCases.of(server.pick(true, false)));
+    }
+
+    @Test
+    void theComparisonFailsIfEventsThatNeedATransactionShareOne() {
+        Case shared = new Case(List.of(
+                "given: ALTER TABLE orders ADD tx "
+                        + server.pick("xid8 DEFAULT pg_current_xact_id()", "text, ADD FULLTEXT (note)"),
+                "all: INSERT INTO orders (n, k, note) SELECT :n, count(*), 'present' FROM orders WHERE "
+                        + server.pick("tx <> pg_current_xact_id()", "MATCH (note) AGAINST ('present' IN BOOLEAN MODE)"),
+                "read: SELECT n, k FROM orders ORDER BY n",
+                "set: transaction.per.event=never"));
+
+        assertThatThrownBy(() -> new Comparison(db).check(shared))
+                .hasMessageContainingAll("per.event=never", "but was");
+    }
+
+    /** {@code -Dcase} selects cases by a pattern for their titles. */
+    private Stream<DynamicTest> compared(Stream<Case> cases) {
+        return DynamicTest.stream(
+                cases.filter(each -> each.toString().matches(System.getProperty("case", ".*"))),
+                Case::toString,
+                new Comparison(db)::check);
+    }
+
+    @Test
+    void aCopyWhoseKeyIgnoresCaseGetsTheStatementThatKeepsItsRows() {
+        db.run(server.pick("CREATE EXTENSION citext; ", "") + "CREATE TABLE orders (id "
+                + server.pick("citext", "varchar(9)") + " PRIMARY KEY, v text)");
+        String warning = LogCapture.during(() -> write(upserts(), 0, "Ann", "first"));
+        assertThat(warning).contains("the row can get lost");
+
+        db.run(warning.lines()
+                .filter(line -> line.contains("ALTER TABLE"))
+                .findFirst()
+                .orElseThrow()
+                .replaceFirst(".*?(?=ALTER TABLE)", ""));
+
+        // the insert under the new spelling overtakes the delete of the old one
+        assertThat(LogCapture.during(() -> write(upserts(), 1, "ann", "second")))
+                .doesNotContain("can get lost");
+        write(upserts(), 2, "Ann", null);
+        assertThat(orders()).containsExactly("ann second");
+    }
+
+    @Test
+    void aCopyWhoseKeyIgnoresCaseIsWarnedOfBeforeARowIsWritten() {
+        db.run(server.pick("CREATE EXTENSION citext; ", "") + "CREATE TABLE orders (id "
+                + server.pick("citext", "varchar(9)") + " PRIMARY KEY, v text CHECK (v = ''))");
+
+        assertThat(LogCapture.during(() -> write(upserts(), 0, "Ann", "refused")))
+                .contains("the row can get lost");
+        assertThat(orders()).isEmpty();
+    }
+
+    private static void write(JdbcSinkProperties setup, int offset, String key, String value) {
+        try (SinkTaskHarness task = setup.start()) {
+            task.write(SinkRecords.row(offset, key, value == null ? null : SinkRecords.fields("v", value)));
+        }
+    }
+}

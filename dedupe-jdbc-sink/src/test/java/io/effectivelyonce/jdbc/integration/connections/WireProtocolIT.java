@@ -1,0 +1,123 @@
+package io.effectivelyonce.jdbc.integration.connections;
+
+import static io.effectivelyonce.sink.testing.SinkRecords.id;
+import static io.effectivelyonce.sink.testing.SinkRecords.payment;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
+import io.effectivelyonce.localstack.PostgresExtension;
+import io.effectivelyonce.localstack.proxy.RecordingProxy;
+import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** The messages that the sink sends to the server. */
+class WireProtocolIT {
+    /** Only the careful claim contains this. */
+    private static final String CAREFUL = "ON CONFLICT (event_id, consumer) DO NOTHING";
+
+    @RegisterExtension
+    static final PostgresExtension postgres = new PostgresExtension(JdbcSinkProperties.TABLES);
+
+    /** Lingers, so that records that are written together become one batch even on a busy machine. */
+    private static SinkTaskHarness startOver(RecordingProxy wire) {
+        return JdbcSinkProperties.payments(postgres)
+                .set("connection.url", "jdbc:postgresql://127.0.0.1:" + wire.port() + "/" + postgres.name())
+                .set("linger.ms", "100")
+                .start();
+    }
+
+    private static List<SinkRecord> payments(int from, int to) {
+        return IntStream.range(from, to).mapToObj(n -> payment(n, id(n), 1)).toList();
+    }
+
+    @Test
+    void isolationTimeoutsAndClaimsAreSentInOneMessage() throws IOException {
+        try (RecordingProxy wire = new RecordingProxy(postgres.server().port());
+                SinkTaskHarness task = startOver(wire)) {
+            task.write(payments(0, 5));
+            assertThat(wire.sent())
+                    .filteredOn(message -> message.contains("SET TRANSACTION"))
+                    .isNotEmpty()
+                    .allMatch(message -> message.contains("BEGIN")
+                            && message.contains("READ COMMITTED")
+                            && message.contains("statement_timeout")
+                            && message.contains("INSERT INTO \"processed_events\""));
+            assertThat(wire.sent()).noneMatch(message -> message.contains("SET SESSION"));
+        }
+    }
+
+    @Test
+    void differentStatementsOfABatchAreSentTogetherAndKeepTheirOrder() throws IOException {
+        try (RecordingProxy wire = new RecordingProxy(postgres.server().port());
+                SinkTaskHarness task = startOver(wire)) {
+            task.write(payments(0, 1));
+            int before = wire.sent().size();
+            task.write(payments(1, 1_001));
+            assertThat(wire.sent().size() - before).isLessThan(200);
+        }
+        assertThat(postgres.rows("SELECT balance FROM accounts WHERE id = 1")).containsExactly("1001");
+    }
+
+    @Test
+    void theCheckForAlteredTablesIsSentWithCommit() throws IOException {
+        try (RecordingProxy wire = new RecordingProxy(postgres.server().port());
+                SinkTaskHarness task = startOver(wire)) {
+            task.write(payments(0, 1));
+            int before = wire.sent().size();
+            task.write(payments(1, 6));
+            assertThat(wire.sent().subList(before, wire.sent().size()))
+                    .filteredOn(message -> message.contains("pg_publication_rel"))
+                    .isNotEmpty()
+                    .allMatch(message -> message.contains("COMMIT\0"));
+        }
+        assertThat(postgres.rows("SELECT balance FROM accounts WHERE id = 1")).containsExactly("6");
+    }
+
+    private static List<String> claims(RecordingProxy wire, int from) {
+        return wire.sent().subList(from, wire.sent().size()).stream()
+                .filter(message -> message.contains("INSERT INTO \"processed_events\""))
+                .toList();
+    }
+
+    @Test
+    void claimsAreOptimisticUntilADuplicateAndCarefulAfterwards() throws IOException {
+        try (RecordingProxy wire = new RecordingProxy(postgres.server().port());
+                SinkTaskHarness task = startOver(wire)) {
+            task.write(payments(0, 5));
+            assertThat(claims(wire, 0)).isNotEmpty().allMatch(message -> message.contains(CAREFUL));
+
+            int before = wire.sent().size();
+            task.write(payments(5, 10));
+            assertThat(claims(wire, before)).isNotEmpty().noneMatch(message -> message.contains(CAREFUL));
+
+            before = wire.sent().size();
+            task.write(payment(10, id(9), 1), payment(11, id(11), 1));
+            assertThat(claims(wire, before)).last().asString().contains(CAREFUL);
+
+            before = wire.sent().size();
+            task.write(payments(12, 14));
+            assertThat(claims(wire, before)).allMatch(message -> message.contains(CAREFUL));
+            assertThat(task.count(Outcome.DUPLICATE)).isEqualTo(1);
+        }
+        assertThat(postgres.rows("SELECT balance FROM accounts WHERE id = 1")).containsExactly("13");
+    }
+
+    @Test
+    void anInsertWithoutColumnsIsSentAsCopyBesideAnotherStatement() throws IOException {
+        try (RecordingProxy wire = new RecordingProxy(postgres.server().port());
+                SinkTaskHarness task = JdbcSinkProperties.payments(postgres)
+                        .set("connection.url", "jdbc:postgresql://127.0.0.1:" + wire.port() + "/" + postgres.name())
+                        .start()) {
+            task.write(payments(0, 3));
+            task.write(payments(3, 903));
+            assertThat(wire.sent()).anyMatch(message -> message.contains("COPY payments ("));
+        }
+        assertThat(postgres.count("payments")).isEqualTo(903);
+    }
+}

@@ -1,0 +1,2 @@
+/** Tests copies of tables whose changes come from Debezium. */
+package io.effectivelyonce.jdbc.integration.copy;

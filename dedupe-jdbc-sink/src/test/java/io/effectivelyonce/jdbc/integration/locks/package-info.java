@@ -1,0 +1,2 @@
+/** Tests batches that compete for the same rows. */
+package io.effectivelyonce.jdbc.integration.locks;

@@ -1,0 +1,14 @@
+package io.effectivelyonce.jdbc.integration.statements;
+
+import io.effectivelyonce.localstack.MySqlExtension;
+import io.effectivelyonce.localstack.mysql.MySqlVersion;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+class MySql8StoredFunctionIT extends AbstractStoredFunctionIT {
+    @RegisterExtension
+    static final MySqlExtension DATABASE = new MySqlExtension(MySqlVersion.MYSQL_8_4);
+
+    MySql8StoredFunctionIT() {
+        super(DATABASE, MYSQL);
+    }
+}

@@ -1,0 +1,129 @@
+package io.effectivelyonce.endtoend.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.effectivelyonce.endtoend.Checkout;
+import io.effectivelyonce.localstack.database.Database;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The samples that copy a table meet another topic of the same name, and the operator follows their advice. */
+abstract class AbstractOffsetVersionsIT {
+    private static final String PROCEDURE = "Offsets as versions";
+    private static final String ROWS = "select id, total from orders order by id";
+
+    private final TwoClusters clusters;
+    private String name;
+    private String topic;
+    private List<String> sinks;
+    private Database source;
+    private Database copy;
+    private ClusterMove move;
+
+    AbstractOffsetVersionsIT(TwoClusters clusters) {
+        this.clusters = clusters;
+    }
+
+    @AfterEach
+    void deleteConnectors() {
+        clusters.deleteConnectors();
+    }
+
+    @Test
+    void repairsCopiesOnMirror() throws Exception {
+        copyOnOldCluster("mirrored_rows");
+        move.expire(topic, 50);
+        move.startMirror();
+        move.awaitMirror();
+        move.translateOffsets(topic, sinks);
+        redeployUntilStopped();
+
+        repair();
+        move.follow(PROCEDURE, 3);
+    }
+
+    @Test
+    @Tag("slow")
+    void repairsCopiesOnEmptyTopic() throws Exception {
+        copyOnOldCluster("empty_rows");
+        move.to().kafka().createTopic(topic, 1);
+        redeployUntilStopped();
+
+        repair();
+    }
+
+    private void copyOnOldCluster(String name) throws Exception {
+        this.name = name;
+        topic = name + ".public.orders";
+        sinks = List.of(name + "-table", name + "-index");
+        move = clusters.move(name, String.join(" ", sinks), topic)
+                .with("SOURCE", name)
+                .with("COPIES", String.join(" ", sinks))
+                .with("GENERATION", "v2");
+        source = clusters.postgres().database(name);
+        copy = clusters.postgres().database(name + "_copy");
+        source.run(
+                "create table orders (id int primary key, total int not null)",
+                "insert into orders select generate_series(1, 5), 0");
+        move.from().kafka().createTopic(topic, 1);
+        register(name, "source-tables", Map.of("database.dbname", name, "topic.prefix", name, "slot.name", name));
+        register(sinks.get(0), "sink-tables", Map.of("topics", topic, "connection.url", copy.jdbcUrl()));
+        register(sinks.get(1), "sink-indices", Map.of("topics", topic, "index.name.format", name));
+        assertCopied(name);
+        for (int round = 0; round < 10; round++) {
+            source.run("update orders set total = total + 1");
+        }
+        source.run("delete from orders where id = 1");
+        assertCopied(name);
+        sinks.forEach(move.oldTopic(topic)::awaitReadBy);
+    }
+
+    private void register(String connector, String sample, Map<String, String> changes) {
+        Map<String, String> config = Checkout.find().config(sample);
+        config.putAll(changes);
+        config.putAll(Map.of("name", connector, "tasks.max", "1"));
+        move.oldConnect().put(connector, config);
+    }
+
+    /**
+     * Neither topic gets a record of the delete, and the new row has the key of a row whose delete the sinks remember.
+     */
+    private void redeployUntilStopped() throws SQLException {
+        move.oldConnect().stop(name);
+        source.run(
+                "delete from orders where id = 2", "insert into orders values (1, 0)", "update orders set total = 50");
+        move.redeploy(name);
+        sinks.forEach(move::redeploy);
+        sinks.forEach(move::awaitStop);
+    }
+
+    private void repair() throws Exception {
+        move.follow(PROCEDURE, 1);
+        int beforeSnapshot = move.newTopic(topic).records().size();
+        copy.run(ClusterMove.block(PROCEDURE, "sql", 0));
+        move.follow(PROCEDURE, 2);
+        move.newTopic(topic).records(beforeSnapshot + source.rows(ROWS).size());
+        sinks.forEach(move.newTopic(topic)::awaitReadBy);
+        copy.run(ClusterMove.block(PROCEDURE, "sql", 1));
+        source.run("update orders set total = 60 where id = 3", "delete from orders where id = 4");
+        assertCopied(name + "-v2");
+    }
+
+    private void assertCopied(String index) throws SQLException {
+        List<String> rows = source.rows(ROWS);
+        ClusterMove.eventually(() -> {
+            assertThat(copy.rows(ROWS)).isEqualTo(rows);
+            clusters.pipeline().search().request("POST", "/" + index + "/_refresh");
+            assertThat(clusters.pipeline()
+                            .search()
+                            .request("GET", "/" + index + "/_search")
+                            .findValues("_source"))
+                    .map(document -> document.path("id") + " " + document.path("total"))
+                    .containsExactlyInAnyOrderElementsOf(rows);
+        });
+    }
+}

@@ -1,0 +1,2 @@
+/** Tests the sample configurations, and how a worker refuses invalid ones. */
+package io.effectivelyonce.endtoend.config;

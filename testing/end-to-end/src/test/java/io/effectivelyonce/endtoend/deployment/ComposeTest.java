@@ -1,0 +1,318 @@
+package io.effectivelyonce.endtoend.deployment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.effectivelyonce.endtoend.Checkout;
+import io.effectivelyonce.endtoend.environment.Connector;
+import io.effectivelyonce.localstack.mail.Mailpit;
+import java.io.IOException;
+import java.io.Reader;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.constructor.SafeConstructor;
+
+/** Checks docker-compose.yml without Docker Compose. {@link ComposeFileIT} reads it with Docker Compose. */
+class ComposeTest {
+    private static final Pattern REFERENCE = Pattern.compile("\\$\\{env:([^}]*)}");
+
+    private final Checkout checkout = Checkout.find();
+
+    @Test
+    void everyMountedPathIsInTheCheckoutOrCreatedByTheBuild() {
+        assertThat(mounted()).contains("./connect-configs").allSatisfy(path -> {
+            if (path.contains("/target/")) {
+                assertThat(path)
+                        .isIn(
+                                "./cli/target/unpacked/unpacked",
+                                "./debezium-resume/target/lib",
+                                "./testing/end-to-end/target/plugins",
+                                "./testing/local-stack/parts/debezium-postgres/target/lib",
+                                "./testing/local-stack/parts/jmx-exporter/target/lib");
+            } else {
+                assertThat(checkout.root().resolve(path)).exists();
+            }
+        });
+    }
+
+    @Test
+    void everyMountedFileIsReadByATest() throws IOException {
+        // A test may name a file without its extension.
+        String tests = sourcesOfTests().replace(".json\"", "\"").replace(".sql\"", "\"");
+
+        assertThat(mounted().filter(path -> !path.contains("/target/")).flatMap(this::files))
+                .hasSizeGreaterThan(10)
+                .allSatisfy(file -> {
+                    String name = file.getFileName().toString().replaceFirst("\\.(json|sql)$", "");
+                    assertThat(tests).containsAnyOf("\"" + name + "\"", "/" + name + "\"");
+                });
+    }
+
+    private String sourcesOfTests() throws IOException {
+        StringBuilder text = new StringBuilder();
+        for (String sources : List.of(
+                "testing/end-to-end/src",
+                "testing/compatibility/src",
+                "es-versioned-sink/src/test",
+                "idempotent-http-sink/src/test")) {
+            try (Stream<Path> files = Files.walk(checkout.root().resolve(sources))) {
+                for (Path file :
+                        files.filter(each -> each.toString().endsWith(".java")).toList()) {
+                    text.append(Files.readString(file));
+                }
+            }
+        }
+        return text.toString();
+    }
+
+    private Stream<Path> files(String mounted) {
+        try (Stream<Path> files = Files.walk(checkout.root().resolve(mounted))) {
+            return files.filter(each -> Files.isRegularFile(each) && !each.endsWith(".DS_Store")).toList().stream();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Test
+    void prometheusScrapesThePortOfTheWorkersMetrics() throws IOException {
+        String options = ((Map<?, ?>) service("connect").get("environment"))
+                .get("KAFKA_OPTS")
+                .toString();
+        String prometheus = Files.readString(checkout.configs().resolve("monitoring/prometheus.yml"));
+
+        assertThat(prometheus).contains("\"connect:9404\"");
+        assertThat(options).contains("=9404:/connect-configs/monitoring/jmx-exporter.yml");
+        String agent = options.substring("-javaagent:/opt/jmx-exporter/".length(), options.indexOf('='));
+        assertThat(checkout.root()
+                        .resolve("testing/local-stack/parts/jmx-exporter/target/lib")
+                        .resolve(agent))
+                .exists();
+    }
+
+    @Test
+    void grafanaFindsItsDataSourceAndItsDashboard() throws IOException {
+        Path grafana = checkout.configs().resolve("monitoring/grafana");
+        Map<?, ?> source = (Map<?, ?>) ((List<?>) yaml(Files.readString(grafana.resolve("datasource.yml")))
+                        .get("datasources"))
+                .get(0);
+        Map<?, ?> provider = (Map<?, ?>) ((List<?>) yaml(Files.readString(grafana.resolve("dashboards.yml")))
+                        .get("providers"))
+                .get(0);
+        String folder = ((Map<?, ?>) provider.get("options")).get("path").toString();
+        String dashboard = Files.readString(grafana.resolve("effectively-once.json"));
+
+        assertThat(source.get("url")).isEqualTo("http://prometheus:9090");
+        assertThat(dashboard).contains("\"value\": \"" + source.get("uid") + "\"");
+        assertThat(mounts())
+                .contains("./connect-configs/monitoring/grafana/effectively-once.json:" + folder
+                        + "/effectively-once.json:ro");
+    }
+
+    @Test
+    void everyLongRunningServiceHasAHealthCheck() {
+        assertThat(services()).allSatisfy((name, service) -> {
+            if (!List.of("register-connectors", "create-queues").contains(name)) {
+                assertThat(service.containsKey("healthcheck"))
+                        .as("health check of " + name)
+                        .isTrue();
+            }
+        });
+    }
+
+    @Test
+    void theWorkerHasThePropertiesOfTheTests() {
+        assertThat(mounts()).contains("./connect-configs:/connect-configs:ro");
+        assertThat(service("connect").get("command")).asString().endsWith("/connect-configs/worker.properties]");
+    }
+
+    @Test
+    void mountsSnapshotModeInDebeziumsFolder() {
+        assertThat(mounts())
+                .filteredOn(mount -> mount.contains(":/opt/debezium/debezium-postgres/"))
+                .hasSize(2)
+                .anyMatch(mount -> mount.startsWith("./debezium-resume/target/lib:"));
+    }
+
+    @Test
+    void thePluginsAreMountedOnTheWorkersPluginPath() throws IOException {
+        String volumes = mounts().toList().toString();
+
+        assertThat(workerProperties().getProperty("plugin.path").split(","))
+                .allSatisfy(path -> assertThat(volumes).contains(":" + path));
+    }
+
+    private Properties workerProperties() throws IOException {
+        Properties worker = new Properties();
+        try (Reader file = Files.newBufferedReader(checkout.configs().resolve("worker.properties"))) {
+            worker.load(file);
+        }
+        return worker;
+    }
+
+    @Test
+    void theWorkerHasEveryVariableThatAConfigurationReferences() throws IOException {
+        StringBuilder files =
+                new StringBuilder(Files.readString(checkout.configs().resolve("worker.properties")));
+        for (Connector connector : Connector.SHIPPED) {
+            files.append(checkout.connector(connector));
+        }
+        Map<?, ?> environment = (Map<?, ?>) service("connect").get("environment");
+
+        assertThat(REFERENCE
+                        .matcher(files)
+                        .results()
+                        .map(found -> found.group(1))
+                        .filter(name -> !name.equals("NAME")))
+                .isNotEmpty()
+                .allSatisfy(name ->
+                        assertThat(environment.containsKey(name)).as(name).isTrue());
+    }
+
+    @Test
+    void theFileContainsNoPassword() throws IOException {
+        assertThat(compose()).doesNotContainPattern("(?m)PASSWORD: +[^$ ]");
+    }
+
+    @Test
+    void theMessageForAMissingPasswordContainsTheLineToWrite() throws IOException {
+        assertThat(Pattern.compile("\\$\\{POSTGRES_PASSWORD[^}]*}")
+                        .matcher(compose())
+                        .results())
+                .hasSize(2)
+                .allSatisfy(use -> assertThat(use.group()).contains(":?write POSTGRES_PASSWORD=", ".env"));
+    }
+
+    /**
+     * The image accepts connections from 127.0.0.1 with any password. So a check from there would pass even if the
+     * worker's password were refused.
+     */
+    @Test
+    void postgresIsHealthyOnlyIfItAcceptsThePassword() {
+        String check =
+                ((Map<?, ?>) service("postgres").get("healthcheck")).get("test").toString();
+
+        assertThat(check).contains("PGPASSWORD=\"$$POSTGRES_PASSWORD\"").doesNotContain("127.0.0.1", "localhost");
+        assertThat(check.split("psql ", -1))
+                .hasSize(3)
+                .filteredOn(part -> part.contains("-d "))
+                .allSatisfy(part -> assertThat(part).startsWith("-h \"$$HOSTNAME\""));
+    }
+
+    /** After {@code down}, Compose finds only named volumes again. */
+    @Test
+    void dataIsInNamedVolumes() {
+        assertThat(environment("kafka").get("KAFKA_LOG_DIRS")).isEqualTo("/var/lib/kafka/data");
+        assertThat(mounts())
+                .contains(
+                        "kafka:/var/lib/kafka/data",
+                        "postgres:/var/lib/postgresql",
+                        "elasticsearch:/usr/share/elasticsearch/data",
+                        "mailpit:/data");
+    }
+
+    @Test
+    void sendsMailsToMailpit() {
+        assertThat(service("mailpit").get("image")).isEqualTo("axllent/mailpit:v" + Mailpit.VERSION);
+        assertThat(service("mailpit").get("ports")).isEqualTo(List.of("127.0.0.1:8025:8025"));
+        assertThat(environment("connect").get("SMTP_HOST")).isEqualTo("mailpit");
+        assertThat(environment("connect").get("SMTP_PORT")).isEqualTo("1025");
+        assertThat(service("register-connectors").get("entrypoint")).asString().contains(Connector.SINK_SMTP.title());
+    }
+
+    @Test
+    void putsConfiguredCommandOnPath() {
+        assertThat(mounts()).contains("./cli/target/unpacked/unpacked:/usr/local");
+        assertThat(service("connect").get("command"))
+                .asString()
+                .contains("connect-distributed.sh, " + environment("connect").get("EFFECTIVELY_ONCE_WORKER_CONFIG"));
+    }
+
+    @Test
+    void aTopicHasTheSamePartitionsWhetherASourceOrASinkCreatesIt() throws IOException {
+        assertThat(environment("kafka").get("KAFKA_AUTO_CREATE_TOPICS_ENABLE")).isEqualTo("true");
+        for (Connector source :
+                List.of(Connector.SOURCE_OUTBOX, Connector.SOURCE_EMAIL_OUTBOX, Connector.SOURCE_TABLES)) {
+            assertThat(checkout.connector(source))
+                    .contains("\"topic.creation.default.partitions\": \""
+                            + environment("kafka").get("KAFKA_NUM_PARTITIONS") + "\"");
+        }
+    }
+
+    private Map<?, ?> environment(String service) {
+        return (Map<?, ?>) service(service).get("environment");
+    }
+
+    @Test
+    void servicesStartOnlyAfterTheirDependenciesAreHealthy() throws IOException {
+        assertThat(services().values()).allSatisfy(service -> {
+            Object needs = service.get("depends_on");
+            if (needs != null) {
+                ((Map<?, ?>) needs).forEach((name, condition) -> {
+                    boolean runsOn = services().get(name.toString()).containsKey("healthcheck");
+                    assertThat(condition)
+                            .asString()
+                            .contains(runsOn ? "service_healthy" : "service_completed_successfully");
+                });
+            }
+        });
+    }
+
+    /** The paths of the checkout that are mounted. */
+    private Stream<String> mounted() {
+        return mounts().filter(mount -> mount.startsWith(".")).map(mount -> mount.substring(0, mount.indexOf(':')));
+    }
+
+    private Stream<String> mounts() {
+        List<String> mounts = new ArrayList<>();
+        for (Map<?, ?> service : services().values()) {
+            Object volumes = service.get("volumes");
+            if (volumes != null) {
+                ((List<?>) volumes).forEach(volume -> mounts.add(mount(volume)));
+            }
+        }
+        return mounts.stream();
+    }
+
+    /** The file has the long form where Docker would create a missing folder with the short one. */
+    private static String mount(Object volume) {
+        return volume instanceof Map<?, ?> mount ? mount.get("source") + ":" + mount.get("target") : volume.toString();
+    }
+
+    @Test
+    void dockerNeverCreatesTheFoldersOfTheBuild() {
+        assertThat((List<?>) service("connect").get("volumes"))
+                .filteredOn(volume -> mount(volume).contains("/target/"))
+                .hasSize(5)
+                .allSatisfy(volume -> assertThat(volume).asString().contains("create_host_path=false"));
+    }
+
+    private Map<?, ?> service(String name) {
+        return services().get(name);
+    }
+
+    @SuppressWarnings("unchecked") // guaranteed by the Compose schema
+    private Map<String, Map<?, ?>> services() {
+        return (Map<String, Map<?, ?>>) yaml(compose()).get("services");
+    }
+
+    private static Map<String, Object> yaml(String text) {
+        return new Yaml(new SafeConstructor(new LoaderOptions())).load(text);
+    }
+
+    private String compose() {
+        try {
+            return Files.readString(checkout.root().resolve("docker-compose.yml"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

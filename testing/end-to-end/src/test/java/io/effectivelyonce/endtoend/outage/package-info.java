@@ -1,0 +1,2 @@
+/** Tests outages of the database or of Kafka that last longer than the clients' time limits. */
+package io.effectivelyonce.endtoend.outage;

@@ -1,0 +1,154 @@
+package io.effectivelyonce.endtoend.outbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.effectivelyonce.endtoend.Checkout;
+import io.effectivelyonce.endtoend.Folder;
+import io.effectivelyonce.endtoend.environment.CommandRun;
+import io.effectivelyonce.endtoend.environment.MySqlSampleUser;
+import io.effectivelyonce.endtoend.support.RawTopic;
+import io.effectivelyonce.localstack.LocalStack;
+import io.effectivelyonce.localstack.Prerequisites;
+import io.effectivelyonce.localstack.database.Database;
+import io.effectivelyonce.localstack.mysql.MySqlVersion;
+import io.effectivelyonce.localstack.server.ManagedServer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Debezium's samples for MySQL, with the samples' grants, while an outbox is replaced by an altered copy, as
+ * pt-online-schema-change and gh-ost do it. Another test alters a table in a way that Debezium can't follow.
+ */
+class MySqlOnlineChangeIT {
+    private static final MySqlVersion VERSION = MySqlVersion.MYSQL_8_4;
+    private static final String SKIP = "schema.history.internal.skip.unparseable.ddl";
+    private static final Duration LIMIT = Duration.ofMinutes(3);
+    private static final Checkout CHECKOUT = Checkout.find();
+    private static LocalStack stack;
+
+    private final List<String> payloads = new ArrayList<>();
+
+    @BeforeAll
+    static void start() throws IOException, SQLException {
+        Prerequisites.require(VERSION.isAvailable(), VERSION.missing());
+        stack = LocalStack.in(Folder.emptied(CHECKOUT.target().resolve("tests/mysql-online-change")))
+                .mysql(VERSION)
+                .kafka()
+                .connect(worker -> worker.properties(CHECKOUT.configs().resolve("worker.properties"))
+                        .longTimeouts()
+                        .plugin("debezium-mysql")
+                        .plugin(CHECKOUT.bundle()))
+                .start();
+        for (String name : List.of("shop", "business")) {
+            stack.mysql().database(name).run(Files.readString(CHECKOUT.configs().resolve("mysql/" + name + ".sql")));
+        }
+        // Debezium's user has no grant on this table.
+        Database other = stack.mysql().database("other");
+        other.run("create table notes (id int)", "alter table shop.outbox alter version set default 1");
+        MySqlSampleUser.create(CHECKOUT, other);
+        // A snapshot blocks writes while it reads definitions, so it must skip other databases. It would fail here.
+        other.run("create table people (id int, name text)", "grant select (id) on people to connect");
+    }
+
+    @AfterAll
+    static void stop() {
+        if (stack != null) {
+            stack.servers().forEach(ManagedServer::kill);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"source-outbox, shop, outbox, version", "source-email-outbox, business, email_outbox, type"})
+    void survivesRestartDuringChange(String source, String databaseName, String table, String beforePayload)
+            throws SQLException {
+        Database database = stack.mysql().database(databaseName);
+        Map<String, String> config = MySqlSampleUser.config(CHECKOUT, source);
+        config.put("transforms.outbox.route.topic.replacement", source);
+        stack.kafka().createTopic(source, 1);
+        stack.connect().rest().put(source, config);
+        assertPublishesRow(source, database, table);
+
+        database.run(
+                "create table altered like " + table,
+                "alter table altered add tenant varchar(9) not null default 'acme' after " + beforePayload,
+                "alter table other.notes add " + table + " int",
+                "insert into other.notes (id) values (1)");
+        // This row moves the offset past those statements, so that only the schema history has them after the restart.
+        assertPublishesRow(source, database, table);
+        stack.connect().rest().stop(source);
+        stack.connect().rest().resume(source);
+        database.run("rename table %1$s to retired, altered to %1$s".formatted(table), "drop table retired");
+
+        assertPublishesRow(source, database, table);
+        stack.connect().rest().delete(source);
+    }
+
+    @Test
+    void skipsDdlAsAdvised() throws SQLException {
+        String source = "source-store";
+        Database store = stack.mysql().database("store");
+        store.run("create table outbox like shop.outbox", "create table orders (total int, total_new bigint)");
+        Map<String, String> config = CHECKOUT.config("mysql/source-outbox");
+        config.replaceAll((option, value) -> value.replace("shop", "store"));
+        config.put("name", source);
+        config.put("transforms.outbox.route.topic.replacement", source);
+        stack.kafka().createTopic(source, 1);
+        stack.connect().rest().put(source, config);
+        assertPublishesRow(source, store, "outbox");
+
+        store.run(
+                "alter table orders rename column total_new to total, drop total",
+                "alter table orders modify total decimal(12,2)");
+        insertRow(store, "outbox");
+        await().atMost(LIMIT).until(() -> hasFailed(source));
+        assertThat(CommandRun.on(stack.connect(), "status " + source).output()).contains(SKIP + "=true");
+        assertThat(stack.connect().rest().status(source).at("/tasks/0/trace").asText())
+                .containsPattern("ParsingException.*store.orders");
+
+        config.put(SKIP, "true");
+        stack.connect().rest().put(source, config);
+        await().atMost(LIMIT).until(() -> !hasFailed(source));
+        assertPublishesRow(source, store, "outbox");
+        stack.connect().rest().stop(source);
+        stack.connect().rest().resume(source);
+        assertPublishesRow(source, store, "outbox");
+        stack.connect().rest().delete(source);
+    }
+
+    private void insertRow(Database database, String table) throws SQLException {
+        String payload = "{\"number\": " + payloads.size() + "}";
+        payloads.add(payload);
+        database.run("""
+                insert into %s (id, aggregatetype, aggregateid, type, payload)
+                values (uuid_to_bin(uuid()), 'order', uuid(), 'Paid', '%s')""".formatted(table, payload));
+    }
+
+    private void assertPublishesRow(String source, Database database, String table) throws SQLException {
+        insertRow(database, table);
+        RawTopic topic = new RawTopic(stack.kafka().bootstrapServers(), source);
+        assertThat(topic.records(found -> found.size() >= payloads.size() || hasFailed(source)))
+                .map(record -> RawTopic.text(record.value()))
+                .as(() -> stack.connect().rest().status(source).toString())
+                .isEqualTo(payloads);
+    }
+
+    private static boolean hasFailed(String source) {
+        return stack.connect()
+                .rest()
+                .status(source)
+                .at("/tasks/0/state")
+                .asText()
+                .equals("FAILED");
+    }
+}

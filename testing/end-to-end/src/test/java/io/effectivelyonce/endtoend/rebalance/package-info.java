@@ -1,0 +1,2 @@
+/** Tests rebalances of consumers and of workers. */
+package io.effectivelyonce.endtoend.rebalance;

@@ -1,0 +1,224 @@
+package io.effectivelyonce.endtoend.upgrade;
+
+import io.effectivelyonce.endtoend.Checkout;
+import io.effectivelyonce.endtoend.Folder;
+import io.effectivelyonce.localstack.Prerequisites;
+import io.effectivelyonce.localstack.server.BuildLayout;
+import io.effectivelyonce.localstack.server.ServerFailedException;
+import io.effectivelyonce.localstack.server.ServerProcess;
+import io.effectivelyonce.localstack.server.SharedFolderCache;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.jar.Attributes;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import java.util.zip.ZipOutputStream;
+
+/**
+ * A release whose plugins are compiled from the repository's history, with the libraries of today's archive. That takes
+ * seconds and needs neither Maven nor a download.
+ */
+public enum Release {
+    FIRST(
+            "3afc7f6b6fa5c3e229eb1a04706fe4754be6cb58",
+            "0.1.0-SNAPSHOT",
+            "sink-spine outbox-smt dedupe-jdbc-sink es-versioned-sink"),
+    SECOND(
+            "20a29de4b27a9dadcd9064aad4d351eca5a85702",
+            "0.1.0-SNAPSHOT",
+            "sink-common http-common postgres-common outbox-smt dedupe-jdbc-sink es-versioned-sink idempotent-http-sink"),
+    THIRD(
+            "cc7c892539c18767b9cc918f7dfb5c2a8df61f2f",
+            "0.2.0",
+            "common/core common/sink common/http common/database outbox-smt outbox-source dedupe-jdbc-sink es-versioned-sink"
+                    + " idempotent-http-sink"),
+    FOURTH(
+            "5646f170ba6d461007ea2716c26224fc6a8dd768",
+            "0.3.0",
+            "common/core common/sink common/http common/database outbox-smt outbox-source dedupe-jdbc-sink es-versioned-sink"
+                    + " idempotent-http-sink"),
+    FIFTH(
+            "786fdcd79c0a95f9ddb6dae335a70faf4e4c734b",
+            "0.4.0",
+            "common/core common/sink common/http common/database outbox-smt outbox-source dedupe-jdbc-sink es-versioned-sink"
+                    + " idempotent-http-sink"),
+    SIXTH(
+            "8f8ffecf442b77fdd255a5f2c714905f5d37bae7",
+            "0.5.0",
+            "common/core common/sink common/http common/database outbox-smt outbox-source dedupe-jdbc-sink es-versioned-sink"
+                    + " idempotent-http-sink"),
+    SEVENTH(
+            "b561a45fafeb8afc5f5281b209614121219ec3b1",
+            "0.6.0",
+            "common/core common/sink common/http common/database outbox-smt outbox-source dedupe-jdbc-sink es-versioned-sink"
+                    + " idempotent-http-sink"),
+    EIGHTH(
+            "769836ce4957133315b6d9a5496025e4e9484592",
+            "0.7.0",
+            "common/core common/sink common/http common/database common/delivery outbox-smt outbox-source dedupe-jdbc-sink"
+                    + " es-versioned-sink idempotent-http-sink smtp-sink"),
+    NINTH(
+            "d038ef7aa1248255b4c5b8252a6da767c2cc9065",
+            "0.8.0",
+            "common/core common/sink common/http common/database common/delivery outbox-smt outbox-source dedupe-jdbc-sink"
+                    + " es-versioned-sink idempotent-http-sink smtp-sink"),
+    TENTH(
+            "d5c29f323c70dd175a1ac731e9b3401d28d241d4",
+            "0.9.0",
+            "common/core common/sink common/http common/database common/delivery outbox-smt outbox-source dedupe-jdbc-sink"
+                    + " es-versioned-sink idempotent-http-sink smtp-sink"),
+    ELEVENTH(
+            "ac7394e7ffffbdddcacc5b3d2b9441c9b1bb1044",
+            "0.10.0",
+            "common/core common/sink common/http common/database common/delivery outbox-smt outbox-source dedupe-jdbc-sink"
+                    + " es-versioned-sink idempotent-http-sink smtp-sink"),
+    LAST(
+            "a1fbd8cada13934c587861b198a20912dc299ef9",
+            "0.11.0",
+            "common/core common/sink common/http common/database common/delivery outbox-smt outbox-source dedupe-jdbc-sink"
+                    + " es-versioned-sink idempotent-http-sink smtp-sink");
+
+    private static final Duration LIMIT = Duration.ofMinutes(5);
+    private static final String RESOURCES = "/src/main/resources/";
+    private static final String JAR = "plugins.jar";
+
+    private final String commit;
+    private final String version;
+    private final String modules;
+
+    Release(String commit, String version, String modules) {
+        this.commit = commit;
+        this.version = version;
+        this.modules = modules;
+    }
+
+    /** The version that a worker shows. */
+    String version() {
+        return version;
+    }
+
+    /** The version of today's archive. */
+    public static String versionOf(Checkout checkout) {
+        return checkout.bundle().getFileName().toString().replaceAll("effectively-once-(.*)\\.zip", "$1");
+    }
+
+    boolean has(String plugin) {
+        return modules().contains(plugin);
+    }
+
+    private List<String> modules() {
+        return List.of(modules.split(" ", -1));
+    }
+
+    /**
+     * An archive with all plugins in one folder. Skips the test in a checkout without the commit, or fails it in CI.
+     */
+    Path archive(Checkout checkout) throws IOException {
+        Path releases = Files.createDirectories(checkout.target().resolve("releases"));
+        Path libraries = libraries(checkout, Folder.emptied(releases.resolve(commit + "-libraries")));
+        Path built = SharedFolderCache.folder(releases.resolve(commit), folder -> {
+            export(checkout, folder);
+            compile(checkout, folder, libraries);
+        });
+        Files.copy(built.resolve(JAR), libraries.resolve(JAR));
+        Path archive = releases.resolve(commit + ".zip");
+        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(archive))) {
+            zip.setLevel(0);
+            add(libraries, "effectivelyonce-" + version + "/", zip);
+        }
+        return archive;
+    }
+
+    /** The jars of today's archive that aren't the project's own, which have its version in their name. */
+    private static Path libraries(Checkout checkout, Path folder) throws IOException {
+        String own = "-" + versionOf(checkout) + ".jar";
+        try (ZipFile bundle = new ZipFile(checkout.bundle().toFile())) {
+            for (ZipEntry entry : Collections.list(bundle.entries())) {
+                Path jar = folder.resolve(Path.of(entry.getName()).getFileName());
+                if (entry.getName().endsWith(".jar") && !entry.getName().endsWith(own) && !Files.exists(jar)) {
+                    Files.copy(bundle.getInputStream(entry), jar);
+                }
+            }
+        }
+        return folder;
+    }
+
+    /**
+     * Writes the sources, and the resources as they belong into the jar. Several modules may list services in a file of
+     * one name.
+     */
+    private void export(Checkout checkout, Path folder) throws IOException {
+        Path sources = folder.resolve("sources.zip");
+        List<String> git = new ArrayList<>(List.of("git", "archive", "--format=zip", "--output=" + sources, commit));
+        modules().forEach(module -> git.add(module + "/src/main"));
+        try {
+            ServerProcess.run(git, checkout.root(), folder.resolve("git.log"), LIMIT);
+        } catch (IOException | ServerFailedException e) {
+            Prerequisites.require(
+                    false,
+                    "The upgrade needs git and the commit " + commit
+                            + ", which a source archive and a shallow clone lack."
+                            + " Clone the repository, or run git fetch --unshallow (" + e.getMessage() + ")");
+        }
+        List<String> files = new ArrayList<>();
+        try (ZipFile zip = new ZipFile(sources.toFile())) {
+            for (ZipEntry entry : Collections.list(zip.entries())) {
+                String name = entry.getName();
+                if (name.endsWith(".java")) {
+                    append(zip, entry, folder.resolve(name));
+                    files.add(name);
+                } else if (name.contains(RESOURCES) && !entry.isDirectory()) {
+                    append(zip, entry, folder.resolve("classes").resolve(name.split(RESOURCES, 2)[1]));
+                }
+            }
+        }
+        Files.write(folder.resolve("files.txt"), files);
+    }
+
+    private static void append(ZipFile zip, ZipEntry entry, Path file) throws IOException {
+        Files.createDirectories(file.getParent());
+        Files.write(
+                file, zip.getInputStream(entry).readAllBytes(), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    }
+
+    private void compile(Checkout checkout, Path folder, Path libraries) throws IOException {
+        List<String> javac = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "javac").toString(),
+                "-cp",
+                libraries.resolve("*") + File.pathSeparator + new BuildLayout(checkout.root()).classPath("worker")));
+        javac.addAll(List.of("-J-XX:+UseSerialGC", "-J-XX:TieredStopAtLevel=1", "-proc:none", "-nowarn"));
+        javac.addAll(List.of(
+                "-J-Xms1g",
+                "-J-XX:+IgnoreUnrecognizedVMOptions",
+                "-J-XX:+UseTransparentHugePages",
+                "-J-XX:MetaspaceSize=256m"));
+        javac.addAll(List.of("-encoding", "UTF-8", "-d", "classes", "@files.txt"));
+        ServerProcess.run(javac, folder, folder.resolve("javac.log"), LIMIT);
+
+        Manifest manifest = new Manifest();
+        manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
+        manifest.getMainAttributes().put(Attributes.Name.IMPLEMENTATION_VERSION, version);
+        try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(folder.resolve(JAR)), manifest)) {
+            add(folder.resolve("classes"), "", jar);
+        }
+    }
+
+    private static void add(Path folder, String prefix, ZipOutputStream zip) throws IOException {
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                zip.putNextEntry(new ZipEntry(prefix + folder.relativize(file)));
+                Files.copy(file, zip);
+            }
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** Tests the upgrade from earlier releases, and the way back. */
+package io.effectivelyonce.endtoend.upgrade;
