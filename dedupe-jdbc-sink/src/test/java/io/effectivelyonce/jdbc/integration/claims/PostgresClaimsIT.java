@@ -23,7 +23,11 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class ClaimsIT {
+/**
+ * Tests claims on PostgreSQL alone.
+ * What holds on every database is in {@code AbstractClaimsIT}.
+ */
+class PostgresClaimsIT {
     @RegisterExtension
     static final PostgresExtension postgres = new PostgresExtension(JdbcSinkProperties.TABLES);
 

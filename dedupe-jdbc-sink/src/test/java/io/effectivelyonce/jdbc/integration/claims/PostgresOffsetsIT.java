@@ -18,8 +18,11 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The transactions in which PostgreSQL gets the offsets. */
-class OffsetsIT {
+/**
+ * Tests the transactions in which PostgreSQL gets the offsets.
+ * What holds on every database is in {@code AbstractOffsetsIT}.
+ */
+class PostgresOffsetsIT {
     @RegisterExtension
     static final PostgresExtension postgres = new PostgresExtension(JdbcSinkProperties.TABLES);
 

@@ -33,7 +33,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-class RetentionIT {
+/**
+ * Tests the retention of claims on PostgreSQL alone.
+ * What holds on every database is in {@code AbstractRetentionIT}.
+ */
+class PostgresRetentionIT {
     private static final LocalTime SHORTLY_BEFORE_MIDNIGHT = LocalTime.of(23, 56);
 
     /** The cleaner gives up if another session holds a lock, and retries after a minute. */

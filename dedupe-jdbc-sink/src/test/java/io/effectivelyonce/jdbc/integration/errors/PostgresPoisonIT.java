@@ -13,8 +13,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Records that violate PostgreSQL's deferred constraints. */
-class PoisonIT {
+/**
+ * Tests records that violate PostgreSQL's deferred constraints.
+ * What holds on every database is in {@code AbstractPoisonIT}.
+ */
+class PostgresPoisonIT {
     @RegisterExtension
     static final PostgresExtension postgres = new PostgresExtension();
 

@@ -15,8 +15,11 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Changes that others make to the sink's own tables. */
-class SinkTablesIT {
+/**
+ * Tests changes that others make to the sink's own tables on PostgreSQL.
+ * What holds on every database is in {@code AbstractSinkTablesIT}.
+ */
+class PostgresSinkTablesIT {
     @RegisterExtension
     static final PostgresExtension postgres = new PostgresExtension(JdbcSinkProperties.TABLES);
 
