@@ -58,12 +58,21 @@ final class ConfigValidator {
         if (EventTimeExtractor.isInId(from) && values.is(EventIdOptions.TYPE, "text")) {
             rules.refuse(TIME_FROM, "is " + from + ", but " + EventIdOptions.TYPE + " is text");
         }
+        if (EventTimeExtractor.isRecordTimestamp(from)
+                && !values.getList(EventIdOptions.FROM).contains("offset")) {
+            rules.refuse(
+                    TIME_FROM,
+                    "is timestamp, which needs ids from offsets: a record that is produced again gets another timestamp,"
+                            + " so its event could be claimed under another day and applied twice; name a field or header"
+                            + " with the event's time, or uuidv7");
+        }
         boolean claimsHaveDays = values.is(LAYOUT, "daily") || !values.is(KEEP, "-1");
         if (claimsHaveDays && from.isEmpty()) {
             rules.refuse(
                     TIME_FROM,
                     "is missing: " + LAYOUT + "=daily and " + KEEP
-                            + " need the time of the event; name a field or header that is the same on every redelivery, or uuidv7");
+                            + " need the time of the event; name a field or header that is the same on every redelivery, or uuidv7,"
+                            + " or timestamp if the ids come from offsets");
         }
         if (claimsHaveDays && values.is(DedupeOptions.MODE, "none")) {
             rules.refuse(DedupeOptions.MODE, "is none, so there are no claims to partition by day or to delete");

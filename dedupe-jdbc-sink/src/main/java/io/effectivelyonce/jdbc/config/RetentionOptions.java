@@ -38,7 +38,8 @@ public final class RetentionOptions {
                         + " milliseconds since 1970, unless its schema is one of Debezium's."
                         + " A number from 10^9 to 10^11 with decimal places counts seconds, as Jackson writes them."
                         + " The time must be the same"
-                        + " on every redelivery, so the selector timestamp is refused. This option is required for"
+                        + " on every redelivery, so the selector timestamp is accepted only if event.id.from includes offset."
+                        + " This option is required for"
                         + " dedupe.table.layout=daily and dedupe.retention.ms; otherwise it is used only for metrics.");
         group.add(
                 KEEP,

@@ -7,6 +7,7 @@ import io.effectivelyonce.sink.event.EventTimes;
 import io.effectivelyonce.sink.selector.QuotedText;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import io.effectivelyonce.sink.selector.Selector;
+import io.effectivelyonce.sink.selector.SelectorRoot;
 import io.effectivelyonce.sink.selector.UnionStructs;
 import java.time.Clock;
 import java.time.DateTimeException;
@@ -16,27 +17,19 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.UUID;
 import org.apache.kafka.common.config.ConfigDef;
-import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * Reads the time of an event from its content. A claim is found again only if this time is the same on every
- * redelivery. The record's timestamp doesn't qualify: a record that is produced again gets another one.
+ * Reads the time of an event. A claim is found again only if this time is the same whenever the event's id is. The
+ * record's timestamp qualifies only for ids from offsets, because a record that is produced again gets another one.
  */
 public final class EventTimeExtractor {
     private static final String IN_ID = "uuidv7";
 
     /** Accepts the texts that {@link #parse(String)} accepts, and also null and an empty string. */
     public static final ConfigDef.Validator VALIDATOR = (key, value) -> {
-        if (isInId(String.valueOf(value))) {
+        if (isInId(String.valueOf(value)) || isRecordTimestamp(String.valueOf(value))) {
             return;
-        }
-        if ("timestamp".equals(value)) {
-            throw new ConfigException(
-                    key,
-                    value,
-                    "is refused: a record that is produced again gets another timestamp, so its event could be claimed"
-                            + " under another day and applied twice; name a field or header with the event's time, or uuidv7");
         }
         SelectorValidator.CONTENT.ensureValid(key, value);
     };
@@ -71,6 +64,11 @@ public final class EventTimeExtractor {
         return text.equalsIgnoreCase(IN_ID);
     }
 
+    /** Returns whether the option names the timestamp that the record has in Kafka. */
+    public static boolean isRecordTimestamp(String text) {
+        return text.equals(SelectorRoot.TIMESTAMP.word());
+    }
+
     /**
      * Returns the time of an event.
      *
@@ -101,6 +99,13 @@ public final class EventTimeExtractor {
 
     private static Instant at(Selector selector, SinkRecord record) {
         SelectedValue selected = UnionStructs.unwrap(selector.select(record));
+        if (!selected.hasValue() && selector.root() == SelectorRoot.TIMESTAMP) {
+            // Each dead letter of this record would get the time of its rejection, and with it a claim of another day.
+            throw new RecordException(
+                    RecordException.Reaction.FAIL,
+                    "the record has no timestamp, but event.time.from is timestamp; let the producer set one, or set"
+                            + " event.time.from to a field or header with the event's time");
+        }
         if (!selected.hasValue()) {
             throw new RecordException("the event's time is missing in " + selector + selector.hint(record) + REMEDY);
         }

@@ -198,6 +198,25 @@ class ConfigValidatorTest {
         assertThat(problems(config, "dedupe.mode")).singleElement().asString().contains("no claims");
     }
 
+    @ParameterizedTest
+    @CsvSource({"plain", "daily"})
+    void acceptsTimestampOnlyForIdsFromOffsets(String layout) {
+        Map<String, String> config = right();
+        config.put("dedupe.table.layout", layout);
+        config.put("dedupe.retention.ms", "86400000");
+        config.put("event.time.from", "timestamp");
+        config.put("event.id.from", "topic, partition, offset");
+        assertThat(validate(config)).allMatch(one -> one.errorMessages().isEmpty());
+
+        for (String ids : List.of("header.id", "key,value.offset", "topic,partition,timestamp")) {
+            config.put("event.id.from", ids);
+            assertThat(problems(config, "event.time.from"))
+                    .singleElement()
+                    .asString()
+                    .contains("needs ids from offsets");
+        }
+    }
+
     @Test
     void aCallCannotHaveAnExpectedNumberOfRows() {
         Map<String, String> config = right();

@@ -149,6 +149,28 @@ class EventTimeExtractorTest {
                 .containsOnly(expected);
     }
 
+    private static Instant ofTimestamp(Long timestamp) {
+        SinkRecord record = new SinkRecord("t", 0, null, null, null, "", 0, timestamp, TimestampType.CREATE_TIME);
+        return EventTimeExtractor.parse("timestamp", CLOCK).of(record, Optional.empty());
+    }
+
+    @Test
+    void readsTimestampUpToAWeekAhead() {
+        Instant limit = NOW.plus(7, ChronoUnit.DAYS);
+
+        assertThat(ofTimestamp(limit.toEpochMilli())).isEqualTo(limit);
+        assertThatThrownBy(() -> ofTimestamp(limit.toEpochMilli() + 1)).hasMessageContaining("in the future");
+    }
+
+    @Test
+    void stopsAtRecordWithoutTimestamp() {
+        assertThatThrownBy(() -> ofTimestamp(null))
+                .hasMessageContaining("has no timestamp")
+                .isInstanceOfSatisfying(
+                        RecordException.class,
+                        error -> assertThat(error.reaction()).isEqualTo(RecordException.Reaction.FAIL));
+    }
+
     /** Existing claims of such events are stored under this day. */
     @Test
     void keepsSmallIntegersAsMilliseconds() {
