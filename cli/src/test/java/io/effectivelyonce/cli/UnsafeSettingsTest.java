@@ -54,6 +54,8 @@ class UnsafeSettingsTest {
             sink-smtp     | record.retry.timeout.ms=-1                         | offset; set |
             sink-emails   | record.retry.timeout.ms; errors.tolerance          | add a dead letter queue |
             sink-smtp     | record.max.attempts=4                              | short outage |
+            sink-smtp     | record.max.attempts= +04                           | short outage |
+            sink-smtp     | record.retry.timeout.ms=                           | offset; set |
 
             sink-business | connection.password=PRIVATE       | in connection.password | connection.password=${env:SECRET}
             sink-emails   | bearer.token=PRIVATE              | in bearer.token        | bearer.token=${env:SECRET}
@@ -93,7 +95,7 @@ class UnsafeSettingsTest {
 
         assertThat(advice()).isEmpty();
         // The CLI doesn't have Debezium's classes, so AdviceIT lets a worker validate those options.
-        if (connector().className().startsWith("io.effectivelyonce.")) {
+        if (options.get("connector.class").startsWith("io.effectivelyonce.")) {
             assertThat(validationErrors()).isEmpty();
         }
     }
@@ -107,6 +109,8 @@ class UnsafeSettingsTest {
             sink-emails   | delivery.table; delivery.consumer; delivery.table.create; value.converter
             sink-emails   | delivery.table; request.method=PUT; behavior.on.too.old
             sink-smtp     | max.record.age.ms=60000; behavior.on.too.old=skip
+            sink-smtp     | record.retry.timeout.ms=never; record.max.attempts=few
+            sink-smtp     | record.retry.timeout.ms=${unknown:limit}
             sink-smtp     | template.password=Choose a new one
             sink-business | value.converter; event.id.from=value.number; event.id.type=text
             sink-business | value.converter; event.id.from=key,value.amount
@@ -186,7 +190,7 @@ class UnsafeSettingsTest {
                 .replaceAll("\\$\\{env:\\w+_URL}", "https://localhost")
                 .replaceAll("\\$\\{env:\\w+}", "localhost"));
         config.put("connection.validate", "false");
-        return Class.forName(connector().className())
+        return Class.forName(options.get("connector.class"))
                 .asSubclass(org.apache.kafka.connect.connector.Connector.class)
                 .getConstructor()
                 .newInstance()

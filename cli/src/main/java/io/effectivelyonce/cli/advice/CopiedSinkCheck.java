@@ -1,9 +1,10 @@
 package io.effectivelyonce.cli.advice;
 
+import static io.effectivelyonce.cli.connect.ConnectorKind.JDBC_SINK;
+
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.sink.Sink;
-import io.effectivelyonce.core.config.RawOptions;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +26,7 @@ public final class CopiedSinkCheck {
     }
 
     private static Optional<String> warning(Sink file, Sink other) {
-        String option = file.isOption("dedupe.consumer") ? "dedupe.consumer" : "delivery.consumer";
+        String option = file.connector().kind() == JDBC_SINK ? "dedupe.consumer" : "delivery.consumer";
         boolean sameGroup = file.connector().group().equals(other.connector().group());
         boolean sameConsumer = !table(file).isEmpty()
                 && table(file).equalsIgnoreCase(table(other))
@@ -54,7 +55,7 @@ public final class CopiedSinkCheck {
 
     /** One server can have several host names, so only the names of two databases prove that they differ. */
     private static boolean mayShareDatabase(Sink file, Sink other) {
-        String option = file.isOption("dedupe.consumer") ? "connection.url" : "delivery.connection.url";
+        String option = file.connector().kind() == JDBC_SINK ? "connection.url" : "delivery.connection.url";
         String own = value(file, option, "").replaceAll("^[^?]*/|\\?.*", "");
         String others = value(other, option, "").replaceAll("^[^?]*/|\\?.*", "");
         boolean unresolved = (own + others).contains("}");
@@ -63,16 +64,16 @@ public final class CopiedSinkCheck {
 
     /** Returns the name of the sink's claims table or delivery table without its schema; empty if it has none. */
     private static String table(Sink sink) {
-        boolean claims = sink.isOption("dedupe.consumer")
+        boolean claims = sink.connector().kind() == JDBC_SINK
                 && !value(sink, "dedupe.mode", "").equalsIgnoreCase("none");
-        String name = claims ? value(sink, "dedupe.table.name", "processed_events") : value(sink, "delivery.table", "");
-        return name.replaceAll(".*\\.|[\"`]", "");
+        String option = claims ? "dedupe.table.name" : "delivery.table";
+        return value(sink, option, sink.connector().kind().defaultOf(option)).replaceAll(".*\\.|[\"`]", "");
     }
 
     /** A reference that has no value on this machine is compared as it is written. */
     private static String value(Sink sink, String option, String byDefault) {
         String value = CommandException.valueOr(
-                () -> sink.option(option), RawOptions.text(sink.connector().config(), option));
+                () -> sink.option(option), sink.connector().written(option));
         return value.isBlank() ? byDefault : value.strip();
     }
 }

@@ -29,11 +29,11 @@ final class SecurityRules {
 
     static Optional<String> secrets(Settings settings) {
         List<String> visible = settings.connector().config().keySet().stream()
-                .filter(option ->
-                        settings.has(option) && !settings.written(option).contains("${"))
+                .filter(option -> settings.has(option)
+                        && !settings.connector().written(option).contains("${"))
                 .filter(option -> option.matches(SECRET_OPTION)
                         || (option.matches(MIXED_OPTION)
-                                && settings.written(option).matches(NAMES_SECRET)))
+                                && settings.connector().written(option).matches(NAMES_SECRET)))
                 .sorted()
                 .toList();
         return adviseIf(

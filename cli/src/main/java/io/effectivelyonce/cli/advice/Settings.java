@@ -3,26 +3,25 @@ package io.effectivelyonce.cli.advice;
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.WorkerConfig;
 import io.effectivelyonce.cli.output.CommandException;
-import io.effectivelyonce.core.config.RawOptions;
 import java.util.regex.Pattern;
+import org.apache.kafka.common.config.ConfigDef;
 
 /**
  * The options of a connector and of its worker, as the rules read them. Reading a value that the CLI can't see throws a
  * {@link CommandException}, which leaves out the rule that needs the value.
  */
 record Settings(Connector connector, WorkerConfig worker) {
-    /** Returns the value as it is written. Only this form may be printed, because a reference can hide a secret. */
-    String written(String option) {
-        return RawOptions.text(connector.config(), option);
-    }
-
-    /** Returns the value with its references resolved, or an empty text if the option isn't set. */
+    /**
+     * Returns the value with its references resolved, or the default if it is empty. It must not be printed, because a
+     * reference can hide a secret; print what {@link Connector#written} returns.
+     */
     String value(String option) {
-        return visible(worker.resolve(option, written(option)));
+        String value = visible(worker.resolve(option, connector.written(option)));
+        return value.isEmpty() ? connector.kind().defaultOf(option) : value;
     }
 
     boolean has(String option) {
-        return !written(option).isEmpty();
+        return !connector.written(option).isEmpty();
     }
 
     /** Returns whether the whole value matches the regular expression, in upper or lower case. */
@@ -30,8 +29,10 @@ record Settings(Connector connector, WorkerConfig worker) {
         return Pattern.matches("(?is)" + pattern, value(option));
     }
 
-    boolean isPositive(String option) {
-        return is(option, "\\+?0*[1-9]\\d*");
+    /** Returns a whole number as Kafka parses it, or 0 if the value is none. */
+    long number(String option) {
+        String value = value(option);
+        return CommandException.valueOr(() -> (Long) ConfigDef.parseType(option, value, ConfigDef.Type.LONG), 0L);
     }
 
     String ofWorker(String option) {

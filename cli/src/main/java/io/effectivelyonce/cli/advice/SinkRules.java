@@ -3,7 +3,7 @@ package io.effectivelyonce.cli.advice;
 import static io.effectivelyonce.cli.advice.Rule.adviseIf;
 
 import io.effectivelyonce.cli.connect.Connector;
-import io.effectivelyonce.core.config.RawOptions;
+import io.effectivelyonce.cli.connect.ConnectorKind;
 import io.effectivelyonce.sink.json.ExactJsonConverter;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,19 +30,14 @@ final class SinkRules {
                 "the sink applies the records of aborted Kafka transactions; " + remedy + "=read_committed");
     }
 
-    static Optional<String> consumerOfClaims(Settings sink, Connector deployed) {
-        return consumer(sink, "dedupe.consumer", deployed).filter(advice -> !sink.is("dedupe.mode", "none"));
-    }
-
-    static Optional<String> consumerOfDeliveries(Settings sink, Connector deployed) {
-        return consumer(sink, "delivery.consumer", deployed).filter(advice -> sink.has(DELIVERY_TABLE));
-    }
-
     /** A connector that re-drives dead letters needs the consumer name of another connector, not its own name. */
-    private static Optional<String> consumer(Settings sink, String option, Connector deployed) {
-        String inUse = RawOptions.text(deployed.config(), option);
+    static Optional<String> consumer(Settings sink, Connector deployed) {
+        boolean claims = sink.connector().kind() == ConnectorKind.JDBC_SINK;
+        boolean hasTable = claims ? !sink.is("dedupe.mode", "none") : sink.has(DELIVERY_TABLE);
+        String option = claims ? "dedupe.consumer" : "delivery.consumer";
+        String inUse = deployed.written(option);
         return adviseIf(
-                !sink.has(option) && !sink.is("redrive.dead.letters", "true"),
+                hasTable && !sink.has(option) && !sink.is("redrive.dead.letters", "true"),
                 inUse.isEmpty()
                         ? "if you rename the connector, it applies every event again; set " + option + "="
                                 + deployed.name()
@@ -83,7 +78,7 @@ final class SinkRules {
         boolean losesDigits =
                 inEffect.apply("value.converter").matches("(org\\.apache\\.kafka\\.connect\\.json\\.)?Json(Converter)?")
                         && inEffect.apply("value.converter.schemas.enable").equalsIgnoreCase("false");
-        boolean idIsUuid = sink.is("event.id.type", "(uuid)?") && sink.is("event.id.from", "[^,]*");
+        boolean idIsUuid = sink.is("event.id.type", "uuid") && sink.is("event.id.from", "[^,]*");
         boolean keepsIds = (idIsUuid || sink.is("event.id.from", OUTSIDE_VALUE))
                 && !sink.is("pk.mode", "record_value")
                 && !sink.has("transforms");
@@ -107,7 +102,7 @@ final class SinkRules {
 
     /** Whoever sets a maximum age and skips or rejects older records has chosen not to send them. */
     static Optional<String> tooOld(Settings sink) {
-        String safe = sink.isPositive("max.record.age.ms") ? "fail|skip|reject" : "fail";
+        String safe = sink.number("max.record.age.ms") > 0 ? "fail|skip|reject" : "fail";
         String effect = sink.is("behavior.on.too.old", "skip|reject")
                 ? "isn't sent, even if it never was"
                 : "can be sent again";
@@ -122,7 +117,7 @@ final class SinkRules {
     static Optional<String> retryTime(Settings sink) {
         boolean hasQueue = sink.has(QUEUE) && sink.is("errors.tolerance", "all");
         return adviseIf(
-                sink.is("record.retry.timeout.ms", "(-1)?"),
+                sink.number("record.retry.timeout.ms") == -1,
                 "no time limit keeps a failing record from holding back its key and the committed offset; "
                         + (hasQueue
                                 ? ""
@@ -132,7 +127,7 @@ final class SinkRules {
 
     static Optional<String> countedAttempts(Settings sink) {
         return adviseIf(
-                sink.isPositive("record.max.attempts"),
+                sink.number("record.max.attempts") > 0,
                 "a short outage uses up the attempts of good records and rejects them; set record.max.attempts=-1");
     }
 }

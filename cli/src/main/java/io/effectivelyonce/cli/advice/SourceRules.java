@@ -52,9 +52,9 @@ final class SourceRules {
                 && !source.is(MODE, "initial_only")
                 && RawOptions.list(source.connector().config(), "transforms").stream()
                         .allMatch(name -> source.is("transforms." + name + ".type", IGNORES_HEARTBEATS));
-        String interval = source.isPositive(INTERVAL) ? source.written(INTERVAL) : "10000";
+        String interval = source.number(INTERVAL) > 0 ? source.connector().written(INTERVAL) : "10000";
         return adviseIf(
-                applies && !(source.isPositive(INTERVAL) && source.has(QUERY)),
+                applies && !(source.number(INTERVAL) > 0 && source.has(QUERY)),
                 "while the tables are quiet, the replication slot can fill the database's disk, and status can't tell"
                         + " whether the connector publishes; make sure that it can write to the topic "
                         + heartbeatTopic(source.connector().config()) + ", and then set " + INTERVAL + "=" + interval
@@ -69,7 +69,8 @@ final class SourceRules {
     /** Debezium refuses a list of excluded prefixes beside a list of included ones. */
     private static String heartbeatQuery(Settings source) {
         String list = "message.prefix.exclude.list";
-        String exclusion = " and " + list + "=" + (source.has(list) ? source.written(list) + "," : "") + "heartbeat";
+        String exclusion =
+                " and " + list + "=" + (source.has(list) ? source.connector().written(list) + "," : "") + "heartbeat";
         return (source.has("message.prefix.include.list") || source.is(list, "heartbeat") ? "" : exclusion) + " and "
                 + QUERY + "=select pg_logical_emit_message(true, 'heartbeat', '')";
     }

@@ -25,20 +25,20 @@ public final class UnsafeSettings {
     }
 
     private static List<Rule> rules(Connector connector, Connector deployed) {
-        return switch (connector.className().replaceAll("^io\\.(effectivelyonce|debezium)\\..*\\.|Connector$", "")) {
-            case "DedupeJdbcSink" ->
+        return switch (connector.kind()) {
+            case JDBC_SINK ->
                 List.of(
                         SinkRules::isolation,
-                        sink -> SinkRules.consumerOfClaims(sink, deployed),
+                        sink -> SinkRules.consumer(sink, deployed),
                         SinkRules::jdbcTables,
                         SinkRules::converter,
                         SinkRules::queueHeaders,
                         SecurityRules::secrets,
                         SecurityRules::tlsOfConnection);
-            case "IdempotentHttpSink", "SmtpSink" ->
+            case HTTP_SINK, SMTP_SINK ->
                 List.of(
                         SinkRules::isolation,
-                        sink -> SinkRules.consumerOfDeliveries(sink, deployed),
+                        sink -> SinkRules.consumer(sink, deployed),
                         SinkRules::deliveryTable,
                         SinkRules::tooOld,
                         SinkRules::retryTime,
@@ -47,11 +47,10 @@ public final class UnsafeSettings {
                         SinkRules::queueHeaders,
                         SecurityRules::secrets,
                         SecurityRules::tlsOfDeliveryTable);
-            case "VersionedElasticsearchSink" ->
-                List.of(SinkRules::isolation, SinkRules::queueHeaders, SecurityRules::secrets);
-            case "PollingOutboxSource" ->
+            case ELASTICSEARCH_SINK -> List.of(SinkRules::isolation, SinkRules::queueHeaders, SecurityRules::secrets);
+            case POLLING_SOURCE ->
                 List.of(SourceRules::exactlyOnce, SecurityRules::secrets, SecurityRules::tlsOfConnection);
-            case "Postgres" ->
+            case DEBEZIUM_POSTGRES ->
                 List.of(
                         SourceRules::tolerance,
                         SourceRules::repeatedSnapshot,
@@ -60,7 +59,7 @@ public final class UnsafeSettings {
                         SourceRules::exactlyOnce,
                         SecurityRules::secrets,
                         SecurityRules::tlsOfDebezium);
-            case "MySql", "MariaDb" ->
+            case DEBEZIUM_MYSQL ->
                 List.of(
                         SourceRules::tolerance,
                         SourceRules::repeatedSnapshot,

@@ -1,13 +1,16 @@
 package io.effectivelyonce.cli.command;
 
+import static io.effectivelyonce.cli.connect.ConnectorKind.ELASTICSEARCH_SINK;
+import static io.effectivelyonce.cli.connect.ConnectorKind.OTHER_SEARCH_SINK;
+
 import io.effectivelyonce.cli.connect.Connector;
+import io.effectivelyonce.cli.connect.ConnectorKind;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.core.config.RawOptions;
 import io.effectivelyonce.sink.inspect.SearchCluster;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -17,6 +20,7 @@ import java.util.stream.Collectors;
 
 /** Finds other connectors that may write an index, from the index options of the Elasticsearch and OpenSearch sinks. */
 final class OtherIndexWriters {
+    private static final Set<ConnectorKind> SEARCH_SINKS = Set.of(ELASTICSEARCH_SINK, OTHER_SEARCH_SINK);
 
     private OtherIndexWriters() {}
 
@@ -27,7 +31,7 @@ final class OtherIndexWriters {
     static List<String> of(Set<String> names, String uuid, String except, Cluster cluster) {
         return cluster.connect().connectors().stream()
                 .filter(other -> !other.name().equals(except))
-                .filter(other -> other.className().toLowerCase(Locale.ROOT).matches(".*(elastic|open)search.*sink.*"))
+                .filter(other -> SEARCH_SINKS.contains(other.kind()))
                 .filter(other -> names.stream()
                         .anyMatch(name -> mayWrite(other.config(), name)
                                 && cluster.asSink(other)

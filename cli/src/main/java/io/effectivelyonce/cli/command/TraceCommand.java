@@ -1,6 +1,7 @@
 package io.effectivelyonce.cli.command;
 
 import io.effectivelyonce.cli.connect.Connector;
+import io.effectivelyonce.cli.connect.ConnectorKind;
 import io.effectivelyonce.cli.kafka.KafkaTransactions;
 import io.effectivelyonce.cli.kafka.TopicReader;
 import io.effectivelyonce.cli.outbox.OutboxTrace;
@@ -46,12 +47,12 @@ final class TraceCommand extends AbstractQueryCommand {
         List<Sink> sinks = connectors.isEmpty()
                 ? cluster.sinks(connectors)
                 : chosen.stream()
-                        .filter(each -> !each.pollsOutbox())
+                        .filter(each -> each.kind() != ConnectorKind.POLLING_SOURCE)
                         .map(cluster::requireSink)
                         .toList();
         // An outbox can be searched by id or key, but not by a record's position in Kafka.
         List<OutboxTrace> outboxes = chosen.stream()
-                .filter(each -> each.pollsOutbox()
+                .filter(each -> each.kind() == ConnectorKind.POLLING_SOURCE
                         && !(search.ids().isEmpty() && search.keys().isEmpty()))
                 .map(each -> new OutboxTrace(each, cluster, search))
                 .toList();

@@ -5,7 +5,6 @@ import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.core.config.RawOptions;
 import io.effectivelyonce.sink.RecordException;
-import io.effectivelyonce.source.PollingOutboxSourceConnector;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,13 +37,13 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
         return config.get("name");
     }
 
-    public String className() {
-        return RawOptions.text(config, "connector.class");
+    /** Returns an option's value with its references unresolved, or an empty text if the option isn't set. */
+    public String written(String option) {
+        return RawOptions.text(config, option);
     }
 
-    /** Returns whether the connector is outbox-source, which polls an outbox table. */
-    public boolean pollsOutbox() {
-        return Plugins.names(className(), PollingOutboxSourceConnector.class, "Connector");
+    public ConnectorKind kind() {
+        return ConnectorKind.of(written("connector.class"));
     }
 
     /**
@@ -52,7 +51,7 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
      * outbox router.
      */
     public boolean readsOutbox() {
-        return pollsOutbox() || outboxRouter().isPresent();
+        return kind() == ConnectorKind.POLLING_SOURCE || outboxRouter().isPresent();
     }
 
     public Optional<Map<String, String>> outboxRouter() {
@@ -69,7 +68,7 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
 
     /** Returns the name of a sink's consumer group, in which references to config providers are not resolved. */
     public String group() {
-        String own = RawOptions.text(config, "consumer.override.group.id");
+        String own = written("consumer.override.group.id");
         return own.isEmpty() ? "connect-" + name() : own;
     }
 

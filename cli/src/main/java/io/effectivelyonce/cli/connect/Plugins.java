@@ -121,22 +121,14 @@ public final class Plugins {
                 name + " can't be loaded (" + cause + "); add the jars that it needs to its folder");
     }
 
-    /**
-     * Returns whether a name in a configuration refers to this class: by its full name, its simple name, or its simple
-     * name without the suffix.
-     */
-    public static boolean names(String name, Class<?> type, String suffix) {
-        return name.equals(type.getName())
-                || name.equals(type.getSimpleName())
-                || type.getSimpleName().equals(name + suffix);
-    }
-
+    /** A name without a package is an alias: the simple name of a class, with or without the name of its kind. */
     private static <T> Optional<Class<? extends T>> find(Class<T> kind, String name, ClassLoader loader) {
         try {
             if (!name.contains(".")) {
                 return ServiceLoader.load(kind, loader).stream()
                         .<Class<? extends T>>map(ServiceLoader.Provider::type)
-                        .filter(type -> names(name, type, kind.getSimpleName()))
+                        .filter(type ->
+                                List.of(name, name + kind.getSimpleName()).contains(type.getSimpleName()))
                         .findFirst();
             }
             return Optional.of(Class.forName(name, false, loader).asSubclass(kind));

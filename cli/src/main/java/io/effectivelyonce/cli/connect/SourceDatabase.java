@@ -44,12 +44,11 @@ public final class SourceDatabase {
      * Returns empty for any other connector, and for Debezium on another database than PostgreSQL, MySQL or MariaDB.
      */
     public static Optional<ConnectionConfig> login(Connector source, WorkerConfig worker) {
-        if (source.pollsOutbox()) {
-            return Optional.of(SourceConfig.of(worker.resolve(source.config())).connection());
-        }
-        return switch (source.className().replaceAll("^io\\.debezium\\..*\\.|Connector$", "")) {
-            case "Postgres" -> Optional.of(postgres(worker.resolve(source.config())));
-            case "MySql", "MariaDb" -> Optional.of(mySql(worker.resolve(source.config())));
+        return switch (source.kind()) {
+            case POLLING_SOURCE ->
+                Optional.of(SourceConfig.of(worker.resolve(source.config())).connection());
+            case DEBEZIUM_POSTGRES -> Optional.of(postgres(worker.resolve(source.config())));
+            case DEBEZIUM_MYSQL -> Optional.of(mySql(worker.resolve(source.config())));
             default -> Optional.empty();
         };
     }
@@ -59,7 +58,7 @@ public final class SourceDatabase {
         String url = login.url();
         return driverOptions(source.config()).containsKey(CONNECTION_FACTORY)
                 || DriverPlugins.areNamedBy(url, login.driver().keySet())
-                || (source.pollsOutbox()
+                || (source.kind() == ConnectorKind.POLLING_SOURCE
                         && DriverPlugins.areNamedBy(
                                 url, login.database().propertiesIn(url).keySet()));
     }

@@ -10,7 +10,6 @@ import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.InspectedRecord;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.cli.sink.SinkOffsets;
-import io.effectivelyonce.core.config.RawOptions;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.inspect.Finding;
 import java.io.IOException;
@@ -105,8 +104,7 @@ final class ConfigHistory {
     Optional<Instant> lastReplaced(String option, String today) {
         List<String> same = List.of("", today.strip());
         return replaced.descendingMap().entrySet().stream()
-                .filter(then -> !same.contains(
-                        RawOptions.text(then.getValue().connector().config(), option)))
+                .filter(then -> !same.contains(then.getValue().connector().written(option)))
                 .map(then -> Instant.ofEpochMilli(then.getKey()))
                 .findFirst();
     }

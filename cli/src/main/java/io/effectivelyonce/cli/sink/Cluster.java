@@ -5,7 +5,6 @@ import io.effectivelyonce.cli.connect.ConnectClient;
 import io.effectivelyonce.cli.connect.ConnectHttp;
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.KafkaLogins;
-import io.effectivelyonce.cli.connect.Plugins;
 import io.effectivelyonce.cli.connect.WorkerConfig;
 import io.effectivelyonce.cli.kafka.ClientSettings;
 import io.effectivelyonce.cli.kafka.KafkaAdmin;
@@ -13,13 +12,11 @@ import io.effectivelyonce.cli.kafka.KafkaClassPreloader;
 import io.effectivelyonce.cli.kafka.TopicReader;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Report;
-import io.effectivelyonce.sink.inspect.InspectorProvider;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
@@ -113,12 +110,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     public Optional<Sink> asSink(Connector connector) {
-        Optional<Sink> sink = ServiceLoader.load(InspectorProvider.class).stream()
-                .map(ServiceLoader.Provider::get)
-                .filter(provider -> Plugins.names(
-                        connector.className(), provider.connector().getClass(), "Connector"))
-                .findFirst()
-                .map(provider -> new Sink(connector, provider, this));
+        Optional<Sink> sink = connector.kind().sink().map(provider -> new Sink(connector, provider, this));
         sink.ifPresent(sinks::add);
         return sink;
     }
@@ -126,7 +118,7 @@ public final class Cluster implements AutoCloseable {
     public Sink requireSink(Connector connector) {
         return asSink(connector)
                 .orElseThrow(() -> CommandException.usage("this command is for the sinks of Effectively Once, and "
-                        + connector + " is a " + connector.className()
+                        + connector + " is a " + connector.written("connector.class")
                         + "; name a sink that reads its topics, or use status, which takes any connector"));
     }
 

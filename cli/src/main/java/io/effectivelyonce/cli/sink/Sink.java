@@ -2,6 +2,7 @@ package io.effectivelyonce.cli.sink;
 
 import io.effectivelyonce.cli.connect.ConnectClient;
 import io.effectivelyonce.cli.connect.Connector;
+import io.effectivelyonce.cli.connect.ConnectorKind;
 import io.effectivelyonce.cli.connect.WorkerConfig;
 import io.effectivelyonce.cli.kafka.ClientSettings;
 import io.effectivelyonce.cli.kafka.KafkaAdmin;
@@ -66,17 +67,12 @@ public final class Sink implements AutoCloseable {
 
     /** Returns the option's value with config providers resolved, or an empty text if the option isn't set. */
     public String option(String key) {
-        return worker().resolve(key, RawOptions.text(connector.config(), key));
-    }
-
-    /** Returns whether the sink's connector class defines an option of this name. */
-    public boolean isOption(String key) {
-        return provider.connector().config().names().contains(key);
+        return worker().resolve(key, connector.written(key));
     }
 
     /** Returns what the sink sends if it has a delivery table. This needs none of its secrets. */
     public DeliveryKind deliveryKind() {
-        return isOption("smtp.host") ? DeliveryKind.MAIL : DeliveryKind.REQUEST;
+        return connector.kind() == ConnectorKind.SMTP_SINK ? DeliveryKind.MAIL : DeliveryKind.REQUEST;
     }
 
     public SinkInspector<?> inspector() {

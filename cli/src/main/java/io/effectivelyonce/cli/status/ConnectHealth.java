@@ -1,11 +1,11 @@
 package io.effectivelyonce.cli.status;
 
 import io.effectivelyonce.cli.connect.Connector;
+import io.effectivelyonce.cli.connect.ConnectorKind;
 import io.effectivelyonce.cli.connect.ReusedOffsets;
 import io.effectivelyonce.cli.kafka.ClientSettings;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.core.MessageParts;
-import io.effectivelyonce.core.config.RawOptions;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,7 +21,7 @@ final class ConnectHealth {
         }
         if (connector.is("PAUSED") || connector.is("STOPPED")) {
             String remedy = "run an interrupted command again, or PUT /connectors/" + connector + "/resume";
-            if (ReusedOffsets.canAffect(option -> RawOptions.text(connector.config(), option))) {
+            if (ReusedOffsets.canAffect(connector::written)) {
                 remedy += ReusedOffsets.PRECAUTION;
             }
             return Optional.of(new Health(
@@ -47,7 +47,7 @@ final class ConnectHealth {
 
     /** A mirror that runs after a move appends old records to new ones, and can form a loop with the mirror back. */
     private static String withPrecaution(Connector connector, String remedy) {
-        return connector.className().matches("(.*\\.)?Mirror(Source|Checkpoint)(Connector)?")
+        return connector.kind() == ConnectorKind.MIRROR
                 ? "if the pipeline has left the mirror's source cluster, don't start the mirror again, but follow "
                         + ReusedOffsets.PAGE + ". Otherwise " + remedy
                 : remedy;

@@ -1,6 +1,7 @@
 package io.effectivelyonce.cli.status;
 
 import io.effectivelyonce.cli.connect.Connector;
+import io.effectivelyonce.cli.connect.ConnectorKind;
 import io.effectivelyonce.cli.connect.SourceDatabase;
 import io.effectivelyonce.cli.connect.WorkerConfig;
 import io.effectivelyonce.cli.kafka.KafkaAdmin;
@@ -8,7 +9,6 @@ import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.core.config.RawOptions;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -37,8 +37,8 @@ final class ConnectorServers {
         // Debezium's configuration has a host and a port instead of a URL.
         SourceDatabase.login(connector, worker).ifPresent(login -> config.putIfAbsent("connection.url", login.url()));
         // So has the SMTP sink's.
-        String smtpPort =
-                Objects.requireNonNullElse(config.get("smtp.port"), "587").strip();
+        config.putIfAbsent("smtp.port", ConnectorKind.SMTP_SINK.defaultOf("smtp.port"));
+        String smtpPort = config.get("smtp.port").strip();
         config.computeIfPresent(SMTP_HOST, (option, host) -> "smtp://" + host.strip() + ":" + smtpPort);
     }
 

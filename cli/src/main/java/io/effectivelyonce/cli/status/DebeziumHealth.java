@@ -1,6 +1,7 @@
 package io.effectivelyonce.cli.status;
 
 import io.effectivelyonce.cli.connect.Connector;
+import io.effectivelyonce.cli.connect.ConnectorKind;
 import io.effectivelyonce.cli.connect.SourceDatabase;
 import io.effectivelyonce.cli.connect.WorkerConfig;
 import io.effectivelyonce.core.config.RawOptions;
@@ -8,7 +9,6 @@ import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseError;
-import io.effectivelyonce.database.DatabaseKind;
 import io.effectivelyonce.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -65,7 +65,7 @@ final class DebeziumHealth {
      */
     static Health of(Connector connector, WorkerConfig worker, Optional<Health> reported) throws SQLException {
         Optional<ConnectionConfig> login = SourceDatabase.login(connector, worker);
-        boolean postgres = login.isPresent() && login.get().kind() == DatabaseKind.POSTGRES;
+        boolean postgres = connector.kind() == ConnectorKind.DEBEZIUM_POSTGRES;
         if (login.isPresent() && !postgres && connector.failedWith(OFFSET_IS_GONE)) {
             return new Health(
                     Health.State.FAILED,

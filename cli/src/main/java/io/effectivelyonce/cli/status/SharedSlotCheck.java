@@ -1,6 +1,7 @@
 package io.effectivelyonce.cli.status;
 
 import io.effectivelyonce.cli.connect.Connector;
+import io.effectivelyonce.cli.connect.ConnectorKind;
 import io.effectivelyonce.cli.connect.WorkerConfig;
 import io.effectivelyonce.cli.output.CommandException;
 import java.util.List;
@@ -19,7 +20,7 @@ record SharedSlotCheck(WorkerConfig worker) {
             "driver.cloudSqlInstance", "");
 
     static boolean usesSlot(Connector connector) {
-        return connector.className().matches("(io\\.debezium\\..*\\.)?Postgres(Connector)?")
+        return connector.kind() == ConnectorKind.DEBEZIUM_POSTGRES
                 && !"initial_only".equalsIgnoreCase(connector.config().get("snapshot.mode"));
     }
 

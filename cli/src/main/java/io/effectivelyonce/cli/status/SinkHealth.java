@@ -1,5 +1,6 @@
 package io.effectivelyonce.cli.status;
 
+import io.effectivelyonce.cli.connect.ConnectorKind;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.sink.OffsetMover;
@@ -24,8 +25,6 @@ import org.apache.kafka.common.TopicPartition;
 record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, UnsettledEvents unsettled) {
     /** Resumed tasks get this much time to start and to join their consumer group. */
     private static final Duration TASK_START = Duration.ofSeconds(30);
-
-    private static final String INDEX_TIMEOUT = "unavailable.index.timeout.ms";
 
     Health diagnose() {
         return ConnectHealth.of(sink.connector())
@@ -114,9 +113,9 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unsettle
     }
 
     private String targetAdvice() {
-        return sink.isOption(INDEX_TIMEOUT)
+        return sink.connector().kind() == ConnectorKind.ELASTICSEARCH_SINK
                 ? ". The waiting records can hold up other indices. If the index is to stay read-only or closed, set "
-                        + INDEX_TIMEOUT + ", with errors.tolerance=all and a dead letter queue, which then gets them"
+                        + "unavailable.index.timeout.ms, with errors.tolerance=all and a dead letter queue, which then gets them"
                 : ". If it says that the sink's own table or rows are gone, restore them before any restart";
     }
 

@@ -1,6 +1,7 @@
 package io.effectivelyonce.cli.status;
 
 import io.effectivelyonce.cli.connect.Connector;
+import io.effectivelyonce.cli.connect.ConnectorKind;
 import io.effectivelyonce.cli.connect.SourceDatabase;
 import io.effectivelyonce.cli.connect.WorkerConfig;
 import io.effectivelyonce.cli.output.CommandException;
@@ -38,7 +39,7 @@ final class SourceHealth {
         Health health = diagnose(status, cluster);
         boolean isHeldUp = health.state() == Health.State.STUCK
                 || (health.state() == Health.State.BEHIND && !health.remedy().isEmpty());
-        if (isHeldUp && status.connector.is("RUNNING") && !status.connector.pollsOutbox()) {
+        if (isHeldUp && status.connector.is("RUNNING") && status.connector.kind() != ConnectorKind.POLLING_SOURCE) {
             // Alerts follow the lines and not the state. The polling source has an alert of its own.
             status.add(Notice.Kind.STALLED, "Connect reports no failure, but changes may not be reaching Kafka", true);
         }
@@ -60,7 +61,7 @@ final class SourceHealth {
             if (withoutLogin.isPresent()) {
                 return reported.orElse(withoutLogin.get());
             }
-            if (connector.pollsOutbox()) {
+            if (connector.kind() == ConnectorKind.POLLING_SOURCE) {
                 return OutboxHealth.of(status, cluster, reported);
             }
             Health health = DebeziumHealth.of(connector, worker, reported);

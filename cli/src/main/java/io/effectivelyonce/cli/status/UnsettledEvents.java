@@ -10,7 +10,6 @@ import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Sink;
-import io.effectivelyonce.core.config.RawOptions;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -55,9 +54,7 @@ final class UnsettledEvents {
             count(Notice.Kind.SKIPPED, "skipped records that are not settled", "verify", skips);
         }
         Optional<Long> inDoubt =
-                RawOptions.text(sink.connector().config(), DELIVERY_URL).isEmpty()
-                        ? Optional.of(0L)
-                        : countRequestsInDoubt();
+                sink.connector().written(DELIVERY_URL).isEmpty() ? Optional.of(0L) : countRequestsInDoubt();
         inDoubt.ifPresent(count -> status.gauges.put(ConnectorStatus.Gauge.REQUESTS_IN_DOUBT, count));
     }
 

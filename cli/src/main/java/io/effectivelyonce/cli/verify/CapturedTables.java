@@ -1,5 +1,9 @@
 package io.effectivelyonce.cli.verify;
 
+import static io.effectivelyonce.cli.connect.ConnectorKind.DEBEZIUM_MYSQL;
+import static io.effectivelyonce.cli.connect.ConnectorKind.DEBEZIUM_POSTGRES;
+import static io.effectivelyonce.cli.connect.ConnectorKind.OTHER_DEBEZIUM;
+
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.SourceDatabase;
 import io.effectivelyonce.cli.connect.WorkerConfig;
@@ -8,6 +12,7 @@ import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.OnDemandConnection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -20,7 +25,8 @@ record CapturedTables(Connector debezium, WorkerConfig worker) {
      * of an outbox.
      */
     static boolean areCapturedBy(Connector connector) {
-        return connector.className().startsWith("io.debezium.") && !connector.readsOutbox();
+        return Set.of(DEBEZIUM_POSTGRES, DEBEZIUM_MYSQL, OTHER_DEBEZIUM).contains(connector.kind())
+                && !connector.readsOutbox();
     }
 
     /**
@@ -35,7 +41,7 @@ record CapturedTables(Connector debezium, WorkerConfig worker) {
     }
 
     String topicPrefix() {
-        return worker.resolve("topic.prefix", RawOptions.text(debezium.config(), "topic.prefix")) + ".";
+        return worker.resolve("topic.prefix", debezium.written("topic.prefix")) + ".";
     }
 
     ConnectionConfig login() {

@@ -2,6 +2,7 @@ package io.effectivelyonce.cli.verify;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.effectivelyonce.cli.connect.Connector;
+import io.effectivelyonce.cli.connect.ConnectorKind;
 import io.effectivelyonce.cli.connect.Polling;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.sink.Sink;
@@ -59,8 +60,7 @@ record CatchUpWaiter(Verification run, Connector debezium, OnDemandConnection da
      */
     static String remedyForLag(Connector connector) {
         String status = "effectively-once status " + connector;
-        if (!connector.className().matches("(io\\.debezium\\..*\\.)?(MySql|MariaDb)(Connector)?")
-                || !connector.is("RUNNING")) {
+        if (connector.kind() != ConnectorKind.DEBEZIUM_MYSQL || !connector.is("RUNNING")) {
             return status;
         }
         return "after a failover, Debezium may still read the former primary. Restart its task if it uses GTIDs, and"
@@ -73,7 +73,7 @@ record CatchUpWaiter(Verification run, Connector debezium, OnDemandConnection da
      * the wait isn't needed.
      */
     boolean awaitDebezium(Collection<String> topics, BooleanSupplier needed) {
-        boolean postgres = debezium.className().contains("Postgres");
+        boolean postgres = debezium.kind() == ConnectorKind.DEBEZIUM_POSTGRES;
         Supplier<Progress> progress = postgres ? inPostgres() : inMySql();
         boolean confirms = postgres && debezium.config().containsKey("heartbeat.action.query");
         Map<List<OffsetRange>, Instant> firstSeen = new HashMap<>();

@@ -63,9 +63,7 @@ record FollowedTable(
      */
     static FollowedTable of(Sink sink, String topic, List<Connector> connectors) {
         for (String option : CHANGES_COPY) {
-            refuseIf(
-                    !RawOptions.text(sink.connector().config(), option).isEmpty(),
-                    sink.name() + " has the option " + option);
+            refuseIf(!sink.connector().written(option).isEmpty(), sink.name() + " has the option " + option);
         }
         refuseIf(sink.option("delete.mode").equalsIgnoreCase("soft"), sink.name() + " has delete.mode=soft");
         CapturedTables writer = writerOf(topic, sources(sink, connectors));
@@ -73,7 +71,7 @@ record FollowedTable(
         for (String option : debezium.config().keySet()) {
             refuseIf(CHANGES_ROWS.matcher(option).matches(), debezium + " has the option " + option);
         }
-        String skipped = RawOptions.text(debezium.config(), "skipped.operations");
+        String skipped = debezium.written("skipped.operations");
         refuseIf(skipped.matches(".*\\b[cud]\\b.*"), debezium + " leaves out changes by skipped.operations");
         boolean unwraps = debezium.transform(UNWRAP).isPresent()
                 || sink.connector().transform(UNWRAP).isPresent();

@@ -1,6 +1,7 @@
 package io.effectivelyonce.cli.verify;
 
 import io.effectivelyonce.cli.connect.Connector;
+import io.effectivelyonce.cli.connect.ConnectorKind;
 import io.effectivelyonce.cli.connect.SourceDatabase;
 import io.effectivelyonce.cli.kafka.TopicReader;
 import io.effectivelyonce.cli.outbox.OutboxTopics;
@@ -57,7 +58,7 @@ final class OutboxCheck {
         this.topics = new OutboxTopics(connector, run.cluster);
         this.database = database;
         this.tally = tally;
-        this.polled = connector.pollsOutbox();
+        this.polled = connector.kind() == ConnectorKind.POLLING_SOURCE;
         this.search = new TopicSearch(run, topics, tally);
     }
 
@@ -85,7 +86,7 @@ final class OutboxCheck {
     private static Optional<String> unknownTransform(Connector connector) {
         List<String> names = RawOptions.list(connector.config(), "transforms");
         for (String name : names) {
-            String type = RawOptions.text(connector.config(), "transforms." + name + ".type");
+            String type = connector.written("transforms." + name + ".type");
             boolean isKnown = name.equals(names.get(0))
                     ? type.endsWith("EventRouter")
                     : HARMLESS.matcher(type).matches();

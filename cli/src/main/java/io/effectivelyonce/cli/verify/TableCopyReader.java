@@ -49,7 +49,8 @@ final class TableCopyReader implements CopyReader {
         Map<String, String> config = sink.worker().resolve(sink.connector().config());
         ConfigDef options = new ConfigDef();
         DatabaseOptions.define(new OptionGroup(options, "Connection"), "", "");
-        Map<String, String> driver = DatabaseOptions.driverProperties(config, sink::isOption);
+        Map<String, String> driver = DatabaseOptions.driverProperties(
+                config, sink.connector().kind().options().names()::contains);
         return DatabaseOptions.connection(OptionValues.parse(options, config), driver, "effectively-once");
     }
 
