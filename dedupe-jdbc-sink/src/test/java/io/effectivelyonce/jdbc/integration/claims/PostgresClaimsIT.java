@@ -23,10 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests claims on PostgreSQL alone.
- * What holds on every database is in {@code AbstractClaimsIT}.
- */
+/** Tests claims on PostgreSQL alone. What holds on every database is in {@code AbstractClaimsIT}. */
 class PostgresClaimsIT {
     @RegisterExtension
     static final PostgresExtension postgres = new PostgresExtension(JdbcSinkProperties.TABLES);

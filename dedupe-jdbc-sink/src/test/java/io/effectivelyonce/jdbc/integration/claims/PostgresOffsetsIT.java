@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Tests the transactions in which PostgreSQL gets the offsets.
- * What holds on every database is in {@code AbstractOffsetsIT}.
+ * Tests the transactions in which PostgreSQL gets the offsets. What holds on every database is in
+ * {@code AbstractOffsetsIT}.
  */
 class PostgresOffsetsIT {
     @RegisterExtension

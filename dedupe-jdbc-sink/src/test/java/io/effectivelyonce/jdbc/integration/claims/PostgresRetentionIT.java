@@ -34,8 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Tests the retention of claims on PostgreSQL alone.
- * What holds on every database is in {@code AbstractRetentionIT}.
+ * Tests the retention of claims on PostgreSQL alone. What holds on every database is in {@code AbstractRetentionIT}.
  */
 class PostgresRetentionIT {
     private static final LocalTime SHORTLY_BEFORE_MIDNIGHT = LocalTime.of(23, 56);

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Tests changes that others make to the sink's own tables on PostgreSQL.
- * What holds on every database is in {@code AbstractSinkTablesIT}.
+ * Tests changes that others make to the sink's own tables on PostgreSQL. What holds on every database is in
+ * {@code AbstractSinkTablesIT}.
  */
 class PostgresSinkTablesIT {
     @RegisterExtension

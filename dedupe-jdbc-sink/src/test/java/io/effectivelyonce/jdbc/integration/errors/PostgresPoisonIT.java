@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Tests records that violate PostgreSQL's deferred constraints.
- * What holds on every database is in {@code AbstractPoisonIT}.
+ * Tests records that violate PostgreSQL's deferred constraints. What holds on every database is in
+ * {@code AbstractPoisonIT}.
  */
 class PostgresPoisonIT {
     @RegisterExtension
