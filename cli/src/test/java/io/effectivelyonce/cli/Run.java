@@ -14,9 +14,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** What a command has printed. */
-record Run(int exitCode, String out, String err) {
+public record Run(int exitCode, String out, String err) {
     /** Runs the command in this JVM. */
-    static Run of(String... arguments) {
+    public static Run of(String... arguments) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         int exitCode = EffectivelyOnce.run(new PrintWriter(out), new PrintWriter(err), arguments);
@@ -27,30 +27,30 @@ record Run(int exitCode, String out, String err) {
         return printed.toString().replace(System.lineSeparator(), "\n");
     }
 
-    Run exits(int expected) {
+    public Run exits(int expected) {
         assertThat(exitCode).as("%s%s", out, err).isEqualTo(expected);
         return this;
     }
 
-    Run prints(String... texts) {
+    public Run prints(String... texts) {
         assertThat(out + err).contains(texts);
         return this;
     }
 
-    Run hides(String... texts) {
+    public Run hides(String... texts) {
         assertThat(out + err).doesNotContain(texts);
         return this;
     }
 
     /** Returns the options that lines of advice name, as in "set a=1 and b=2". */
-    static Map<String, String> advisedOptions(String advice) {
+    public static Map<String, String> advisedOptions(String advice) {
         return Pattern.compile("(?m)(?:set|and) ([a-z.]+)=(.*?)(?= and |$)")
                 .matcher(advice)
                 .results()
                 .collect(Collectors.toMap(option -> option.group(1), option -> option.group(2)));
     }
 
-    JsonNode json() {
+    public JsonNode json() {
         try {
             return new ObjectMapper().readTree(out);
         } catch (IOException e) {

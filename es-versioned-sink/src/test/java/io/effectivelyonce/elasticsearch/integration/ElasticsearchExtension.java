@@ -39,13 +39,13 @@ public final class ElasticsearchExtension extends ServerQueries
     }
 
     /** A server of this version with its own settings, for one test class. */
-    static ElasticsearchExtension of(ElasticsearchVersion line, Map<String, String> settings) {
+    public static ElasticsearchExtension of(ElasticsearchVersion line, Map<String, String> settings) {
         return new ElasticsearchExtension(
                 Optional.of(node -> settings.forEach(node.line(line)::set)), HttpClient.newHttpClient(), Map.of());
     }
 
     /** A server with security. The tests use a user with all privileges. */
-    static ElasticsearchExtension secured(
+    public static ElasticsearchExtension secured(
             ElasticsearchSecurity security, Map<String, String> settings, String authorization) {
         return new ElasticsearchExtension(
                 Optional.of(node -> settings.forEach(node.secured(security)::set)),
@@ -63,7 +63,7 @@ public final class ElasticsearchExtension extends ServerQueries
         close();
     }
 
-    ElasticsearchExtension start() throws IOException {
+    public ElasticsearchExtension start() throws IOException {
         stack = own.isPresent() ? start(own.get()) : shared();
         return this;
     }

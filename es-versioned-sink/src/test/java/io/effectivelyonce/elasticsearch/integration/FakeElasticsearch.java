@@ -36,11 +36,11 @@ public final class FakeElasticsearch implements AutoCloseable {
 
     /** A bulk request as it was received. */
     public record Bulk(List<Sent> operations, String authorization, boolean compressed, int bytes) {
-        List<String> ids() {
+        public List<String> ids() {
             return operations.stream().map(Sent::id).toList();
         }
 
-        boolean has(String id) {
+        public boolean has(String id) {
             return ids().contains(id);
         }
     }
@@ -77,7 +77,7 @@ public final class FakeElasticsearch implements AutoCloseable {
     }
 
     /** The bulk requests so far, in order. */
-    List<Bulk> received() {
+    public List<Bulk> received() {
         return received;
     }
 

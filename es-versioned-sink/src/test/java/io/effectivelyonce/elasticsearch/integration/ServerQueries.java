@@ -13,18 +13,18 @@ import java.util.Map;
 import java.util.stream.StreamSupport;
 
 /** Requests that tests send to a server. */
-abstract class ServerQueries {
+public abstract class ServerQueries {
     private final HttpClient http;
     private final Map<String, String> headers;
     private final ObjectMapper json = new ObjectMapper();
 
     /** @param headers the headers of each request */
-    ServerQueries(HttpClient http, Map<String, String> headers) {
+    protected ServerQueries(HttpClient http, Map<String, String> headers) {
         this.http = http;
         this.headers = headers;
     }
 
-    abstract String url();
+    public abstract String url();
 
     /** The document, or a missing node. */
     public JsonNode document(String index, String id) {
@@ -32,11 +32,11 @@ abstract class ServerQueries {
     }
 
     /** The name in the document. */
-    String nameOf(String index, String id) {
+    public String nameOf(String index, String id) {
         return document(index, id).path("_source").path("name").asText();
     }
 
-    long versionOf(String index, String id) {
+    public long versionOf(String index, String id) {
         return document(index, id).path("_version").asLong();
     }
 
@@ -47,14 +47,14 @@ abstract class ServerQueries {
     }
 
     /** How many documents of a refreshed index have this name. */
-    long countNamed(String index, String name) {
+    public long countNamed(String index, String name) {
         return ask("GET", "/" + index + "/_count?q=name:" + name, "")
                 .path("count")
                 .asLong();
     }
 
     /** Makes the server forget the versions of deleted documents, as it normally does after a while. */
-    void forgetDeletes(String index) {
+    public void forgetDeletes(String index) {
         ask("PUT", "/" + index + "/_settings", "{\"index.gc_deletes\":\"0ms\"}");
         ask("POST", "/" + index + "/_close", "");
         ask("POST", "/" + index + "/_open?wait_for_active_shards=1", "");
@@ -64,7 +64,7 @@ abstract class ServerQueries {
      * Sets whether an index writes its translog to disk at the end of each request, as it does by default. Returns true
      * when done.
      */
-    boolean syncsItsLog(String index, boolean withEachRequest) {
+    public boolean syncsItsLog(String index, boolean withEachRequest) {
         String durability = withEachRequest ? "request" : "async";
         String settings = "{\"index.translog.durability\":\"" + durability + "\"}";
         return ask("PUT", "/" + index + "/_settings", settings)
@@ -73,7 +73,7 @@ abstract class ServerQueries {
     }
 
     /** Whether all writes to an index would survive a crash of the node. */
-    boolean hasItsLogOnDisk(String index) {
+    public boolean hasItsLogOnDisk(String index) {
         JsonNode shards = ask("GET", "/" + index + "/_stats?level=shards", "")
                 .at("/indices/" + index)
                 .required("shards");

@@ -70,7 +70,7 @@ public final class TestConfigs {
     }
 
     /** What the CLI finds in the index for each of these records. */
-    static List<Finding> findings(String url, SinkRecord... records) {
+    public static List<Finding> findings(String url, SinkRecord... records) {
         try (SinkInspector<?> inspector = new ElasticsearchInspector.Provider().inspect(products(url, Map.of()))) {
             return inspector.lookUp(List.of(records)).stream()
                     .map(Evidence::finding)

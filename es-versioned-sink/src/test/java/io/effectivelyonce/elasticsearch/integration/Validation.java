@@ -8,11 +8,11 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigValue;
 
 /** Validates configurations against a server. */
-final class Validation {
+public final class Validation {
     private Validation() {}
 
     /** The messages for a connector that reads this topic and takes versions from a header, by option. */
-    static Map<String, List<String>> problems(String url, String topic, Map<String, String> changes) {
+    public static Map<String, List<String>> problems(String url, String topic, Map<String, String> changes) {
         Map<String, String> config = new HashMap<>(
                 Map.of("name", "products", "topics", topic, "connection.url", url, "version.from", "header.version"));
         config.putAll(changes);

@@ -27,15 +27,15 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Gives each test one name for its connector, topic and table. In commands and SQL, {@code NAME} stands for it. */
-abstract class AbstractCommandIT {
-    static final Duration LIMIT = Duration.ofSeconds(Long.getLong("command.limit", 120));
-    static final String WORKERS_JARS =
+public abstract class AbstractCommandIT {
+    public static final Duration LIMIT = Duration.ofSeconds(Long.getLong("command.limit", 120));
+    protected static final String WORKERS_JARS =
             " --plugin-path=" + SecuredStack.ROOT.resolve("testing/local-stack/parts/worker-secured/target/lib");
     private static final AtomicInteger TESTS = new AtomicInteger();
 
-    final String name = "orders" + TESTS.incrementAndGet();
-    final Map<String, String> config = new HashMap<>();
-    SecuredStack stack;
+    protected final String name = "orders" + TESTS.incrementAndGet();
+    protected final Map<String, String> config = new HashMap<>();
+    protected SecuredStack stack;
     private String workerConfig;
 
     @RegisterExtension
@@ -65,25 +65,25 @@ abstract class AbstractCommandIT {
      * From now on, commands reach the broker with TLS and SASL. The handshakes double the cost of a command, so the
      * build does this only in some tests of each subcommand.
      */
-    final void logInToKafka() {
+    protected final void logInToKafka() {
         workerConfig = stack.securedWorkerConfig();
     }
 
-    void set(String... options) {
+    protected void set(String... options) {
         for (String option : options) {
             String[] parts = option.replace("NAME", name).split("=", 2);
             config.put(parts[0], parts[1]);
         }
     }
 
-    void useDatabase(String prefix) {
+    protected void useDatabase(String prefix) {
         set(
                 prefix + "url=" + stack.database.jdbcUrl(),
                 prefix + "user=" + stack.servers.postgres().user(),
                 prefix + "password=" + stack.secret("database"));
     }
 
-    void jdbcSink() throws SQLException {
+    protected void jdbcSink() throws SQLException {
         sql("create table NAME (amount int constraint small check (amount < 100))");
         useDatabase("connection.");
         set(
@@ -93,7 +93,7 @@ abstract class AbstractCommandIT {
                 "statements.pay.sql=insert into NAME values (:amount)");
     }
 
-    void httpSink(Service service) {
+    protected void httpSink(Service service) {
         useDatabase("delivery.connection.");
         set(
                 "connector.class=IdempotentHttpSinkConnector",
@@ -105,7 +105,7 @@ abstract class AbstractCommandIT {
                 "connection.validate=false");
     }
 
-    void searchSink() {
+    protected void searchSink() {
         set(
                 "connector.class=VersionedElasticsearchSinkConnector",
                 "connection.url=" + stack.servers.elasticsearch().url(),
@@ -116,7 +116,7 @@ abstract class AbstractCommandIT {
     }
 
     /** The search server's answer. */
-    String get(String path) throws Exception {
+    protected String get(String path) throws Exception {
         return HttpClient.newHttpClient()
                 .send(
                         HttpRequest.newBuilder(
@@ -126,7 +126,7 @@ abstract class AbstractCommandIT {
                 .body();
     }
 
-    void useQueue() {
+    protected void useQueue() {
         set(
                 "errors.tolerance=all",
                 "errors.deadletterqueue.topic.name=dead.NAME",
@@ -134,55 +134,55 @@ abstract class AbstractCommandIT {
                 "errors.deadletterqueue.context.headers.enable=true");
     }
 
-    ConnectRest connect() {
+    protected ConnectRest connect() {
         return stack.servers.connect().rest();
     }
 
-    void deploy() {
+    protected void deploy() {
         connect().put(name, config);
     }
 
-    String configFile() {
+    protected String configFile() {
         return stack.file(new ObjectMapper().valueToTree(config).toString());
     }
 
-    void send(String key, String value) throws Exception {
+    protected void send(String key, String value) throws Exception {
         send(key, name + "-" + key, value);
     }
 
-    void send(String key, String id, String value) throws Exception {
+    protected void send(String key, String id, String value) throws Exception {
         ProducerRecord<String, String> record = new ProducerRecord<>(name, key, value);
         record.headers().add("id", id.getBytes(UTF_8));
         stack.producer.send(record).get();
     }
 
-    void pay(int... amounts) throws Exception {
+    protected void pay(int... amounts) throws Exception {
         for (int amount : amounts) {
             send("k" + amount, "{\"amount\":" + amount + "}");
         }
     }
 
-    void sql(String statement) throws SQLException {
+    protected void sql(String statement) throws SQLException {
         stack.database.run(statement.replace("NAME", name));
     }
 
-    List<String> amounts() throws SQLException {
+    protected List<String> amounts() throws SQLException {
         return stack.database.rows("select amount from " + name + " order by 1");
     }
 
     /** With {@code -Dcommand.unpacked=true}, every command runs from the archive. */
-    Run run(String line) {
+    protected Run run(String line) {
         return Boolean.getBoolean("command.unpacked")
                 ? runUnpacked(line)
                 : stack.run(line.replace("NAME", name), workerConfig);
     }
 
-    Run runUnpacked(String line) {
+    protected Run runUnpacked(String line) {
         return stack.runUnpacked(line.replace("NAME", name));
     }
 
     /** The line with the options that its plan asks for. */
-    String confirmed(String reapply) {
+    protected String confirmed(String reapply) {
         String plan = run(reapply + " --execute")
                 .exits(2)
                 .prints("insert into " + name)
@@ -194,17 +194,17 @@ abstract class AbstractCommandIT {
      * Waits for what a command prints. The pauses are long, because each command takes processor time from the servers
      * that it waits for.
      */
-    static ConditionFactory awaitCommand() {
+    public static ConditionFactory awaitCommand() {
         return await().atMost(LIMIT).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(400));
     }
 
-    void awaitStatus(String... texts) {
+    protected void awaitStatus(String... texts) {
         awaitCommand()
                 .untilAsserted(() ->
                         stack.run("status --verbose " + name, workerConfig).prints(texts));
     }
 
-    String group() {
+    protected String group() {
         return "connect-" + name;
     }
 
@@ -216,22 +216,22 @@ abstract class AbstractCommandIT {
                 .get(new TopicPartition(name, 0)));
     }
 
-    long committed() throws Exception {
+    protected long committed() throws Exception {
         return lastCommit().map(OffsetAndMetadata::offset).orElse(-1L);
     }
 
     /** Waits until the sink has committed this offset in the test's topic. */
-    void awaitOffset(long offset) {
+    protected void awaitOffset(long offset) {
         await().atMost(LIMIT).pollDelay(Duration.ZERO).until(() -> committed() == offset);
     }
 
-    void awaitFailure() {
+    protected void awaitFailure() {
         await().atMost(LIMIT)
                 .pollDelay(Duration.ZERO)
                 .until(() -> connect().status(name).findValuesAsText("state").contains("FAILED"));
     }
 
-    List<String> trace(String choice) {
+    protected List<String> trace(String choice) {
         return run("trace NAME --json " + choice).exits(0).json().findValuesAsText("outcome");
     }
 }

@@ -6,8 +6,8 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
 /** For tests that do to a topic and a group what time would do. */
-abstract class AbstractOffsetsIT extends AbstractCommandIT {
-    void removeBefore(String topic, long offset) throws Exception {
+public abstract class AbstractOffsetsIT extends AbstractCommandIT {
+    protected void removeBefore(String topic, long offset) throws Exception {
         stack.admin
                 .deleteRecords(Map.of(new TopicPartition(topic, 0), RecordsToDelete.beforeOffset(offset)))
                 .all()
@@ -15,14 +15,14 @@ abstract class AbstractOffsetsIT extends AbstractCommandIT {
     }
 
     /** Commits for a connector that doesn't run. */
-    void commit(long offset) throws Exception {
+    protected void commit(long offset) throws Exception {
         stack.admin
                 .alterConsumerGroupOffsets(group(), Map.of(new TopicPartition(name, 0), new OffsetAndMetadata(offset)))
                 .all()
                 .get();
     }
 
-    String note() throws Exception {
+    protected String note() throws Exception {
         return lastCommit().map(OffsetAndMetadata::metadata).orElse("");
     }
 }

@@ -47,23 +47,23 @@ import org.apache.kafka.common.serialization.StringSerializer;
  * The servers of all tests: workers behind TLS and passwords, and a broker with a listener for TLS and SASL. On that
  * listener the broker denies whatever no ACL allows; its plain listener allows everything.
  */
-final class SecuredStack implements AutoCloseable {
-    static final String USER = "operator";
-    static final String PASSWORD = "kept-in-a-file";
+public final class SecuredStack implements AutoCloseable {
+    public static final String USER = "operator";
+    public static final String PASSWORD = "kept-in-a-file";
     /** A short process gains nothing from a second compiler, more compiler threads, or collections of its classes. */
-    static final String SHORT_LIVED =
+    public static final String SHORT_LIVED =
             "-XX:TieredStopAtLevel=1 -XX:-UseDynamicNumberOfCompilerThreads -XX:MetaspaceSize=256m";
 
-    static final Path ROOT = Path.of(System.getProperty("project.root"));
+    public static final Path ROOT = Path.of(System.getProperty("project.root"));
 
-    final LocalStack servers;
-    final Database database;
-    final Admin admin;
-    final KafkaProducer<String, String> producer;
+    public final LocalStack servers;
+    public final Database database;
+    public final Admin admin;
+    public final KafkaProducer<String, String> producer;
     private final Path folder = Files.createTempDirectory("effectively-once");
     private final Map<String, String> worker = new HashMap<>();
-    final SSLContext trust = SSLContext.getInstance("TLS");
-    final TestCertificates certificates = new TestCertificates(folder);
+    public final SSLContext trust = SSLContext.getInstance("TLS");
+    public final TestCertificates certificates = new TestCertificates(folder);
     private final Path secrets = folder.resolve("secrets.properties");
     private final Path trustStore = folder.resolve("trust.jks");
     private final Path cliHome = Files.createDirectory(folder.resolve("cli"));
@@ -133,7 +133,7 @@ final class SecuredStack implements AutoCloseable {
     }
 
     /** Starts a worker with the plugins and these settings, for a Connect cluster of its own. The caller ends it. */
-    ConnectWorker startOtherCluster(Consumer<WorkerSettings> settings) {
+    public ConnectWorker startOtherCluster(Consumer<WorkerSettings> settings) {
         installPlugins(otherCluster);
         settings.accept(otherCluster);
         ConnectWorker other = servers.workers().get(2);
@@ -142,7 +142,7 @@ final class SecuredStack implements AutoCloseable {
     }
 
     /** The settings of a client for the broker's listener with TLS and SASL, without a login. */
-    Map<String, String> securedListener() {
+    public Map<String, String> securedListener() {
         return Map.of(
                 "bootstrap.servers",
                 servers.kafka().saslServers(),
@@ -186,17 +186,17 @@ final class SecuredStack implements AutoCloseable {
         ShippedModules.plugins().forEach(module -> settings.plugin(archive(module, ".zip")));
     }
 
-    static Path archive(String module, String suffix) {
+    public static Path archive(String module, String suffix) {
         return ROOT.resolve(
                 module + "/target/effectivelyonce-" + module + "-" + System.getProperty("project.version") + suffix);
     }
 
-    String secret(String name) {
+    public String secret(String name) {
         return "${file:" + secrets + ":" + name + "}";
     }
 
     /** The path of a new file. */
-    String file(String content) {
+    public String file(String content) {
         try {
             return Files.writeString(Files.createTempFile(folder, "input", ".json"), content)
                     .toString();
@@ -205,21 +205,21 @@ final class SecuredStack implements AutoCloseable {
         }
     }
 
-    String file(Map<String, String> properties) {
+    public String file(Map<String, String> properties) {
         return file(properties.entrySet().stream().map(Object::toString).collect(Collectors.joining("\n")));
     }
 
     /** The path of the worker's properties with the broker's plain listener. */
-    String plainWorkerConfig() {
+    public String plainWorkerConfig() {
         return file(workerProperties(servers.kafka().bootstrapServers()));
     }
 
     /** The path of the worker's properties with the broker's listener for TLS and SASL. */
-    String securedWorkerConfig() {
+    public String securedWorkerConfig() {
         return securedWorkerConfig(secret("token"));
     }
 
-    String securedWorkerConfig(String kafkaPassword) {
+    public String securedWorkerConfig(String kafkaPassword) {
         Map<String, String> all = workerProperties(servers.kafka().saslServers());
         all.putAll(securedListener());
         all.put("sasl.mechanism", "PLAIN");
@@ -242,7 +242,7 @@ final class SecuredStack implements AutoCloseable {
     }
 
     /** Runs a command in this JVM, which saves seconds. */
-    Run run(String line, String workerConfig) {
+    public Run run(String line, String workerConfig) {
         return logged(line, Run.of(arguments(line, workerConfig).toArray(String[]::new)));
     }
 
@@ -254,17 +254,17 @@ final class SecuredStack implements AutoCloseable {
         }
     }
 
-    String connectUrl() {
+    public String connectUrl() {
         return servers.workers().get(asked).url();
     }
 
     /** The folder into which the CLI's archive was unpacked. */
-    Path cliHome() {
+    public Path cliHome() {
         return cliHome;
     }
 
     /** A process of the CLI's script. */
-    ProcessBuilder unpacked(String line) {
+    public ProcessBuilder unpacked(String line) {
         return unpacked(line, plainWorkerConfig(), javaOptions());
     }
 
@@ -282,7 +282,7 @@ final class SecuredStack implements AutoCloseable {
      * data sharing), with which each later process takes half the processor time. If the JVM writes no archive, the
      * processes only start more slowly.
      */
-    String javaOptions() {
+    public String javaOptions() {
         if (javaOptions == null) {
             Path classes = folder.resolve("classes.jsa");
             servers.kafka().createTopic("classes", 1);
@@ -305,7 +305,7 @@ final class SecuredStack implements AutoCloseable {
     }
 
     /** Runs a process of the CLI's script, which reaches the broker with TLS and SASL. */
-    Run runUnpacked(String line) {
+    public Run runUnpacked(String line) {
         return run(line, unpacked(line, securedWorkerConfig(), javaOptions()));
     }
 
@@ -320,7 +320,7 @@ final class SecuredStack implements AutoCloseable {
         }
     }
 
-    static Run logged(String line, Run run) {
+    public static Run logged(String line, Run run) {
         System.out.println("$ " + line + "\n" + run.out() + run.err());
         return run.hides(PASSWORD, TestCertificates.PASSWORD, "\tat ");
     }

@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** The HTTP service of a sink, which keeps the bodies that it gets. */
-final class Service implements AutoCloseable {
-    static final int NO_ANSWER = 0;
+public final class Service implements AutoCloseable {
+    public static final int NO_ANSWER = 0;
 
-    final List<String> received = new CopyOnWriteArrayList<>();
-    volatile int status;
+    public final List<String> received = new CopyOnWriteArrayList<>();
+    public volatile int status;
     private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 
-    Service(int firstStatus) throws IOException {
+    public Service(int firstStatus) throws IOException {
         status = firstStatus;
         server.createContext("/", exchange -> {
             int answer = status;
@@ -30,7 +30,7 @@ final class Service implements AutoCloseable {
         server.start();
     }
 
-    String url() {
+    public String url() {
         return "http://127.0.0.1:" + server.getAddress().getPort() + "/";
     }
 

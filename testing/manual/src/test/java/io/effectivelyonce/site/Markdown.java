@@ -20,12 +20,12 @@ import org.commonmark.node.Text;
 import org.commonmark.parser.Parser;
 
 /** Parses Markdown with tables, and creates the same anchors for headings as GitHub, where the pages are read too. */
-final class Markdown {
+public final class Markdown {
     private static final List<Extension> EXTENSIONS = List.of(TablesExtension.create());
 
     private Markdown() {}
 
-    static Node parse(String text) {
+    public static Node parse(String text) {
         return Parser.builder().extensions(EXTENSIONS).build().parse(text);
     }
 
@@ -66,7 +66,7 @@ final class Markdown {
     }
 
     /** The visible text of a node. */
-    static String text(Node node) {
+    public static String text(Node node) {
         StringBuilder text = new StringBuilder();
         node.accept(new AbstractVisitor() {
             @Override

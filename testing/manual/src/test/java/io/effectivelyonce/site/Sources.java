@@ -17,8 +17,8 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /** Reads the code that the pages describe. */
-final class Sources {
-    static final Path ROOT = Path.of(System.getProperty("project.root"));
+public final class Sources {
+    public static final Path ROOT = Path.of(System.getProperty("project.root"));
 
     private static final List<String> MODULES = Stream.concat(
                     ShippedModules.all().stream(),
@@ -38,7 +38,7 @@ final class Sources {
     /**
      * The source code of each class in {@code src/main} or {@code src/test} of all modules, by the class's simple name.
      */
-    static Map<String, String> of(String kind) throws IOException {
+    public static Map<String, String> of(String kind) throws IOException {
         Map<String, String> classes = new TreeMap<>();
         for (String module : MODULES) {
             Path folder = ROOT.resolve(module).resolve("src").resolve(kind).resolve("java");
@@ -69,7 +69,7 @@ final class Sources {
         }
     }
 
-    static String page(String name) throws IOException {
+    public static String page(String name) throws IOException {
         return Files.readString(ROOT.resolve("docs").resolve(name));
     }
 }

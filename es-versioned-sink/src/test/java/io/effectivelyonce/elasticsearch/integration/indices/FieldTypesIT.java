@@ -1,0 +1,268 @@
+package io.effectivelyonce.elasticsearch.integration.indices;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.effectivelyonce.elasticsearch.integration.ElasticsearchExtension;
+import io.effectivelyonce.elasticsearch.integration.TestConfigs;
+import io.effectivelyonce.sink.testing.LogCapture;
+import io.effectivelyonce.sink.testing.SinkRecords;
+import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import io.effectivelyonce.sink.testing.Unions;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaBuilder;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Records whose schema differs from the fields that their index has. */
+class FieldTypesIT {
+    private static final Schema NUMERIC = SchemaBuilder.struct()
+            .name("io.debezium.data.VariableScaleDecimal")
+            .field("scale", Schema.INT32_SCHEMA)
+            .field("value", Schema.BYTES_SCHEMA)
+            .build();
+    private static final Schema JSON =
+            SchemaBuilder.string().name("io.debezium.data.Json").build();
+    private static final Schema DATE =
+            SchemaBuilder.int32().name("io.debezium.time.Date").build();
+    private static final Schema MICROS =
+            SchemaBuilder.int64().name("io.debezium.time.MicroTimestamp").build();
+
+    @RegisterExtension
+    static final ElasticsearchExtension server = new ElasticsearchExtension();
+
+    private final String index = SinkRecords.newTopic().name();
+    private long offset;
+
+    @Test
+    void anIndexOfTheFirstReleaseGetsValuesAsItsFieldsTakeThem() {
+        create("""
+                {"doc":{"type":"text"},"price":{"properties":{"scale":{"type":"integer"},"value":{"type":"binary"}}},
+                 "days":{"type":"integer"},"at":{"type":"long"},"bits":{"type":"binary"}}""");
+        Schema row = SchemaBuilder.struct()
+                .field("doc", JSON)
+                .field("price", NUMERIC)
+                .field("days", SchemaBuilder.array(DATE).build())
+                .field("at", MICROS)
+                .field(
+                        "bits",
+                        SchemaBuilder.bytes().name("io.debezium.data.Bits").build())
+                .field("added", DATE)
+                .build();
+
+        String log = write(
+                Map.of(),
+                new Struct(row)
+                        .put("doc", "{\"a\": 1}")
+                        .put("price", numeric("10.75"))
+                        .put("days", List.of(20_000))
+                        .put("at", 1_500L)
+                        .put("bits", new byte[] {5})
+                        .put("added", 20_000));
+
+        assertThat(source(0)).isEqualTo("""
+                {"doc":"{\\"a\\": 1}","price":{"scale":2,"value":"BDM="},"days":[20000],"at":1500,"bits":"BQ==","added":"2024-10-04"}""");
+        assertThat(log).contains("Field 'at' of index " + index, MICROS.name());
+    }
+
+    @Test
+    void jsonWithoutObjectsStaysJsonInATextField() {
+        create("{\"tags\":{\"type\":\"text\"}}");
+        write(Map.of(), row("tags", JSON, "[\"{a}\"]"));
+        assertThat(source(0)).isEqualTo("{\"tags\":[\"{a}\"]}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "{\"properties\":{\"name\":{\"type\":\"keyword\"}}}"})
+    void aNewDecimalColumnKeepsFractionsAlthoughItsFirstValueHasNone(String mapping) {
+        write(
+                Map.of("index.mapping", mapping),
+                row("name", Schema.STRING_SCHEMA, "a"),
+                row("price", NUMERIC, numeric("10")),
+                row("price", NUMERIC, numeric("10.75")));
+        assertThat(server.count(index)).isEqualTo(3);
+        assertThat(server.ask("GET", "/" + index + "/_count?q=price:%3E10.5", "")
+                        .path("count")
+                        .asInt())
+                .isEqualTo(1);
+    }
+
+    @Test
+    void newFieldsAreAddedInsideObjectsUnlessTheseHaveARuleForThem() {
+        create(
+                "{\"lines\":{\"type\":\"nested\"},\"closed\":{\"dynamic\":false,\"properties\":{\"a\":{\"type\":\"long\"}}}}");
+        Struct inner = row("note", Schema.STRING_SCHEMA, "2026-11-30");
+        write(Map.of(), row("lines", inner.schema(), inner), row("closed", inner.schema(), inner));
+        JsonNode fields = server.ask("GET", "/" + index, "").at("/" + index + "/mappings/properties");
+        assertThat(fields.at("/lines/properties/note/type").asText()).isEqualTo("text");
+        assertThat(fields.at("/closed/properties").has("note")).isFalse();
+    }
+
+    @Test
+    void behindAPipelineNewFieldsAreLeftToTheServer() {
+        create("{\"name\":{\"type\":\"text\"}}");
+        server.ask("PUT", "/_ingest/pipeline/" + index, "{\"processors\":[]}");
+        write(Map.of("pipeline", index), row("byOption", Schema.FLOAT64_SCHEMA, 0.5));
+        server.ask("PUT", "/" + index + "/_settings", "{\"default_pipeline\":\"" + index + "\"}");
+        write(Map.of(), row("bySetting", Schema.FLOAT64_SCHEMA, 0.5));
+        assertThat(server.ask("GET", "/" + index + "/_mapping", "").findValuesAsText("type"))
+                .containsExactly("float", "float", "text");
+    }
+
+    @Test
+    void warnsOfValueChangedByOldType() {
+        create("{\"weight\":{\"type\":\"float\"}}");
+        String fitting = write(
+                Map.of(),
+                row("zip", Schema.INT32_SCHEMA, 1067),
+                row("price", Schema.INT32_SCHEMA, 10),
+                row("zip", Schema.STRING_SCHEMA, "10115"),
+                row("price", NUMERIC, numeric("11.00")),
+                row("weight", Schema.FLOAT64_SCHEMA, 0.1));
+        String changed = write(
+                Map.of(),
+                row("zip", Schema.STRING_SCHEMA, "01067"),
+                row("price", NUMERIC, numeric("10.75")),
+                row("weight", Schema.FLOAT64_SCHEMA, 0.123456789012));
+
+        assertThat(fitting).doesNotContain("' of index " + index);
+        assertThat(changed)
+                .contains(
+                        "'zip' of index " + index,
+                        "'price' of index " + index,
+                        "'weight' of index " + index,
+                        "move to a new index");
+        assertThat(source(5)).isEqualTo("{\"zip\":\"01067\"}");
+        assertThat(source(6)).isEqualTo("{\"price\":10.75}");
+    }
+
+    @Test
+    void aDateThatBecomesATimestampKeepsItsTime() {
+        write(Map.of(), row("at", DATE, 0), row("at", MICROS, 3_600_000_000L));
+        assertThat(server.count(index)).isEqualTo(2);
+        assertThat(server.ask("GET", "/" + index + "/_count?q=at:%221970-01-01T01:00:00Z%22", "")
+                        .path("count")
+                        .asInt())
+                .isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"true", "false"})
+    void writesSchemasThatContainEachOther(String ignoresSchema) {
+        List<SchemaBuilder> types = Stream.generate(() -> SchemaBuilder.struct().optional())
+                .limit(12)
+                .toList();
+        for (SchemaBuilder type : types) {
+            type.field("name", Schema.OPTIONAL_STRING_SCHEMA);
+            types.forEach(other -> type.field("to" + types.indexOf(other), other));
+        }
+
+        write(
+                Map.of("schema.ignore", ignoresSchema),
+                new Struct(types.get(0).build()).put("to0", new Struct(types.get(0)).put("name", "inner")));
+
+        assertThat(source(0)).contains("\"to0\":{\"name\":\"inner\"");
+    }
+
+    @Test
+    void writesValueOfOneOf() {
+        write(Map.of(), ref(Unions.textOrNumber(7L)), ref(Unions.textOrNumber("A-7")));
+
+        assertThat(List.of(source(0), source(1))).containsExactly("{\"ref\":7}", "{\"ref\":\"A-7\"}");
+    }
+
+    @Test
+    void writesOneOfAsWholeDocument() {
+        Struct number = row("ref", Schema.INT64_SCHEMA, 7L);
+        Struct text = row("ref", Schema.STRING_SCHEMA, "A-7");
+
+        write(
+                Map.of(),
+                Unions.oneOf(0, number, number.schema(), text.schema()),
+                Unions.oneOf(1, text, number.schema(), text.schema()));
+
+        assertThat(List.of(source(0), source(1))).containsExactly("{\"ref\":7}", "{\"ref\":\"A-7\"}");
+    }
+
+    @Test
+    void keepsStructOfOneOfInOlderIndex() {
+        create("""
+                {"ref": {"properties": {
+                  "io.confluent.connect.json.OneOf.field.0": {"type": "text"},
+                  "io.confluent.connect.json.OneOf.field.1": {"properties": {"no": {"type": "long"}}}}}}
+                """);
+        Struct object = row("no", Schema.INT64_SCHEMA, 7L);
+
+        write(
+                Map.of(),
+                ref(Unions.oneOf(0, "A-7", Schema.STRING_SCHEMA)),
+                ref(Unions.oneOf(1, object, Schema.OPTIONAL_STRING_SCHEMA, object.schema())));
+
+        assertThat(source(0)).contains("OneOf.field.0\":\"A-7\"");
+        assertThat(source(1)).contains("OneOf.field.1\":{\"no\":7}");
+    }
+
+    @Test
+    void keepsPlainObjectAfterScalarOfOneOf() {
+        Schema optional = SchemaBuilder.struct()
+                .optional()
+                .field("no", Schema.INT64_SCHEMA)
+                .build();
+        Struct object = new Struct(optional).put("no", 7L);
+        Struct withObject = ref(Unions.oneOf(1, object, Schema.OPTIONAL_STRING_SCHEMA, optional));
+        Struct withText = ref(Unions.oneOf(0, "A-7", Schema.OPTIONAL_STRING_SCHEMA, optional));
+
+        write(Map.of(), withObject, withText);
+        // The next task reads the mapping again, which now has a member for the text.
+        write(Map.of(), withObject);
+
+        assertThat(source(1)).contains("OneOf.field.0\":\"A-7\"");
+        assertThat(List.of(source(0), source(2))).containsOnly("{\"ref\":{\"no\":7}}");
+    }
+
+    private static Struct ref(Struct union) {
+        return row("ref", union.schema(), union);
+    }
+
+    private void create(String fields) {
+        server.ask("PUT", "/" + index, "{\"mappings\":{\"properties\":" + fields + "}}")
+                .required("acknowledged");
+    }
+
+    /** Writes each row in a request of its own, with its offset as the id. Returns the log. */
+    private String write(Map<String, String> options, Struct... rows) {
+        try (LogCapture log = new LogCapture();
+                SinkTaskHarness task = TestConfigs.start(server.url(), options)) {
+            for (Struct row : rows) {
+                SinkRecord record = new SinkRecord(index, 0, null, Long.toString(offset), row.schema(), row, offset);
+                record.headers().addLong("version", offset++);
+                task.write(record);
+            }
+            assertThat(task.deadLetters()).isEmpty();
+            return log.text();
+        }
+    }
+
+    private String source(int id) {
+        return server.text("/" + index + "/_source/" + id);
+    }
+
+    private static Struct row(String name, Schema schema, Object value) {
+        return new Struct(SchemaBuilder.struct().field(name, schema).build()).put(name, value);
+    }
+
+    private static Struct numeric(String digits) {
+        BigDecimal number = new BigDecimal(digits);
+        return new Struct(NUMERIC)
+                .put("scale", number.scale())
+                .put("value", number.unscaledValue().toByteArray());
+    }
+}

@@ -1,0 +1,2 @@
+/** Tests TLS, credentials and privileges. */
+package io.effectivelyonce.elasticsearch.integration.security;

@@ -1,0 +1,16 @@
+package io.effectivelyonce.elasticsearch.integration.servers;
+
+import io.effectivelyonce.elasticsearch.integration.ElasticsearchExtension;
+import io.effectivelyonce.localstack.Prerequisites;
+import io.effectivelyonce.localstack.elasticsearch.ElasticsearchVersion;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+
+@Tag("slow")
+class OpenSearch2IT extends AbstractOpenSearchIT {
+    @Override
+    ElasticsearchExtension server() {
+        Prerequisites.require(ElasticsearchVersion.OPENSEARCH_2.runsHere(), "no installed JDK runs this server");
+        return ElasticsearchExtension.of(ElasticsearchVersion.OPENSEARCH_2, Map.of());
+    }
+}

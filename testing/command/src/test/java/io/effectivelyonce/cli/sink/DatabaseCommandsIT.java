@@ -1,0 +1,206 @@
+package io.effectivelyonce.cli.sink;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+
+import io.effectivelyonce.cli.AbstractOffsetsIT;
+import io.effectivelyonce.localstack.proxy.TcpProxy;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+class DatabaseCommandsIT extends AbstractOffsetsIT {
+    @Test
+    @Tag("slow")
+    void settlesDeadLettersOnce() throws Exception {
+        jdbcSink();
+        useQueue();
+        pay(1, 7001, 7002);
+        send("broken", "private\u001b[2J");
+        deploy();
+        awaitStatus("idle");
+        assertThat(run("dead-letters list NAME --all --json")
+                        .exits(1)
+                        .hides("private")
+                        .json()
+                        .path("reasons")
+                        .findValuesAsText("open"))
+                .containsExactly("2", "1");
+        runUnpacked("dead-letters list NAME --values").prints("private\\u001b").hides("\u001b");
+        run("dead-letters redrive NAME --key k7001 --execute").exits(1).prints("rejected");
+        assertThat(trace("--key k7001")).containsExactly("rejected");
+        sql("alter table NAME drop constraint small");
+        run("dead-letters redrive NAME --all").exits(0);
+        run("dead-letters dismiss NAME --all").exits(0);
+        assertThat(amounts()).containsExactly("1");
+
+        run("dead-letters redrive NAME --key k7001 --execute").exits(0).prints("applied");
+        run("dead-letters redrive NAME --key k7001 --execute").prints("No such dead letter");
+        run("dead-letters redrive NAME --record NAME:0:3 --execute --value-file " + stack.file("{\"amount\":4}"))
+                .exits(0);
+        run("dead-letters dismiss NAME --key k7002 --execute").exits(0);
+        run("replay NAME --from 1h --execute").exits(0).prints("verdict: safe");
+        awaitStatus("idle");
+
+        assertThat(amounts()).containsExactly("1", "4", "7001");
+        assertThat(trace("--key k7001 --key k7002 --key broken")).containsExactly("applied", "dismissed", "applied");
+        run("dead-letters list NAME").exits(0);
+        run("preview NAME --record NAME:0:4").exits(3).prints("there is no record");
+    }
+
+    @Test
+    @Tag("slow")
+    void traceShowsOneEffectForRecordsWithOneId() throws Exception {
+        jdbcSink();
+        set("event.id.from=key,topic");
+        pay(1, 1, 2);
+        deploy();
+        awaitStatus("idle");
+
+        assertThat(amounts()).containsExactly("1", "2");
+        assertThat(trace("--key k1 --key k2")).containsExactly("applied", "duplicate", "applied");
+    }
+
+    @Test
+    @Tag("slow")
+    void skipPassesOnlyTheRecordThatStoppedTheTask() throws Exception {
+        jdbcSink();
+        pay(1);
+        send("broken", "private");
+        pay(2, 700, 3);
+        deploy();
+        awaitStatus("failed", "effectively-once skip");
+        runUnpacked("trace NAME --key broken")
+                .exits(0)
+                .prints("it stops its task")
+                .hides("private");
+        run("skip NAME --execute").exits(2).prints(name + ":0:1").hides("private");
+        run("skip NAME --record NAME:0:1 --execute").exits(0);
+        awaitStatus("failed", "offset 3");
+        run("skip NAME").prints(name + ":0:3");
+        run("skip NAME --record NAME:0:4 --execute").exits(1).prints("correct --record");
+        run("skip NAME --record NAME:0:3 --execute").exits(0);
+
+        run("skip NAME --record NAME:0:3 --execute").exits(0);
+        awaitStatus("idle");
+        assertThat(amounts()).containsExactly("1", "2", "3");
+        assertThat(trace("--key k700")).containsExactly("not-applied");
+    }
+
+    @Test
+    void aReplayWithoutClaimsIsRefusedUnlessItIsForced() throws Exception {
+        jdbcSink();
+        set("dedupe.mode=none");
+        stack.producer
+                .send(new ProducerRecord<>(name, 0, System.currentTimeMillis() - 7_200_000, "k1", "{\"amount\":1}"))
+                .get();
+        pay(2);
+        deploy();
+        awaitStatus("idle");
+        assertThat(trace("--key k1")).containsExactly("cannot-know");
+        run("replay NAME --from beginning --execute").exits(1).prints("unsafe", "dedupe.mode is none");
+        run("replay NAME --from beginning --force").exits(0);
+
+        run("replay NAME --from 1h --force --execute").exits(0);
+        awaitStatus("idle");
+
+        assertThat(amounts()).containsExactly("1", "2", "2");
+    }
+
+    @Test
+    void refusesReplayBeforeSinkBegan() throws Exception {
+        jdbcSink();
+        pay(1, 2);
+        commit(1);
+        deploy();
+        awaitOffset(2);
+        run("replay NAME --from beginning --execute").exits(1).prints("verdict: unsafe", "stop the task");
+
+        set("behavior.on.too.old=skip");
+        connect().stop(name);
+        deploy();
+        run("replay NAME --from beginning --execute").exits(0).prints("verdict: safe", "as they are too old");
+        connect().resume(name);
+        awaitOffset(2);
+
+        assertThat(amounts()).containsExactly("2");
+    }
+
+    @Test
+    @Tag("slow")
+    void aSinkThatHasNotCommittedSinceAReplayIsMoving() throws Exception {
+        jdbcSink();
+        stack.producer
+                .send(new ProducerRecord<>(name, 0, System.currentTimeMillis() - 7_200_000, "k1", "{\"amount\":1}"))
+                .get();
+        deploy();
+        awaitStatus("idle");
+        connect().stop(name);
+        // the broker keeps the record back, as a long commit interval would keep back the commit
+        set(
+                "consumer.override.fetch.min.bytes=1000000",
+                "consumer.override.fetch.max.wait.ms=300000",
+                "consumer.override.request.timeout.ms=310000");
+        deploy();
+
+        run("replay NAME --from beginning --execute").exits(0);
+        connect().awaitRunning(name, LIMIT);
+        // With this interval the next commit is not due during the test, however long that takes.
+        String rareCommits = stack.file(
+                Files.readString(Path.of(stack.securedWorkerConfig())) + "\noffset.flush.interval.ms=900000");
+        run("status NAME --verbose --worker-config " + rareCommits)
+                .exits(0)
+                .prints("moving", "offsets were just moved");
+        set("connection.user=nobody");
+        run("status " + configFile()).exits(1).prints("stuck");
+    }
+
+    @Test
+    void aReplayIsRefusedIfItWouldRepeatWhatWasAppliedAfterItsCheck() throws Exception {
+        jdbcSink();
+        set("dedupe.mode=none", "when.from=key", "when.in=k2");
+        pay(1);
+        deploy();
+        awaitStatus("idle");
+        TcpProxy.Filter paysBeforeTheStop = new TcpProxy.Filter() {
+            @Override
+            public boolean passesRequest(byte[] bytes, int length) {
+                if (new String(bytes, 0, length, UTF_8).startsWith("PUT /connectors/" + name + "/stop")) {
+                    assertThatNoException().isThrownBy(() -> pay(2));
+                    awaitStatus("idle");
+                }
+                return true;
+            }
+        };
+        try (TcpProxy worker = TcpProxy.through(
+                stack.trust.getSocketFactory(),
+                URI.create(stack.connectUrl()).getPort(),
+                client -> paysBeforeTheStop)) {
+            run("replay NAME --from beginning --execute --connect http://127.0.0.1:" + worker.port())
+                    .exits(1)
+                    .prints("verdict: safe", "verdict: unsafe", "offsets were not moved");
+        }
+        awaitStatus("idle");
+        assertThat(amounts()).containsExactly("2");
+    }
+
+    @Test
+    @Tag("slow")
+    void previewsStatementBehindTransform() throws Exception {
+        jdbcSink();
+        set(
+                "transforms=route",
+                "transforms.route.type=io.debezium.transforms.ByLogicalTableRouter",
+                "transforms.route.topic.regex=other",
+                "transforms.route.topic.replacement=all");
+        String preview = "preview " + configFile() + " --value-file ";
+
+        run(preview + stack.file("{\"amount\":42}")).exits(0).prints("amount = 42", "is sent as one COPY");
+        run(preview + stack.file("{}")).exits(1).prints("invalid");
+        assertThat(amounts()).isEmpty();
+    }
+}

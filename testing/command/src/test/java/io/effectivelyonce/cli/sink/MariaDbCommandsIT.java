@@ -1,0 +1,88 @@
+package io.effectivelyonce.cli.sink;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.effectivelyonce.cli.AbstractCommandIT;
+import io.effectivelyonce.localstack.MySqlExtension;
+import io.effectivelyonce.localstack.mysql.MySqlVersion;
+import io.effectivelyonce.localstack.proxy.TcpProxy;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The commands on a JDBC sink that writes to MariaDB. */
+@Tag("slow")
+class MariaDbCommandsIT extends AbstractCommandIT {
+    @RegisterExtension
+    static final MySqlExtension mariadb = new MySqlExtension(MySqlVersion.MARIADB);
+
+    @Override
+    protected void useDatabase(String prefix) {
+        set(
+                prefix + "url=" + mariadb.url().replace("jdbc:mariadb:", "mysql:"),
+                prefix + "user=" + mariadb.server().user(),
+                prefix + "password=" + mariadb.server().password());
+    }
+
+    @Override
+    protected List<String> amounts() {
+        return mariadb.rows("select amount from payments order by 1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "statements=pay;statements.pay.sql=insert into payments values (:amount)",
+                "table.name.format=payments;insert.mode=insert"
+            })
+    void previewsTracesAndSettlesRecords(String mode) throws Exception {
+        mariadb.run("create table payments (amount int, constraint small check (amount < 100))");
+        useDatabase("connection.");
+        useQueue();
+        set("connector.class=DedupeJdbcSink", "event.id.from=topic,partition,offset");
+        set(mode.split(";"));
+        run("preview " + configFile() + " --value-file " + stack.file("{\"amount\":42}"))
+                .exits(0)
+                .prints("payments", "42");
+        pay(1, 7001, 7002);
+        deploy();
+        awaitStatus("idle");
+        assertThat(trace("--key k1 --key k7001")).containsExactly("applied", "rejected");
+        run("dead-letters redrive NAME --key k7001 --execute").exits(1).prints("rejected");
+
+        mariadb.run("alter table payments drop constraint small");
+        run("dead-letters redrive NAME --key k7001 --execute").exits(0).prints("applied");
+        run("dead-letters dismiss NAME --key k7002 --execute").exits(0);
+        run("replay NAME --from beginning --execute").exits(0).prints("verdict: safe");
+        awaitStatus("idle");
+
+        assertThat(amounts()).containsExactly("1", "7001");
+        assertThat(trace("--key k7001 --key k7002")).containsExactly("applied", "dismissed");
+    }
+
+    @Test
+    void debeziumIsStuckIfItsLoginIsRefusedButNotOnAReplica() throws Exception {
+        try (TcpProxy proxy = new TcpProxy(mariadb.server().port())) {
+            useDatabase("database.");
+            set(
+                    "connector.class=io.debezium.connector.mysql.MySqlConnector",
+                    "database.hostname=127.0.0.1",
+                    "database.port=" + proxy.port());
+            String status = "status " + configFile();
+            run(status).exits(0).prints("running");
+            mariadb.run("set global read_only = 1");
+            try {
+                run(status).exits(0).prints("running");
+            } finally {
+                mariadb.run("set global read_only = 0");
+            }
+            set("database.password=" + stack.secret("token"));
+            run("status " + configFile()).exits(1).prints("stuck", "refuses the credentials");
+            proxy.disconnect();
+            run(status).exits(1).prints("cannot-know", "127.0.0.1:" + proxy.port());
+        }
+    }
+}

@@ -1,0 +1,337 @@
+package io.effectivelyonce.cli.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.effectivelyonce.cli.AbstractCommandIT;
+import io.effectivelyonce.cli.Run;
+import io.effectivelyonce.cli.SecuredStack;
+import io.effectivelyonce.cli.Service;
+import io.effectivelyonce.database.Sql;
+import io.effectivelyonce.localstack.proxy.TcpProxy;
+import java.net.URI;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+class StatusIT extends AbstractCommandIT {
+    @Test
+    @Tag("slow")
+    void tellsTheReasonsOfARunningSinkApart() throws Exception {
+        jdbcSink();
+        sql("create role NAME superuser login password '" + SecuredStack.PASSWORD
+                + "'; alter role NAME set lock_timeout = 100");
+        try (TcpProxy proxy = new TcpProxy(stack.servers.postgres().port())) {
+            set(
+                    "connection.url=jdbc:postgresql://127.0.0.1:" + proxy.port() + "/command",
+                    "connection.user=NAME",
+                    "connection.password=" + stack.secret("token"),
+                    "when.from=key",
+                    "when.in=k2,k3");
+            deploy();
+            awaitStatus("idle", "nothing was ever written");
+            pay(1);
+            awaitStatus("every record was filtered");
+            pay(2);
+            awaitCommand().untilAsserted(() -> run("status NAME").exits(0).prints("idle"));
+            try (Connection other = stack.database.connection()) {
+                other.createStatement().execute("begin; lock table " + name);
+                pay(3);
+                awaitStatus("stuck", "a lock", "pg_stat_activity");
+                assertThat(trace("--key k1 --key k2 --key k3")).containsExactly("filtered", "applied", "not-read-yet");
+                proxy.disconnect();
+                awaitStatus("the server is down or can't be reached: 127.0.0.1:" + proxy.port());
+                run("trace NAME --key k3").exits(3).prints("cannot-know");
+            }
+            sql("alter role NAME nologin");
+            proxy.restore();
+            awaitStatus("refuses the credentials");
+            assertThat(stack.runUnpacked("status --json " + name)
+                            .exits(1)
+                            .json()
+                            .at("/connectors/0/lag")
+                            .asInt())
+                    .isEqualTo(1);
+            sql("alter role NAME login");
+            awaitStatus("idle");
+        }
+    }
+
+    @Test
+    void leadsFromOldBackupToReplay() throws Exception {
+        jdbcSink();
+        set("dedupe.table.name=NAME_claims", "offsets.table.name=NAME_offsets");
+        deploy();
+        pay(1, 2);
+        awaitOffset(2);
+
+        // The missing claims table makes the task wait at once, although its row is younger than a minute.
+        sql("drop table NAME_offsets, NAME_claims; truncate NAME");
+        pay(3);
+        awaitStatus("stuck", "own table or rows are gone", "don't restart", "restore them", "replay the records");
+
+        run("replay NAME --from beginning --force --execute").exits(0);
+        awaitOffset(3);
+        assertThat(amounts()).containsExactly("1", "2", "3");
+        awaitStatus("idle");
+    }
+
+    @Test
+    void namesThrottledRecord() throws Exception {
+        try (Service service = new Service(429)) {
+            httpSink(service);
+            deploy();
+            pay(1);
+
+            awaitStatus("the server limits the rate", "never gets past " + name + ":0:0");
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void outlastsAFirstHandshakeThatTimesOutButReportsAClosedPortSoon() throws Exception {
+        jdbcSink();
+        // The broker is silent from the first connection on, for longer than a client waits for a handshake.
+        AtomicReference<Instant> recovery = new AtomicReference<>();
+        try (TcpProxy slow = new TcpProxy(
+                URI.create("//" + stack.servers.kafka().saslServers()).getPort(), client -> {
+                    recovery.compareAndSet(null, Instant.now().plusSeconds(11));
+                    await().atMost(LIMIT).until(() -> Instant.now().isAfter(recovery.get()));
+                    return new TcpProxy.Filter() {};
+                })) {
+            String status = "status " + configFile() + " --bootstrap-server 127.0.0.1:" + slow.port();
+            run(status).exits(0);
+
+            slow.disconnect();
+            assertThat(run(status).exits(3).err()).hasLineCount(1).contains("can't be reached");
+        }
+    }
+
+    @Test
+    void onlyAdvisesIfEveryRecordIsFiltered() throws Exception {
+        jdbcSink();
+        set("when.from=key", "when.in=k100");
+        pay(100, 1);
+        deploy();
+        awaitFailure();
+        run("status NAME").exits(1).prints("POST /connectors/" + name + "/tasks/0/restart");
+
+        run("skip NAME --record NAME:0:0 --execute").exits(0);
+        awaitOffset(2);
+
+        run("status NAME").exits(1).prints("skipped records that are not settled");
+        run("dead-letters dismiss NAME --record NAME:0:0 --execute").exits(0);
+        awaitStatus("every record was filtered");
+        run("status NAME").exits(0).prints("every record was filtered", "when.from");
+    }
+
+    @Test
+    void trustsConnectByTheAuthorityInAFile() {
+        run("status nobody --worker-config " + stack.file("") + " --ca-file " + stack.certificates.authorityPem())
+                .prints("there is no connector");
+    }
+
+    @Test
+    void suggestsTheTopicThatWasMeant() throws Exception {
+        jdbcSink();
+        stack.servers.kafka().createTopic("shipments", 1);
+        set("topics=shipmnts");
+
+        run("status " + configFile()).exits(1).prints("did you mean shipments?");
+    }
+
+    @Test
+    void asksTheServerItselfIfNoTaskHasLeftANote() throws Exception {
+        jdbcSink();
+        stack.producer
+                .send(new ProducerRecord<>(name, 0, System.currentTimeMillis() - 60_000, "k", "{}"))
+                .get();
+        run("status " + configFile()).exits(1).prints("behind");
+
+        set("connection.user=nobody");
+        run("status " + configFile()).exits(1).prints("stuck", "checked from this machine");
+
+        try (TcpProxy closed = new TcpProxy(stack.servers.postgres().port())) {
+            closed.disconnect();
+            set("connection.url=jdbc:postgresql://127.0.0.1:" + closed.port() + "/command");
+            run("status " + configFile()).exits(1).prints("cannot-know", "127.0.0.1:" + closed.port());
+        }
+    }
+
+    @Test
+    void advisesStatementThatPublishesTable() throws Exception {
+        debezium();
+        set("plugin.name=pgoutput", "publication.name=NAME", "table.include.list=public.NAME", "slot.name=NAME");
+        run("status " + configFile()).exits(1).prints("matches no table").hides("TABLE");
+
+        sql("create table NAME (id int)");
+        run("status " + configFile()).exits(1).prints("give public." + name + " a primary key");
+        sql("alter table NAME add primary key (id)");
+        runAdvisedSql("publication " + name + " doesn't exist");
+
+        sql("alter publication NAME drop table NAME");
+        runAdvisedSql("is not in publication");
+    }
+
+    @Test
+    void advisesPublishingViaPartitionRoot() throws Exception {
+        sql("create table NAME (id int primary key) partition by range (id)");
+        sql("create table NAME_all partition of NAME default");
+        debezium();
+        set("plugin.name=pgoutput", "publication.name=NAME", "table.include.list=public.NAME", "slot.name=NAME");
+        runAdvisedSql("doesn't exist");
+
+        sql("alter publication NAME set (publish_via_partition_root = false)");
+        set("table.include.list=public.NAME,public.NAME_.*");
+        run("status " + configFile()).exits(0);
+        set("table.include.list=public.NAME");
+        runAdvisedSql("under the names of its partitions");
+
+        sql("drop publication NAME; create publication NAME");
+        runAdvisedSql("is not in publication");
+    }
+
+    private void runAdvisedSql(String finding) throws SQLException {
+        Run found = run("status --json " + configFile()).exits(1).prints(finding);
+        sql(found.json().at("/connectors/0/do").asText().replaceFirst(".*?run (.*?)(\\. The changes .*)?$", "$1"));
+        run("status " + configFile()).exits(0);
+    }
+
+    @Test
+    void findsATableThatDebeziumMayNotReadWhileItNeedsASnapshot() throws Exception {
+        sql("create schema NAME; create table NAME.outbox (id int); create role NAME login password '"
+                + SecuredStack.PASSWORD + "'");
+        debezium();
+        set("database.user=NAME", "database.password=" + stack.secret("token"));
+        set("slot.name=NAME", "table.include.list=NAME.outbox", "snapshot.mode=no_data");
+        run("status " + configFile()).exits(0);
+
+        set("snapshot.mode=initial");
+        String grant = "GRANT SELECT ON NAME.outbox TO NAME; GRANT USAGE ON SCHEMA NAME TO NAME".replace("NAME", name);
+        run("status " + configFile()).exits(1).prints("stuck", grant);
+        try (Connection streaming = stack.database.connection()) {
+            // a temporary slot is active as long as its session
+            Sql.text(streaming, "select pg_create_physical_replication_slot(?, false, true)", name);
+            run("status " + configFile()).exits(0);
+        }
+
+        sql(grant);
+        set("slot.name=unused");
+        run("status " + configFile()).exits(0);
+    }
+
+    @Test
+    void aWrongAddressNameOrPasswordGetsOneLine() throws Exception {
+        logInToKafka();
+        jdbcSink();
+        try (TcpProxy closed = new TcpProxy(stack.servers.postgres().port())) {
+            closed.disconnect();
+            Map.of(
+                            "status --connect http://127.0.0.1:" + closed.port(),
+                            "check --connect",
+                            "status nobody",
+                            "there is no connector",
+                            "status --password-file " + stack.file("wrong"),
+                            "check --user",
+                            "status --worker-config " + stack.file(""),
+                            "--ca-file",
+                            "status " + configFile() + " --worker-config " + stack.securedWorkerConfig("wrong"),
+                            "check sasl")
+                    .forEach((line, remedy) ->
+                            assertThat(run(line).exits(3).err()).hasLineCount(1).contains(remedy));
+        }
+        assertThat(run("replay NAME --from yesterday").exits(2).err()).hasLineCount(1);
+        run("dead-letters redrive --help").exits(0).prints("Examples:");
+    }
+
+    @Test
+    void showsTheAdviceOnAPolledOutbox() throws Exception {
+        polledOutbox();
+        assertThat(run("status " + configFile())
+                        .exits(0)
+                        .prints("idle", "There is advice")
+                        .out())
+                .hasLineCount(4);
+        run("status --json " + configFile()).exits(0).prints("IDENTITY", "CONCURRENTLY");
+        runUnpacked("status --verbose " + configFile()).exits(0).prints("IDENTITY", "CONCURRENTLY");
+    }
+
+    @Test
+    void showsRowsWithOtherStatusOrMark() throws Exception {
+        polledOutbox();
+        sql(
+                "alter table NAME add status text; insert into NAME (id, created_at, status) values (gen_random_uuid(), now(), 'processing')");
+        set("pending.condition=status = 'pending'", "published.assignments=status = 'sent'");
+
+        run("status " + configFile()).exits(0).prints("not-pending: ");
+        run("verify " + configFile()).prints("1 not-pending").hides("Everything");
+
+        sql("update NAME set status = 'pending', published_at = now()");
+        run("status " + configFile()).exits(1);
+        run("verify " + configFile()).exits(1).prints("pending rows that have a mark");
+    }
+
+    @Test
+    void reportsRefusedLoginAsStuck() throws Exception {
+        try (TcpProxy proxy = new TcpProxy(stack.servers.postgres().port())) {
+            polledOutbox();
+            set("connection.url=jdbc:postgresql://127.0.0.1:" + proxy.port() + "/command");
+            String polling = configFile();
+            debezium();
+            set("database.port=" + proxy.port());
+            String both = "status " + polling + " " + configFile();
+            run(both).exits(0).prints("idle", "running");
+
+            set("database.password=" + stack.secret("token"));
+            run("status " + configFile()).exits(1).prints("stuck", "refuses the credentials");
+            set("database.password=" + stack.secret("absent"));
+            run("status " + configFile()).exits(1).prints("cannot-know", "has no value here");
+
+            proxy.disconnect();
+            assertThat(run(both + " --json")
+                            .exits(1)
+                            .prints("127.0.0.1:" + proxy.port() + " is down or can't be reached from this machine")
+                            .json()
+                            .findValuesAsText("state"))
+                    .containsExactly("cannot-know", "cannot-know");
+        }
+    }
+
+    @Test
+    void aConnectorThatKafkaRefusesDoesNotHideTheOthers() throws Exception {
+        logInToKafka();
+        jdbcSink();
+        String accepted = configFile();
+        set("consumer.override.sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required "
+                + SecuredStack.PASSWORD + ";");
+        Run status = run("status --json " + configFile() + " " + accepted).exits(3);
+        assertThat(status.json().findValuesAsText("state")).containsExactly("cannot-know", "idle");
+        assertThat(status.err()).hasLineCount(1).contains("sasl.*");
+    }
+
+    private void debezium() {
+        useDatabase("database.");
+        set(
+                "connector.class=io.debezium.connector.postgresql.PostgresConnector",
+                "database.hostname=127.0.0.1",
+                "database.port=" + stack.servers.postgres().port(),
+                "database.dbname=command");
+    }
+
+    private void polledOutbox() throws SQLException {
+        sql("create table NAME (id uuid primary key, aggregatetype text, aggregateid text, type text, payload jsonb,"
+                + " created_at timestamptz not null, published_at timestamptz)");
+        useDatabase("connection.");
+        set(
+                "connector.class=PollingOutboxSourceConnector",
+                "table.name=NAME",
+                "order.column=created_at",
+                "transforms=outbox",
+                "transforms.outbox.type=io.effectivelyonce.outbox.OutboxEventRouter");
+    }
+}
