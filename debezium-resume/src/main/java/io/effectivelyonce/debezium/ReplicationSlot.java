@@ -18,6 +18,15 @@ record ReplicationSlot(Connection connection, String name, String publication) {
             ChronoUnit.MICROS.between(Instant.EPOCH, Instant.parse("2000-01-01T00:00:00Z"));
 
     /**
+     * A role's time limits don't apply to Debezium's stream, which decodes the same log. They are lifted for only one
+     * transaction, because a pooler may hand the session on. PostgreSQL has transaction_timeout from version 17.
+     */
+    private static final String LIFT_TIME_LIMITS = """
+            SELECT set_config(name, '0', true)
+            FROM pg_settings
+            WHERE name IN ('statement_timeout', 'transaction_timeout')""";
+
+    /**
      * Counts the messages up to a position and then asks for one more, which makes the server decode one further
      * transaction. The message Begin of pgoutput has the letter B, eight bytes of a position, and the commit time.
      */
@@ -51,7 +60,11 @@ record ReplicationSlot(Connection connection, String name, String publication) {
      * microsecond. So finding the transaction proves that this server has the log that Debezium has read.
      */
     boolean hasTransaction(long id, long commitMicros, String lastCommit) throws SQLException {
-        try (PreparedStatement query = connection.prepareStatement(FIND_TRANSACTION)) {
+        try (PreparedStatement liftLimits = connection.prepareStatement(LIFT_TIME_LIMITS);
+                PreparedStatement query = connection.prepareStatement(FIND_TRANSACTION)) {
+            // The transaction ends when the caller closes the connection.
+            connection.setAutoCommit(false);
+            liftLimits.execute();
             query.setString(1, name);
             query.setString(2, lastCommit);
             query.setArray(3, connection.createArrayOf("text", options()));
