@@ -18,6 +18,9 @@ import java.util.Map;
 public final class ResumeAtSlotSnapshotter implements Snapshotter, BeanRegistryAware {
     private BeanRegistry beans;
 
+    /** It stays null if the task begins with a snapshot. */
+    private StartOffset start;
+
     /** The offset that the task has read at its start. It stays empty if the task begins with a snapshot. */
     private Map<String, ?> storedOffset = Map.of();
 
@@ -46,7 +49,7 @@ public final class ResumeAtSlotSnapshotter implements Snapshotter, BeanRegistryA
             return true;
         }
         try {
-            StartOffset start = new StartOffset(beans);
+            start = new StartOffset(beans);
             storedOffset = start.values();
             start.moveToSlotUnlessInLog();
             return false;
@@ -65,6 +68,9 @@ public final class ResumeAtSlotSnapshotter implements Snapshotter, BeanRegistryA
             Object coordinator = beans.lookupByName(CoordinatorRegistration.BEAN, Object.class);
             if (coordinator != null) {
                 OffsetCommitFilter.install(coordinator, storedOffset);
+                if (start != null) {
+                    start.streamingBegins();
+                }
             } else if (!storedOffset.isEmpty()) {
                 throw new ReflectiveOperationException("Debezium has not registered its signal actions");
             }

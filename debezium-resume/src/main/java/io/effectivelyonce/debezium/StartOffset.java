@@ -22,6 +22,7 @@ final class StartOffset {
 
     private final PostgresConnectorConfig config;
     private final PostgresOffsetContext offset;
+    private final SearchLimit searchLimit;
 
     StartOffset(BeanRegistry beans) throws ReflectiveOperationException {
         config = beans.lookupByName(StandardBeanNames.CONNECTOR_CONFIG, PostgresConnectorConfig.class);
@@ -30,6 +31,7 @@ final class StartOffset {
             throw new ReflectiveOperationException("Debezium has not registered a configuration and its offsets");
         }
         offset = (PostgresOffsetContext) offsets.getTheOnlyOffset();
+        searchLimit = new SearchLimit(config.slotName(), values());
     }
 
     Map<String, ?> values() {
@@ -48,6 +50,11 @@ final class StartOffset {
         }
     }
 
+    /** Debezium has read the tables' definitions by now, so its connection has outlasted the search. */
+    void streamingBegins() {
+        searchLimit.streamingBegins();
+    }
+
     /** Such an offset makes Debezium continue at this position anyway. */
     private boolean isCommitAt(Lsn position) {
         return "COMMIT".equals(values().get(SourceInfo.MSG_TYPE_KEY))
@@ -59,7 +66,24 @@ final class StartOffset {
         return offset.lastCommitLsn() != null
                 && values.get(SourceInfo.TXID_KEY) instanceof Long id
                 && values.get(SourceInfo.TIMESTAMP_USEC_KEY) instanceof Long commitMicros
-                && slot.hasTransaction(id, commitMicros, offset.lastCommitLsn().asString());
+                && search(slot, id, commitMicros);
+    }
+
+    private boolean search(ReplicationSlot slot, long id, long commitMicros) throws SQLException {
+        if (searchLimit.isReached()) {
+            LOG.warn(
+                    "Not looking for the stored offset in the slot {} again, because {} starts in a row have ended"
+                            + " between that search and streaming. A proxy or idle_session_timeout may close"
+                            + " Debezium's idle connections during the search.",
+                    slot.name(),
+                    SearchLimit.MAX_SEARCHES);
+            return false;
+        }
+        boolean found =
+                slot.hasTransaction(id, commitMicros, offset.lastCommitLsn().asString());
+        // A slot that is still in use has thrown above, so waiting for the previous task doesn't count.
+        searchLimit.countSearch();
+        return found;
     }
 
     private void moveTo(Lsn position) {

@@ -136,6 +136,24 @@ abstract class AbstractResumeAtSlotIT {
                 .isEqualTo(IntStream.rangeClosed(1, 13).boxed().toList());
     }
 
+    /** These are more starts than the mode allows searches for one offset without streaming. */
+    @Test
+    void restartsOftenAtOneOffset() throws Exception {
+        stopAfterThirdEvent();
+
+        for (int start = 0; start < 3; start++) {
+            database.awaitTrue("select not active from pg_replication_slots");
+            resuming.resume();
+            database.awaitTrue(
+                    "select count(*) = 1 from pg_replication_slots join pg_stat_replication on pid = active_pid");
+            resuming.stop();
+        }
+        database.insertEvents(4, 4);
+        resuming.resume();
+
+        assertThat(resuming.eventsUpTo(4)).containsExactly(1, 2, 3, 4);
+    }
+
     private void restartAndPublish(int first, int last, Map<String, String> options) throws Exception {
         resuming.stop();
         resuming.set(options);
@@ -146,16 +164,57 @@ abstract class AbstractResumeAtSlotIT {
 
     @Test
     void repeatsIfUndecided() throws Exception {
-        resuming = start(OutboxReader.RESUME_AT_SLOT, NO_HEARTBEATS);
-        database.insertEvents(3, 3);
-        resuming.eventsUpTo(3);
-        resuming.stop();
+        stopAfterThirdEvent();
 
         database.shop().run("alter function pg_logical_slot_peek_binary_changes rename to unavailable");
         database.insertEvents(4, 4);
         resuming.resume();
 
         assertThat(resuming.eventsUpTo(4)).containsExactly(1, 2, 3, 3, 4);
+    }
+
+    @Test
+    void searchesWithoutTimeLimits() throws Exception {
+        String limits = "from pg_settings where name in ('statement_timeout', 'transaction_timeout')";
+        for (String limit : database.shop().rows("select name " + limits)) {
+            database.shop().run("alter role current_user set " + limit + " = '1h'");
+        }
+        stopAfterThirdEvent();
+
+        // The search fails if it has a limit, as a long search would.
+        runInEachSearch("select 1 / (count(*) = 0)::int " + limits + " and setting <> '0'");
+        database.insertEvents(4, 4);
+        resuming.resume();
+
+        assertThat(resuming.eventsUpTo(4)).containsExactly(1, 2, 3, 4);
+    }
+
+    @Test
+    void repeatsIfSearchesAreCut() throws Exception {
+        stopAfterThirdEvent();
+
+        // A proxy closes these idle connections during a long search.
+        runInEachSearch(
+                "select pg_terminate_backend(pid) from pg_stat_activity where application_name = 'Debezium General'");
+        database.insertEvents(4, 4);
+        resuming.resume();
+
+        assertThat(resuming.eventsUpTo(4)).containsExactly(1, 2, 3, 3, 4);
+    }
+
+    /** The slot stays before the third event, because the mode confirms no task's first offset. */
+    private void stopAfterThirdEvent() throws Exception {
+        resuming = start(OutboxReader.RESUME_AT_SLOT, NO_HEARTBEATS);
+        database.insertEvents(3, 3);
+        resuming.eventsUpTo(3);
+        resuming.stop();
+    }
+
+    private void runInEachSearch(String query) throws Exception {
+        database.shop().run("alter function pg_logical_slot_peek_binary_changes rename to peek", """
+                create function pg_logical_slot_peek_binary_changes(name, pg_lsn, int, variadic text[])
+                returns table (lsn pg_lsn, xid xid, data bytea) language sql
+                as $$ %s; select * from peek($1, $2, $3, variadic $4) $$""".formatted(query));
     }
 
     @Test
