@@ -63,6 +63,56 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- OldDebeziumTest loads these jars. -->
+            <id>old-debezium</id>
+            <phase>process-test-resources</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <skip>${maven.test.skip}</skip>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>io.debezium</groupId>
+                  <artifactId>debezium-core</artifactId>
+                  <version>2.4.2.Final</version>
+                  <destFileName>debezium-core-2.4.jar</destFileName>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.debezium</groupId>
+                  <artifactId>debezium-common</artifactId>
+                  <version>3.3.2.Final</version>
+                  <destFileName>debezium-common-3.3.jar</destFileName>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.debezium</groupId>
+                  <artifactId>debezium-api</artifactId>
+                  <version>3.3.2.Final</version>
+                  <destFileName>debezium-api-3.3.jar</destFileName>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.debezium</groupId>
+                  <artifactId>debezium-core</artifactId>
+                  <version>3.3.2.Final</version>
+                  <destFileName>debezium-core-3.3.jar</destFileName>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.debezium</groupId>
+                  <artifactId>debezium-connector-postgres</artifactId>
+                  <version>3.3.2.Final</version>
+                  <destFileName>debezium-connector-postgres-3.3.jar</destFileName>
+                </artifactItem>
+              </artifactItems>
+              <outputDirectory>${project.build.directory}/old-debezium</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-source-plugin</artifactId>
       </plugin>
       <plugin>

@@ -24,7 +24,11 @@ public final class CoordinatorRegistration implements SignalActionProvider {
             EventDispatcher<P, ? extends DataCollectionId> dispatcher,
             ChangeEventSourceCoordinator<P, ?> coordinator,
             CommonConnectorConfig config) {
-        config.getBeanRegistry().add(BEAN, coordinator);
+        try {
+            config.getBeanRegistry().add(BEAN, coordinator);
+        } catch (LinkageError e) {
+            // Debezium 2.4 has no beans. Only a connector with our mode may fail for that, and the mode sees to it.
+        }
         return Map.of();
     }
 }

@@ -32,8 +32,15 @@ public final class ResumeAtSlotSnapshotter implements Snapshotter, BeanRegistryA
         return "resume_at_slot";
     }
 
+    /** Debezium configures only the mode that the connector names, and does so before it creates a slot. */
     @Override
-    public void configure(Map<String, ?> options) {}
+    public void configure(Map<String, ?> options) {
+        try {
+            StartOffset.requireMethods();
+        } catch (LinkageError | NoSuchMethodException e) {
+            throw unsupported(e);
+        }
+    }
 
     @Override
     public void injectBeanRegistry(BeanRegistry registry) {

@@ -7,8 +7,12 @@ import io.debezium.connector.postgresql.PostgresOffsetContext;
 import io.debezium.connector.postgresql.SourceInfo;
 import io.debezium.connector.postgresql.connection.Lsn;
 import io.debezium.connector.postgresql.connection.PostgresConnection;
+import io.debezium.connector.postgresql.connection.ReplicationMessage.Operation;
+import io.debezium.jdbc.JdbcConfiguration;
 import io.debezium.pipeline.spi.Offsets;
+import io.debezium.relational.TableId;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +36,31 @@ final class StartOffset {
         }
         offset = (PostgresOffsetContext) offsets.getTheOnlyOffset();
         searchLimit = new SearchLimit(config.slotName(), values());
+    }
+
+    /**
+     * Looks up the methods of the PostgreSQL connector that this class calls in every version. Java would miss one only
+     * at its first call, which can be many restarts later.
+     */
+    static void requireMethods() throws NoSuchMethodException {
+        PostgresConnectorConfig.class.getMethod("getJdbcConfig");
+        PostgresConnectorConfig.class.getMethod("slotName");
+        PostgresConnectorConfig.class.getMethod("publicationName");
+        PostgresConnection.class.getConstructor(JdbcConfiguration.class, String.class);
+        Lsn.class.getMethod("valueOf", String.class);
+        Lsn.class.getMethod("asString");
+        PostgresOffsetContext.class.getMethod("lastCommitLsn");
+        PostgresOffsetContext.class.getMethod("lastCompletelyProcessedLsn");
+        PostgresOffsetContext.class.getMethod("updateCommitPosition", Lsn.class, Lsn.class);
+        PostgresOffsetContext.class.getMethod(
+                "updateWalPosition",
+                Lsn.class,
+                Lsn.class,
+                Instant.class,
+                Long.class,
+                Long.class,
+                TableId.class,
+                Operation.class);
     }
 
     Map<String, ?> values() {
