@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.debezium.bean.DefaultBeanRegistry;
 import io.debezium.bean.spi.BeanRegistry;
 import io.debezium.connector.postgresql.PostgresConnector;
+import io.debezium.spi.snapshot.Snapshotter;
+import java.util.ServiceLoader;
 import org.junit.jupiter.api.Test;
 
 /** {@code AbstractResumeAtSlotIT} has the tests on real servers. */
@@ -13,6 +15,15 @@ class ResumeAtSlotSnapshotterTest {
     private static final String TESTED = new PostgresConnector().version().replace(".Final", "");
 
     private final ResumeAtSlotSnapshotter mode = new ResumeAtSlotSnapshotter();
+
+    /** Users have this name in their connectors' options. */
+    @Test
+    void keepsReleasedName() {
+        assertThat(ServiceLoader.load(Snapshotter.class))
+                .filteredOn(ResumeAtSlotSnapshotter.class::isInstance)
+                .extracting(Snapshotter::name)
+                .containsExactly("resume_at_slot");
+    }
 
     @Test
     void takesFirstAndInterruptedSnapshot() {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.compatibility.Archive;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,15 @@ class ArchiveLayoutIT {
             assertThat(files(Archive.zipOf("cli"), Plugin.OUTBOX))
                     .containsAll(strings(release.json().path("files")));
         }
+    }
+
+    /** This jar is released without an archive, and images copy it by its name. */
+    @Test
+    void keepsNameOfResumeJar() throws Exception {
+        Path checkout = Path.of(System.getProperty("archives.of", System.getProperty("project.root")));
+        String name = "effectivelyonce-debezium-resume-" + Plugin.OUTBOX.version() + ".jar";
+
+        assertThat(checkout.resolve("debezium-resume/target").resolve(name)).isNotEmptyFile();
     }
 
     @ParameterizedTest
