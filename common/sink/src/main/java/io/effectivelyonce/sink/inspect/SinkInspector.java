@@ -1,6 +1,5 @@
 package io.effectivelyonce.sink.inspect;
 
-import io.effectivelyonce.sink.DeadLetterConverter;
 import io.effectivelyonce.sink.RecordConverter;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.config.RedriveOptions;
@@ -10,6 +9,7 @@ import io.effectivelyonce.sink.event.MetadataFields;
 import io.effectivelyonce.sink.event.VersionedWrite;
 import io.effectivelyonce.sink.filter.EventFilter;
 import io.effectivelyonce.sink.filter.TypeCondition;
+import io.effectivelyonce.sink.redrive.DeadLetterConverter;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
 import io.effectivelyonce.sink.task.DetachedTask;
 import java.util.ArrayList;

@@ -1,8 +1,11 @@
-package io.effectivelyonce.sink;
+package io.effectivelyonce.sink.redrive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.effectivelyonce.sink.Coordinates;
+import io.effectivelyonce.sink.RecordConverter;
+import io.effectivelyonce.sink.RecordException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.connect.header.ConnectHeaders;

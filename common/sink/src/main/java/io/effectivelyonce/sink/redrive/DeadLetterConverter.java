@@ -1,5 +1,7 @@
-package io.effectivelyonce.sink;
+package io.effectivelyonce.sink.redrive;
 
+import io.effectivelyonce.sink.RecordConverter;
+import io.effectivelyonce.sink.RecordException;
 import java.util.Iterator;
 import org.apache.kafka.connect.header.Header;
 import org.apache.kafka.connect.sink.SinkRecord;
