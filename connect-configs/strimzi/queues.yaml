@@ -12,6 +12,7 @@ spec:
   config:
     retention.ms: -1
     retention.bytes: -1
+    message.timestamp.type: CreateTime
 ---
 apiVersion: kafka.strimzi.io/v1
 kind: KafkaTopic
@@ -24,6 +25,7 @@ spec:
   config:
     retention.ms: -1
     retention.bytes: -1
+    message.timestamp.type: CreateTime
 ---
 apiVersion: kafka.strimzi.io/v1
 kind: KafkaTopic
@@ -36,6 +38,7 @@ spec:
   config:
     retention.ms: -1
     retention.bytes: -1
+    message.timestamp.type: CreateTime
 ---
 apiVersion: kafka.strimzi.io/v1
 kind: KafkaTopic
@@ -48,6 +51,7 @@ spec:
   config:
     retention.ms: -1
     retention.bytes: -1
+    message.timestamp.type: CreateTime
 ---
 apiVersion: kafka.strimzi.io/v1
 kind: KafkaTopic
@@ -60,6 +64,7 @@ spec:
   config:
     retention.ms: -1
     retention.bytes: -1
+    message.timestamp.type: CreateTime
 ---
 apiVersion: kafka.strimzi.io/v1
 kind: KafkaTopic
@@ -72,3 +77,4 @@ spec:
   config:
     retention.ms: -1
     retention.bytes: -1
+    message.timestamp.type: CreateTime

@@ -73,7 +73,7 @@ application=$!
 topic() { kafka-topics.sh --bootstrap-server "$KAFKA" --create --if-not-exists --topic "$@" >/dev/null; }
 topic spring.order --partitions 4
 for sink in ledger search receipts; do
-  topic dead-letters.orders-$sink --config retention.ms=-1
+  topic dead-letters.orders-$sink --config retention.ms=-1 --config message.timestamp.type=CreateTime
 done
 
 echo "Starting the application and the connectors ..."

@@ -31,6 +31,7 @@ class SampleQueuesIT {
         List<String> calls = script.start().inputReader().lines().toList();
 
         assertThat(calls).allMatch(call -> call.contains("broker:9092 --create") && call.contains("retention.ms=-1"));
+        assertThat(calls).allMatch(call -> call.contains("message.timestamp.type=CreateTime"));
         assertThat(queuesIn(String.join("\n", calls)))
                 .contains("dead-letters.business", "dead-letters.emails", "dead-letters.payments");
     }
