@@ -10,9 +10,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /** A server that treats each connection as a test wants, also against the rules of HTTP. */
-final class RawServer implements AutoCloseable {
+public final class RawServer implements AutoCloseable {
     /** What happens on a connection; at the end it is closed. */
-    interface Habit {
+    public interface Habit {
         void serve(Socket client) throws IOException;
     }
 
@@ -20,7 +20,7 @@ final class RawServer implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Habit habit;
 
-    RawServer(Habit habit) throws IOException {
+    public RawServer(Habit habit) throws IOException {
         this.habit = habit;
         threads.execute(this::accept);
     }
@@ -44,12 +44,12 @@ final class RawServer implements AutoCloseable {
         }
     }
 
-    String url() {
+    public String url() {
         return "http://127.0.0.1:" + socket.getLocalPort() + "/";
     }
 
     /** Reads the headers of a request, and returns how many bytes follow them. */
-    static int readHeaders(InputStream in) throws IOException {
+    public static int readHeaders(InputStream in) throws IOException {
         StringBuilder head = new StringBuilder();
         while (head.indexOf("\r\n\r\n") < 0) {
             int next = in.read();
@@ -61,7 +61,7 @@ final class RawServer implements AutoCloseable {
         return Integer.parseInt(head.toString().replaceAll("(?is).*content-length: *(\\d+).*", "$1"));
     }
 
-    static void answer(Socket client, String lines) throws IOException {
+    public static void answer(Socket client, String lines) throws IOException {
         client.getOutputStream()
                 .write(("HTTP/1.1 " + lines + "\r\nContent-Length: 0\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
     }

@@ -24,12 +24,12 @@ import java.util.function.UnaryOperator;
  * A simulated mail provider: a real HTTP server that processes requests, remembers idempotency keys, responds with 409
  * while a request with the same key is in progress, and can respond to requests as a test specifies.
  */
-final class Receiver implements AutoCloseable {
+public final class Receiver implements AutoCloseable {
     private static final String KEY = "Idempotency-Key";
     private static final Reply IN_PROGRESS = Reply.refused(409).saying("in progress");
 
     /** A request that has arrived. */
-    record Arrival(
+    public record Arrival(
             String method, String path, String key, String body, Map<String, List<String>> headers, long nanos) {}
 
     private final HttpServer server;
@@ -56,22 +56,22 @@ final class Receiver implements AutoCloseable {
         server.start();
     }
 
-    static Receiver start() {
+    public static Receiver start() {
         return new Receiver(0);
     }
 
     /** Starts a receiver on a port that was reserved for it. */
-    static Receiver startAt(int port) {
+    public static Receiver startAt(int port) {
         return new Receiver(port);
     }
 
-    Receiver treating(Function<Arrival, Reply> wanted) {
+    public Receiver treating(Function<Arrival, Reply> wanted) {
         habit = wanted;
         return this;
     }
 
     /** It says which methods it takes; without this it finds nothing at any address when it is asked by OPTIONS. */
-    Receiver allowing(String methods) {
+    public Receiver allowing(String methods) {
         allowed = methods;
         return this;
     }
@@ -82,7 +82,7 @@ final class Receiver implements AutoCloseable {
         return this;
     }
 
-    synchronized void forgetKeys() {
+    public synchronized void forgetKeys() {
         answeredByKey.clear();
     }
 
@@ -90,7 +90,7 @@ final class Receiver implements AutoCloseable {
         return server.getAddress().getPort();
     }
 
-    String url() {
+    public String url() {
         return "http://127.0.0.1:" + port() + "/mails";
     }
 
@@ -183,11 +183,11 @@ final class Receiver implements AutoCloseable {
     }
 
     /** The bodies of the processed requests, in order; one that was processed twice is in the list twice. */
-    synchronized List<String> done() {
+    public synchronized List<String> done() {
         return List.copyOf(done);
     }
 
-    synchronized List<Arrival> arrivals() {
+    public synchronized List<Arrival> arrivals() {
         return List.copyOf(arrivals);
     }
 
@@ -201,7 +201,7 @@ final class Receiver implements AutoCloseable {
     }
 
     /** The maximum number of requests that were in progress at once. */
-    synchronized int mostInParallel() {
+    public synchronized int mostInParallel() {
         return mostInParallel;
     }
 

@@ -13,7 +13,7 @@ import java.util.concurrent.CountDownLatch;
  * @param held what the processing also waits for
  * @param stalls whether the response stops within the body while the connection stays open
  */
-record Reply(
+public record Reply(
         boolean works,
         int status,
         Map<String, String> headers,
@@ -27,27 +27,27 @@ record Reply(
         this(works, status, Map.of(), "", Duration.ZERO, BY_NOTHING, false);
     }
 
-    static Reply ok() {
+    public static Reply ok() {
         return done(200);
     }
 
     /** The request is processed, and the response has this status. */
-    static Reply done(int status) {
+    public static Reply done(int status) {
         return new Reply(true, status);
     }
 
     /** The request isn't processed, and the response says so. */
-    static Reply refused(int status) {
+    public static Reply refused(int status) {
         return new Reply(false, status);
     }
 
     /** The request is processed, but the response is lost. */
-    static Reply lost() {
+    public static Reply lost() {
         return new Reply(true, 0);
     }
 
     /** The connection is closed before the request is processed. */
-    static Reply cut() {
+    public static Reply cut() {
         return new Reply(false, 0);
     }
 
@@ -56,11 +56,11 @@ record Reply(
         return new Reply(false, status, headers, text, Duration.ZERO, BY_NOTHING, false);
     }
 
-    Reply with(String header, String value) {
+    public Reply with(String header, String value) {
         return new Reply(works, status, Map.of(header, value), text, after, held, stalls);
     }
 
-    Reply saying(String words) {
+    public Reply saying(String words) {
         return new Reply(works, status, headers, words, after, held, stalls);
     }
 
@@ -69,12 +69,12 @@ record Reply(
     }
 
     /** The request stays in progress until the test lets it end. */
-    Reply heldBy(CountDownLatch latch) {
+    public Reply heldBy(CountDownLatch latch) {
         return new Reply(works, status, headers, text, after, latch, stalls);
     }
 
     /** Only the headers and half of the body are sent. */
-    Reply stalling() {
+    public Reply stalling() {
         return new Reply(works, status, headers, text, after, held, true);
     }
 }

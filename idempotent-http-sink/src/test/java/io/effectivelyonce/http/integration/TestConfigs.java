@@ -6,16 +6,16 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** A valid configuration that tests can change. */
-final class TestConfigs {
+public final class TestConfigs {
     private TestConfigs() {}
 
     /** A task with this configuration. */
-    static SinkTaskHarness start(String url, Map<String, String> changes) {
+    public static SinkTaskHarness start(String url, Map<String, String> changes) {
         return SinkTaskHarness.start(IdempotentHttpSinkTask::new, config(url, changes));
     }
 
     /** Takes event ids from the header {@code id}, tolerates errors, and doesn't wait long. */
-    static Map<String, String> config(String url, Map<String, String> changes) {
+    public static Map<String, String> config(String url, Map<String, String> changes) {
         Map<String, String> config = new HashMap<>(Map.of(
                 "name", "mailer",
                 "topics", "mails",

@@ -15,10 +15,10 @@ import java.util.regex.Pattern;
  *
  * @param urlFormat with placeholders for the port and the name of the database
  */
-record TestTable(DatabaseExtension database, String urlFormat) {
+public record TestTable(DatabaseExtension database, String urlFormat) {
     private static final String BODY_IN_POSTGRES = "convert_from(request, 'UTF8')";
 
-    TestTable(PostgresExtension postgres) {
+    public TestTable(PostgresExtension postgres) {
         this(postgres, "jdbc:postgresql://127.0.0.1:%s/%s");
     }
 
@@ -27,7 +27,7 @@ record TestTable(DatabaseExtension database, String urlFormat) {
     }
 
     /** The options for a receiver without keys, whose requests are recorded here. */
-    Map<String, String> options(String onUnknown) {
+    public Map<String, String> options(String onUnknown) {
         return options(database.server().port(), onUnknown);
     }
 

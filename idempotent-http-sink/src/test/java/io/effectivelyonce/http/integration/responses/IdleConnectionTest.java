@@ -1,8 +1,10 @@
-package io.effectivelyonce.http.integration;
+package io.effectivelyonce.http.integration.responses;
 
 import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.http.integration.RawServer;
+import io.effectivelyonce.http.integration.TestConfigs;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.effectivelyonce.http.integration;
+package io.effectivelyonce.http.integration.security;
 
 import io.effectivelyonce.localstack.server.TestCertificates;
 import java.io.IOException;

@@ -1,8 +1,11 @@
-package io.effectivelyonce.http.integration;
+package io.effectivelyonce.http.integration.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.http.IdempotentHttpSinkTask;
+import io.effectivelyonce.http.integration.Receiver;
+import io.effectivelyonce.http.integration.Reply;
+import io.effectivelyonce.http.integration.TestTable;
 import io.effectivelyonce.http.testing.Samples;
 import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.sink.testing.SinkRecords;

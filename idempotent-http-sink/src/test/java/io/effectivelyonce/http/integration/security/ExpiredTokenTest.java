@@ -1,8 +1,9 @@
-package io.effectivelyonce.http.integration;
+package io.effectivelyonce.http.integration.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.effectivelyonce.http.integration.TestConfigs;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.io.IOException;

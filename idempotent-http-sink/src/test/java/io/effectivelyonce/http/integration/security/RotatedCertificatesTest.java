@@ -1,8 +1,9 @@
-package io.effectivelyonce.http.integration;
+package io.effectivelyonce.http.integration.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.http.IdempotentHttpSinkTask;
+import io.effectivelyonce.http.integration.TestConfigs;
 import io.effectivelyonce.localstack.server.TestCertificates;
 import io.effectivelyonce.sink.testing.FakeSinkTaskContext;
 import io.effectivelyonce.sink.testing.SinkRecords;

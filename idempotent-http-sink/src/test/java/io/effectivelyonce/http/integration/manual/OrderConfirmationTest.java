@@ -1,8 +1,10 @@
-package io.effectivelyonce.http.integration;
+package io.effectivelyonce.http.integration.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.effectivelyonce.http.integration.RawServer;
+import io.effectivelyonce.http.integration.TestConfigs;
 import io.effectivelyonce.sink.config.ManualPage;
 import io.effectivelyonce.sink.json.JsonObjects;
 import io.effectivelyonce.sink.testing.SinkRecords;

@@ -1,8 +1,11 @@
-package io.effectivelyonce.http.integration;
+package io.effectivelyonce.http.integration.responses;
 
 import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.http.integration.Receiver;
+import io.effectivelyonce.http.integration.Reply;
+import io.effectivelyonce.http.integration.TestConfigs;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;

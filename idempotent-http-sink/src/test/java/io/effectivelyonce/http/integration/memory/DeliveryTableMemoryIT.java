@@ -1,5 +1,6 @@
-package io.effectivelyonce.http.integration;
+package io.effectivelyonce.http.integration.memory;
 
+import io.effectivelyonce.http.integration.TestTable;
 import io.effectivelyonce.localstack.PostgresExtension;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;

@@ -1,4 +1,4 @@
-package io.effectivelyonce.http.integration;
+package io.effectivelyonce.http.integration.security;
 
 import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import io.effectivelyonce.http.Environment;
 import io.effectivelyonce.http.IdempotentHttpSinkTask;
+import io.effectivelyonce.http.integration.Receiver;
+import io.effectivelyonce.http.integration.Reply;
+import io.effectivelyonce.http.integration.TestConfigs;
 import io.effectivelyonce.httpcommon.AsyncSender;
 import io.effectivelyonce.httpcommon.HttpClientConfig;
 import io.effectivelyonce.sink.testing.SinkRecords;

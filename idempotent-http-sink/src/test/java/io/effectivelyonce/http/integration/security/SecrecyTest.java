@@ -1,7 +1,10 @@
-package io.effectivelyonce.http.integration;
+package io.effectivelyonce.http.integration.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.http.integration.Receiver;
+import io.effectivelyonce.http.integration.Reply;
+import io.effectivelyonce.http.integration.TestConfigs;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;

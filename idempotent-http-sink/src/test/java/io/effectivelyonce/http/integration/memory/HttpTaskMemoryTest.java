@@ -1,4 +1,4 @@
-package io.effectivelyonce.http.integration;
+package io.effectivelyonce.http.integration.memory;
 
 import static io.effectivelyonce.sink.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
+import io.effectivelyonce.http.integration.TestConfigs;
 import io.effectivelyonce.sink.testing.LiveHeap;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;

@@ -1,5 +1,6 @@
-package io.effectivelyonce.http.integration;
+package io.effectivelyonce.http.integration.memory;
 
+import io.effectivelyonce.http.integration.TestConfigs;
 import io.effectivelyonce.sink.testing.AbstractMemoryCountTest;
 import io.effectivelyonce.sink.testing.ReservedPort;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;

@@ -1,0 +1,2 @@
+/** Tests the whole task against real HTTP servers, and holds what the packages below share. */
+package io.effectivelyonce.http.integration;
