@@ -6,10 +6,7 @@ package io.effectivelyonce.jdbc.sharing;
  *
  * @param reason a clause for the log that names the cause, such as a trigger and its table
  */
-public record BatchRestriction(Need need, String reason) {
-    /** These words stand between a table and its trigger in a reason. */
-    public static final String HAS_TRIGGER = " has trigger ";
-
+public record BatchRestriction(Need need, Cause cause, String reason) {
     private static final String ADVICE_FOR_TRIGGERS = " " + TransactionPerEvent.OPTION
             + "=never is faster, but the events of a batch then share now() and the transaction id, and equal"
             + " notifications are merged, so a trigger that keeps a history can lose rows.";
@@ -35,6 +32,17 @@ public record BatchRestriction(Need need, String reason) {
         EVENT_ORDER
     }
 
+    /** Decides which advice the log gives. */
+    public enum Cause {
+        /** A trigger of PostgreSQL, which could notice that events share a transaction. */
+        TRIGGER,
+        OTHER
+    }
+
+    public BatchRestriction(Need need, String reason) {
+        this(need, Cause.OTHER, reason);
+    }
+
     /** Returns the kind of commit that the events need. */
     public Attempt.CommitKind commit() {
         return switch (need) {
@@ -52,7 +60,7 @@ public record BatchRestriction(Need need, String reason) {
     /** Returns a sentence for the log that says how the sink writes events, and why. */
     @Override
     public String toString() {
-        String advice = reason.contains(HAS_TRIGGER) ? ADVICE_FOR_TRIGGERS : "";
+        String advice = cause == Cause.TRIGGER ? ADVICE_FOR_TRIGGERS : "";
         return switch (need) {
             case OWN_TRANSACTION ->
                 "Each event gets a transaction of its own, which is slow, because " + reason + "." + advice;

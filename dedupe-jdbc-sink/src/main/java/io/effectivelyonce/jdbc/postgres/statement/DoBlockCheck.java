@@ -102,24 +102,26 @@ public final class DoBlockCheck {
      * Decides how events that may not share a transaction are committed: by a loop on the server if possible, and
      * otherwise by the sink. It must be called between transactions, and the caller rolls back afterwards.
      *
-     * @param reason why the events may not share a transaction
+     * @param ownCommit says why each event needs a commit of its own
      * @param storesOffsets whether there is an offsets table, whose write makes the events of a message durable
      */
-    public static BatchRestriction separateCommits(Connection connection, String reason, boolean storesOffsets)
-            throws SQLException {
+    public static BatchRestriction separateCommits(
+            Connection connection, BatchRestriction ownCommit, boolean storesOffsets) throws SQLException {
         try {
             refuseIf(!storesOffsets, OffsetOptions.MODE + " is none");
             refuseIfCodeCouldNotice(connection);
             String begin = connection.getAutoCommit() ? "BEGIN; " : "";
             refuseIfFails(() -> Sql.execute(connection, begin + TRIAL_COMMIT));
-            return new BatchRestriction(Need.OWN_COMMIT, reason);
+            return ownCommit;
         } catch (NotCombinableException e) {
-            return withoutLoop(reason, e.getMessage());
+            return withoutLoop(ownCommit, e.getMessage());
         }
     }
 
-    static BatchRestriction withoutLoop(String reason, String obstacle) {
+    static BatchRestriction withoutLoop(BatchRestriction ownCommit, String obstacle) {
         return new BatchRestriction(
-                Need.OWN_TRANSACTION, reason + ". A loop on the server would be faster, but " + obstacle);
+                Need.OWN_TRANSACTION,
+                ownCommit.cause(),
+                ownCommit.reason() + ". A loop on the server would be faster, but " + obstacle);
     }
 }

@@ -79,7 +79,7 @@ public final class PostgresStatements implements Statements {
                 byPosition.add(new StatementExecutor(connection, statement));
             }
             doing = "looking at the tables of the statements";
-            Optional<String> obstacle = SharedTransactionProof.obstacle(
+            Optional<BatchRestriction> obstacle = SharedTransactionProof.obstacle(
                     connection, byPosition.stream().map(StatementExecutor::plan).toList());
             this.allPlain = obstacle.isEmpty();
             doing = "preparing the loop of statements";
@@ -142,7 +142,8 @@ public final class PostgresStatements implements Statements {
         }
     }
 
-    private List<BatchRestriction> needs(Optional<String> obstacle, JdbcSinkConfig config) throws SQLException {
+    private List<BatchRestriction> needs(Optional<BatchRestriction> obstacle, JdbcSinkConfig config)
+            throws SQLException {
         if (obstacle.isPresent() && config.transactionPerEvent() == TransactionPerEvent.AUTO) {
             return List.of(
                     withoutLoop.isPresent()

@@ -2,6 +2,8 @@ package io.effectivelyonce.jdbc.postgres.statement;
 
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.sharing.BatchRestriction;
+import io.effectivelyonce.jdbc.sharing.BatchRestriction.Cause;
+import io.effectivelyonce.jdbc.sharing.BatchRestriction.Need;
 import io.effectivelyonce.postgres.Catalog;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,9 +35,10 @@ public final class ReachedTables {
      *     of one transaction are written by one statement or by several
      * @param function the OID of the function whose call is the obstacle, if that is the reason
      */
-    private record Obstacle(String reason, boolean seesRows, Optional<String> function) implements Finding {
-        Obstacle(String reason) {
-            this(reason, true, Optional.empty());
+    private record Obstacle(Cause cause, String reason, boolean seesRows, Optional<String> function)
+            implements Finding {
+        static Obstacle ofTrigger(String reason) {
+            return new Obstacle(Cause.TRIGGER, reason, true, Optional.empty());
         }
     }
 
@@ -122,6 +125,7 @@ public final class ReachedTables {
 
     private static Obstacle readObstacle(ResultSet row) throws SQLException {
         return new Obstacle(
+                Cause.OTHER,
                 row.getString("reason"),
                 row.getBoolean("sees_rows"),
                 Optional.ofNullable(row.getString("called_function")));
@@ -152,13 +156,13 @@ public final class ReachedTables {
         List<String> timeColumns = Catalog.texts(row, row.findColumn("time_columns"));
         return new Trigger(
                 row.getLong("trigger_table"),
-                row.getString("table_name") + BatchRestriction.HAS_TRIGGER + row.getString("trigger_name"),
+                row.getString("table_name") + " has trigger " + row.getString("trigger_name"),
                 timestamp.filter(found -> beforeEachRow && timeColumns.containsAll(found.columns())));
     }
 
     private void add(Trigger trigger) {
         if (trigger.timestamp().isEmpty()) {
-            obstacles.add(new Obstacle(trigger.description()));
+            obstacles.add(Obstacle.ofTrigger(trigger.description()));
             return;
         }
         TimestampTrigger timestamp = trigger.timestamp().get();
@@ -168,15 +172,17 @@ public final class ReachedTables {
             if (column.table() == trigger.table()
                     && timestamp.columns().contains(column.name())
                     && (column.checked() || column.keyed() || column.partitions())) {
-                obstacles.add(new Obstacle(trigger.description() + ", which stores the time in column " + column.name()
-                        + ", and a key or a constraint looks at that column"));
+                obstacles.add(Obstacle.ofTrigger(trigger.description() + ", which stores the time in column "
+                        + column.name() + ", and a key or a constraint looks at that column"));
             }
         }
     }
 
-    /** Returns a clause that says why the tables are not plain, or empty if they are. */
-    Optional<String> obstacle() {
-        return obstacles.stream().map(Obstacle::reason).findFirst();
+    /** Returns why each event needs a commit of its own, or empty if the tables are plain. */
+    Optional<BatchRestriction> obstacle() {
+        return obstacles.stream()
+                .findFirst()
+                .map(first -> new BatchRestriction(Need.OWN_COMMIT, first.cause(), first.reason()));
     }
 
     /** Returns a clause that says why even the rows of a shared transaction need a statement each, if they do. */

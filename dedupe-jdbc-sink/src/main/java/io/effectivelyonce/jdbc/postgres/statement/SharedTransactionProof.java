@@ -2,7 +2,8 @@ package io.effectivelyonce.jdbc.postgres.statement;
 
 import static io.effectivelyonce.jdbc.sql.NotCombinableException.refuseIf;
 
-import io.effectivelyonce.jdbc.config.StatementConfig;
+import io.effectivelyonce.jdbc.sharing.BatchRestriction;
+import io.effectivelyonce.jdbc.sharing.BatchRestriction.Need;
 import io.effectivelyonce.jdbc.sql.NotCombinableException;
 import io.effectivelyonce.jdbc.sql.TableStatement;
 import io.effectivelyonce.sql.Expression;
@@ -36,31 +37,34 @@ public final class SharedTransactionProof {
 
     private SharedTransactionProof() {}
 
-    /**
-     * Returns a clause that says why the events of these statements may not share a transaction, or empty if they may.
-     */
-    static Optional<String> obstacle(Connection connection, List<StatementPlan> plans) throws SQLException {
+    /** Returns why the events of these statements may not share a transaction, or empty if they may. */
+    static Optional<BatchRestriction> obstacle(Connection connection, List<StatementPlan> plans) throws SQLException {
         SharedTransactionProof proof = new SharedTransactionProof();
         for (StatementPlan plan : plans) {
-            StatementConfig statement = plan.config();
+            String notPlain = "statement '" + plan.config() + "' is not plain: ";
             try {
-                proof.add(
-                        connection,
-                        TableStatement.of(statement.sql()),
-                        plan.target().orElseThrow(() -> new NotCombinableException("the table is not in the catalog")));
+                TableStatement statement = TableStatement.of(plan.config().sql());
+                TargetTable table =
+                        plan.target().orElseThrow(() -> new NotCombinableException("the table is not in the catalog"));
+                Optional<BatchRestriction> inTables = table.reached().obstacle();
+                if (inTables.isPresent()) {
+                    return inTables.map(
+                            found -> new BatchRestriction(found.need(), found.cause(), notPlain + found.reason()));
+                }
+                proof.add(connection, statement, table);
             } catch (NotCombinableException e) {
-                return Optional.of("statement '" + statement + "' is not plain: " + e.getMessage());
+                return Optional.of(new BatchRestriction(Need.OWN_COMMIT, notPlain + e.getMessage()));
             }
         }
         return proof.timeObstacle();
     }
 
     /**
-     * Returns a clause that says why the events of a table in table mode may not share a transaction, or empty if they
-     * may. Unique keys need no proof here: the records supply the key that identifies a row, and a conflict in another
-     * key splits the batch.
+     * Returns why the events of a table in table mode may not share a transaction, or empty if they may. Unique keys
+     * need no proof here: the records supply the key that identifies a row, and a conflict in another key splits the
+     * batch.
      */
-    public static Optional<String> obstacle(ReachedTables reached) {
+    public static Optional<BatchRestriction> obstacle(ReachedTables reached) {
         SharedTransactionProof proof = new SharedTransactionProof();
         reached.columns().forEach(column -> proof.note(column.name(), column.timeByDefault(), column.checked()));
         return reached.obstacle().or(proof::timeObstacle);
@@ -69,7 +73,6 @@ public final class SharedTransactionProof {
     private void add(Connection connection, TableStatement statement, TargetTable table)
             throws SQLException, NotCombinableException {
         ReachedTables reached = table.reached();
-        refuseIf(reached.obstacle().isPresent(), reached.obstacle().orElse(""));
         CalledFunctions.refuseUnknown(connection, statement, table, List.of("now", "transaction_timestamp", "nextval"));
         refuseIf(usesTime(statement.condition()), "its condition uses the time of the transaction");
         for (Map<String, Expression> values : List.of(
@@ -114,11 +117,12 @@ public final class SharedTransactionProof {
         }
     }
 
-    private Optional<String> timeObstacle() {
+    private Optional<BatchRestriction> timeObstacle() {
         return times.stream()
                 .filter(lookedAt::contains)
                 .findFirst()
                 .map(column -> "column " + column
-                        + " gets the time of the transaction, and a statement or a constraint looks at it");
+                        + " gets the time of the transaction, and a statement or a constraint looks at it")
+                .map(reason -> new BatchRestriction(Need.OWN_COMMIT, reason));
     }
 }

@@ -126,7 +126,7 @@ final class PostgresTableCatalog implements TableCatalog {
         ReachedTables reached = new ReachedTables(connection, write);
         RowBatching rows = RowBatching.read(connection, write, reached);
         Sql.text(connection, TABLE, table.sql()).ifPresent(name -> batching.put(name, rows));
-        Optional<String> obstacle = SharedTransactionProof.obstacle(reached);
+        Optional<BatchRestriction> obstacle = SharedTransactionProof.obstacle(reached);
         if (obstacle.isPresent() && config.transactionPerEvent() == TransactionPerEvent.AUTO) {
             return List.of(DoBlockCheck.separateCommits(connection, obstacle.get(), storesOffsets));
         }
