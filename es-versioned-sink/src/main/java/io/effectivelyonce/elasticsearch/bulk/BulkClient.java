@@ -4,6 +4,7 @@ import io.effectivelyonce.core.ConfigRefresher;
 import io.effectivelyonce.core.metrics.WaitCause;
 import io.effectivelyonce.elasticsearch.bulk.BulkReply.Cause;
 import io.effectivelyonce.elasticsearch.bulk.BulkResponse.Item;
+import io.effectivelyonce.elasticsearch.client.ClusterErrors;
 import io.effectivelyonce.elasticsearch.client.HttpTransport;
 import io.effectivelyonce.elasticsearch.client.NodeResponse;
 import io.effectivelyonce.elasticsearch.client.NodeResponse.Response;
@@ -183,6 +184,9 @@ final class BulkClient {
         Optional<String> refusal = response.gatewayRefusal();
         if (refusal.isPresent()) {
             return new BulkReply.Misconfigured(reason + ": " + refusal.get());
+        }
+        if (status == 403 && response.isOutage()) {
+            return new BulkReply.Unavailable(reason + ": " + ClusterErrors.BLOCKED);
         }
         return switch (status) {
             case 408, 429, 502, 503, 504 -> new BulkReply.Unavailable(reason);

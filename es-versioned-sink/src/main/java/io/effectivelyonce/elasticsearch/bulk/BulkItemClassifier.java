@@ -1,6 +1,7 @@
 package io.effectivelyonce.elasticsearch.bulk;
 
 import io.effectivelyonce.elasticsearch.bulk.BulkResponse.Item;
+import io.effectivelyonce.elasticsearch.client.ClusterErrors;
 import io.effectivelyonce.elasticsearch.config.DocumentOptions;
 import io.effectivelyonce.elasticsearch.document.BulkOperation;
 import io.effectivelyonce.elasticsearch.index.IndexOptions;
@@ -27,9 +28,6 @@ final class BulkItemClassifier {
     private static final Pattern INFRASTRUCTURE_ERRORS = Pattern.compile(
             "i_o_|io_exception|mapper_exception|translog|corrupt|closed|engine|shard|node|transport|timeout|memory|interrupted|cluster|recovery");
 
-    /** The index or the cluster is blocked for writes, by a user or because a disk is full. */
-    static final String BLOCK = "cluster_block_exception";
-
     /** A processor of an ingest pipeline that lacks a field, or can't convert it, also causes status 400. */
     private static final String CHECK_INDEX =
             "compare the record with the mapping of the index, and with its ingest pipeline if it has one";
@@ -37,6 +35,9 @@ final class BulkItemClassifier {
     private BulkItemClassifier() {}
 
     static ItemResult classify(BulkOperation operation, Item item) {
+        if (item.equals(Item.IN_FAILURE_STORE)) {
+            return inFailureStore(operation.key().index());
+        }
         int status = item.status();
         if (status / 100 == 2 || isDeleteOfMissing(operation, item)) {
             return new ItemResult.Completed(Outcome.APPLIED, "");
@@ -49,8 +50,8 @@ final class BulkItemClassifier {
             return serverError(item, error);
         }
         if (status == 409 || status == 429 || status == 408) {
-            return new ItemResult.Unavailable(
-                    error, item.errorType().equals(BLOCK)); // blocked because its disk is full
+            // With one of these statuses, an index is blocked because its disk is full.
+            return new ItemResult.Unavailable(error, ClusterErrors.isBlock(item.errorType()));
         }
         return switch (status) {
             case 400 -> refused(operation, item, error);
@@ -89,8 +90,8 @@ final class BulkItemClassifier {
     }
 
     private static ItemResult forbidden(Item item, String error) {
-        if (item.errorType().equals(BLOCK)) {
-            return new ItemResult.Unavailable(error + ": writing is blocked (index.blocks.*)", true);
+        if (ClusterErrors.isBlock(item.errorType())) {
+            return new ItemResult.Unavailable(error + ": " + ClusterErrors.BLOCKED, true);
         }
         return new ItemResult.Misconfigured(
                 error + ": the user or API key needs the privilege to write to the index (and to"
@@ -101,7 +102,7 @@ final class BulkItemClassifier {
         if (item.errorType().equals("index_closed_exception")) {
             return new ItemResult.Unavailable(error + ": the index is closed; open it", true);
         }
-        if (item.errorType().equals("validation_exception")) {
+        if (ClusterErrors.isShardLimit(item.errorType(), item.reason())) {
             return new ItemResult.Unavailable(
                     error
                             + ": the index can't be created; most often the cluster has reached its limit of shards"
@@ -145,6 +146,14 @@ final class BulkItemClassifier {
                     + DocumentOptions.INDEX + IndexOptions.WRITE_ONCE_REMEDY);
         }
         return invalid(operation, item);
+    }
+
+    /** The response doesn't say why the data stream has refused the document. */
+    private static ItemResult inFailureStore(String index) {
+        return new ItemResult.Invalid(new RecordException("the server refused the document (index " + index
+                        + ") and put it into the data stream's failure store; read the reason with GET /" + index
+                        + "::failures/_search, correct the mapping, the ingest pipeline or the record, and re-drive it")
+                .withReason("failure-store"));
     }
 
     private static ItemResult invalid(BulkOperation operation, Item item) {

@@ -1,6 +1,7 @@
 package io.effectivelyonce.elasticsearch.bulk;
 
 import io.effectivelyonce.elasticsearch.bulk.BulkResponse.Item;
+import io.effectivelyonce.elasticsearch.client.ClusterErrors;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -26,7 +27,7 @@ sealed interface BulkReply {
         }
 
         private static boolean isTooBusy(Item item) {
-            return item.status() == 429 && !item.errorType().equals(BulkItemClassifier.BLOCK);
+            return item.status() == 429 && !ClusterErrors.isBlock(item.errorType());
         }
     }
 

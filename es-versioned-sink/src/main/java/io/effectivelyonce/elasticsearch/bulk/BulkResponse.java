@@ -6,7 +6,6 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 
 /** Parses the response to a bulk request as a stream, and skips the fields that aren't needed. */
@@ -20,6 +19,8 @@ final class BulkResponse {
                     .build())
             .build();
 
+    private static final String[] NO_ERROR = {"", "", "", ""};
+
     /**
      * The result of one operation.
      *
@@ -31,6 +32,9 @@ final class BulkResponse {
     record Item(int status, String errorType, String reason, String shard, String index) {
         /** Any success: it makes no difference whether a document was created, updated or already missing. */
         static final Item SUCCESS = new Item(200, "", "");
+
+        /** A data stream has refused the document and put it into its failure store, with the status of a success. */
+        static final Item IN_FAILURE_STORE = new Item(201, "failure_store", "");
 
         /** A result without a shard. */
         Item(int status, String errorType, String reason) {
@@ -51,37 +55,24 @@ final class BulkResponse {
     private BulkResponse() {}
 
     /**
-     * The items in the order of the request. If the response starts with {@code "errors": false}, they are only
-     * counted.
+     * The items in the order of the request. The field {@code errors} is no help, because it is false even if documents
+     * went to a failure store.
      *
      * @throws IOException if this isn't a bulk response
      */
     static List<Item> items(byte[] body) throws IOException {
         try (JsonParser json = JSON.createParser(body)) {
-            boolean allSucceeded = false;
             require(json.nextToken() == JsonToken.START_OBJECT);
             while (json.nextToken() == JsonToken.FIELD_NAME) {
                 String field = json.currentName();
                 JsonToken value = json.nextToken();
-                if (field.equals("errors")) {
-                    allSucceeded = value == JsonToken.VALUE_FALSE;
-                } else if (field.equals("items") && value == JsonToken.START_ARRAY) {
-                    return allSucceeded ? Collections.nCopies(count(json), Item.SUCCESS) : itemsOf(json);
+                if (field.equals("items") && value == JsonToken.START_ARRAY) {
+                    return itemsOf(json);
                 }
                 json.skipChildren();
             }
             throw new IOException("no items");
         }
-    }
-
-    private static int count(JsonParser json) throws IOException {
-        int count = 0;
-        while (json.nextToken() == JsonToken.START_OBJECT) {
-            json.skipChildren();
-            count++;
-        }
-        require(json.currentToken() == JsonToken.END_ARRAY);
-        return count;
     }
 
     private static List<Item> itemsOf(JsonParser json) throws IOException {
@@ -98,7 +89,8 @@ final class BulkResponse {
 
     private static Item item(JsonParser json) throws IOException {
         int status = 0;
-        String[] error = {"", "", "", ""};
+        boolean isInFailureStore = false;
+        String[] error = NO_ERROR;
         while (json.nextToken() == JsonToken.FIELD_NAME) {
             String field = json.currentName();
             JsonToken value = json.nextToken();
@@ -107,12 +99,17 @@ final class BulkResponse {
                 status = json.getIntValue();
             } else if (field.equals("error") && value == JsonToken.START_OBJECT) {
                 error = error(json);
+            } else if (field.equals("failure_store") && value == JsonToken.VALUE_STRING) {
+                isInFailureStore = json.getText().equals("used");
             } else {
                 json.skipChildren();
             }
         }
         require(status != 0);
-        return status / 100 == 2 ? Item.SUCCESS : new Item(status, error[0], error[1], error[2], error[3]);
+        if (status / 100 == 2) {
+            return isInFailureStore ? Item.IN_FAILURE_STORE : Item.SUCCESS;
+        }
+        return new Item(status, error[0], error[1], error[2], error[3]);
     }
 
     /** Type, reason, shard and index of the error object that the parser has just entered. */

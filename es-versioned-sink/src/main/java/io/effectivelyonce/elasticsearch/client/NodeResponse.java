@@ -65,10 +65,7 @@ public sealed interface NodeResponse {
 
         /** Whether the request failed because the server is unavailable, and not because of the request. */
         public boolean isOutage() {
-            return status == 408
-                    || status == 429
-                    || status >= 500
-                    || errorType().equals("cluster_block_exception");
+            return status == 408 || status == 429 || status >= 500 || ClusterErrors.isBlock(errorType());
         }
 
         /** Whether a gateway in front of the node has refused the client's certificate, or has missed one. */

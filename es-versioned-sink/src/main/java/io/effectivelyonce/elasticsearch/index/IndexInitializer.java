@@ -1,6 +1,7 @@
 package io.effectivelyonce.elasticsearch.index;
 
 import io.effectivelyonce.elasticsearch.client.ClusterClient;
+import io.effectivelyonce.elasticsearch.client.ClusterErrors;
 import io.effectivelyonce.elasticsearch.client.NodeResponse;
 import io.effectivelyonce.elasticsearch.client.NodeResponse.NoResponse;
 import io.effectivelyonce.elasticsearch.client.NodeResponse.Response;
@@ -176,8 +177,7 @@ final class IndexInitializer {
         if (response.status() == 200 || exists(response)) {
             return Optional.empty();
         }
-        // validation_exception: the cluster has reached its limit of shards
-        if (response.isOutage() || response.errorType().equals("validation_exception")) {
+        if (response.isOutage() || ClusterErrors.isShardLimit(response.errorType(), response.reason())) {
             return Optional.of(
                     NotReady.outage("index " + index + " can't be created: " + response + ", " + response.reason()));
         }

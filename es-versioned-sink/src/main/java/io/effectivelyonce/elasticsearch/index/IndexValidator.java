@@ -49,11 +49,9 @@ public final class IndexValidator {
         return missing.isEmpty() ? Optional.empty() : Optional.of("lacks privileges: " + String.join(", ", missing));
     }
 
-    /**
-     * The problems, by the option that causes them. Empty if the server doesn't respond, because the task checks again.
-     */
+    /** The problems, by the option that causes them. Empty during an outage, because the task checks again. */
     public Map<String, String> problems(String index) throws InterruptedException {
-        if (!(server.ask("GET", IndexState.path(index), "") instanceof Response response)) {
+        if (!(server.ask("GET", IndexState.path(index), "") instanceof Response response) || response.isOutage()) {
             return Map.of();
         }
         return switch (response.status()) {

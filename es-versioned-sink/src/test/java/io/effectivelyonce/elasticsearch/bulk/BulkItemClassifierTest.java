@@ -54,6 +54,7 @@ class BulkItemClassifierTest {
         "503, unavailable_shards_exception",
         "500, already_closed_exception",
         "403, cluster_block_exception",
+        "403, index_create_block_exception",
         "400, index_closed_exception"
     })
     void anOutageIsNotTheRecordsFault(int status, String type) {
@@ -81,6 +82,8 @@ class BulkItemClassifierTest {
     @CsvSource({
         "400, validation_exception, 'Validation Failed: 1: this action would add [2] shards, but this cluster currently"
                 + " has [1000]/[1000] maximum normal shards open;'",
+        "400, illegal_argument_exception, 'Validation Failed: 1: this action would add [2] total shards, but this cluster"
+                + " currently has [1000]/[1000] maximum shards open;'",
         "400, illegal_argument_exception, Number of documents in the index can't exceed [2147483519]",
         "400, invalid_index_name_exception, 'Invalid index name [products], already exists as alias'",
         "409, status_exception, Trained model deployment [m] is not allocated to any nodes"
@@ -108,6 +111,16 @@ class BulkItemClassifierTest {
     void anInfrastructureErrorIsNotTheRecordsFault(String type) {
         assertThat(BulkItemClassifier.classify(index, new Item(500, type, "")))
                 .isInstanceOf(ItemResult.Unavailable.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "illegal_argument_exception, Limit of total fields [1000] has been exceeded",
+        "document_parsing_exception, Preview of the value: Validation Failed: 1: this action would add [2] shards"
+    })
+    void rejectsDocumentDespiteWordsOfLimit(String type, String reason) {
+        assertThat(BulkItemClassifier.classify(index, new Item(400, type, reason)))
+                .isInstanceOf(ItemResult.Invalid.class);
     }
 
     @Test

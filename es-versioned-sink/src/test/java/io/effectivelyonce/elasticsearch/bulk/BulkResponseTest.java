@@ -28,6 +28,23 @@ class BulkResponseTest {
     }
 
     @Test
+    void findsFailureStoreAmongSuccesses() throws IOException {
+        String response = """
+                {"errors":false,"items":[{"create":{"status":201}},{"create":{"failure_store":"used","status":201}}]}""";
+
+        assertThat(BulkResponse.items(bytes(response))).containsExactly(Item.SUCCESS, Item.IN_FAILURE_STORE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"failed", "not_enabled"})
+    void keepsErrorOutsideFailureStore(String use) throws IOException {
+        String response = """
+                {"items":[{"create":{"status":503,"failure_store":"%s","error":{"type":"t"}}}]}""".formatted(use);
+
+        assertThat(BulkResponse.items(bytes(response))).containsExactly(new Item(503, "t", ""));
+    }
+
+    @Test
     void theReasonIsNotShown() {
         assertThat(new Item(400, "document_parsing_exception", "quotes 'secret'").toString())
                 .isEqualTo("status 400, document_parsing_exception");

@@ -153,6 +153,9 @@ class IndexRegistryTest {
             503 | {}
             429 | {"error":{"type":"circuit_breaking_exception"}}
             403 | {"error":{"type":"cluster_block_exception"}}
+            403 | {"error":{"type":"index_create_block_exception"}}
+            400 | {"error":{"type":"validation_exception"}}
+            400 | {"error":{"type":"illegal_argument_exception","reason":"Validation Failed: 1: this action would add [2] shards"}}
             """)
     void afterAnOutageTheIndexIsCheckedAgain(int status, String body) throws InterruptedException {
         server.then(404, MISSING).then(status, body).thenNone().then(200, index("\"_meta\":" + mark("header.version")));

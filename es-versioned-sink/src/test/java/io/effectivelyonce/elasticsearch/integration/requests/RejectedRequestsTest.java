@@ -129,6 +129,17 @@ class RejectedRequestsTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"cluster_block_exception", "index_create_block_exception"})
+    void waitsAtBlockBeforeFirstSuccess(String type) throws IOException {
+        Reply blocked = new Reply(403, "{\"error\":{\"type\":\"" + type + "\"}}");
+        try (FakeElasticsearch server =
+                        new FakeElasticsearch(bulk -> requests.incrementAndGet() <= 3 ? blocked : applied(bulk));
+                SinkTaskHarness task = start(server)) {
+            assertThat(task.write(products("p1")).count(Outcome.APPLIED)).isEqualTo(1);
+        }
+    }
+
     @Test
     void retriesOverloadedItemsTogether() throws IOException {
         AtomicBoolean busy = new AtomicBoolean(true);

@@ -1,0 +1,28 @@
+package io.effectivelyonce.elasticsearch.client;
+
+/**
+ * Recognises the outages that the servers report with the status of a wrong request. They are the same for a whole
+ * request and for one operation of a bulk request.
+ */
+public final class ClusterErrors {
+    /** Describes a block for messages. */
+    public static final String BLOCKED = "writing is blocked (index.blocks.*), or the whole cluster is";
+
+    private ClusterErrors() {}
+
+    /**
+     * Returns whether the index or the cluster is blocked, by a user or because a disk is full. OpenSearch has a type
+     * of its own for the block on new indices.
+     */
+    public static boolean isBlock(String type) {
+        return type.equals("cluster_block_exception") || type.equals("index_create_block_exception");
+    }
+
+    /**
+     * Returns whether the cluster has reached its limit of shards. The error loses its own type when the elected master
+     * passes it to another node.
+     */
+    public static boolean isShardLimit(String type, String reason) {
+        return type.equals("validation_exception") || reason.startsWith("Validation Failed: 1: this action would add");
+    }
+}
