@@ -146,7 +146,8 @@ class ServerTroubleIT {
         "MAIL, 452 4.3.1 Insufficient system storage",
         "MAIL, 451 4.7.1 Service unavailable - try again later",
         "RCPT, 450 4.1.8 <shop@example.com>: Sender address rejected: Domain not found",
-        "., 451 4.3.0 Error: queue file write error"
+        "., 451 4.3.0 Error: queue file write error",
+        "., 451 Temporary local problem - please try later"
     })
     void waitsWhileAllMailsAreDeferred(String command, String reply) {
         config.put("record.retry.timeout.ms", "1");
@@ -176,6 +177,19 @@ class ServerTroubleIT {
             assertThat(restarted.write(TestConfigs.mail(topic, "bob")).deadLetters())
                     .singleElement()
                     .satisfies(letter -> assertThat(letter.reason()).contains("record.retry.timeout.ms"));
+        }
+        assertThat(server.subjects()).containsExactly("bob");
+    }
+
+    /** Exim has these words for a fault of its own, and for a recipient whose domain it can't look up. */
+    @Test
+    void endsMailWhoseRecipientAloneIsDeferred() {
+        config.put("record.retry.timeout.ms", "1");
+        server.reply("RCPT TO:<ann", "451 Temporary local problem - please try later");
+        try (SinkTaskHarness task = start()) {
+            task.put(TestConfigs.mail(topic, "ann")).awaitWaiting();
+
+            assertThat(task.write(TestConfigs.mail(topic, "bob")).deadLetters()).hasSize(1);
         }
         assertThat(server.subjects()).containsExactly("bob");
     }

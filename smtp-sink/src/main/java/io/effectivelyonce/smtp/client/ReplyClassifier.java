@@ -75,6 +75,13 @@ final class ReplyClassifier implements Statuses {
     private static final Pattern SERVER_FAULT_TEXT =
             Pattern.compile("(?i)system storage|disk space|service unavailable");
 
+    /** The statuses for an address, a mailbox, a mail's content and its number of recipients (RFC 3463). */
+    private static final Pattern OF_ONE_MAIL = Pattern.compile("4\\.[126]\\.\\d+|4\\.5\\.3");
+
+    /** The same in words. */
+    private static final Pattern OF_ONE_MAIL_TEXT =
+            Pattern.compile("(?i)recipient|mailbox|\\b(user|address|domain|size|spam)\\b");
+
     private static final String SERVER_FULL = "4.3.1";
 
     private static final Pattern GREYLISTING_TEXT = Pattern.compile("(?i)gr[ae]y-?list");
@@ -86,6 +93,7 @@ final class ReplyClassifier implements Statuses {
 
     private static final int CLOSING = 421;
     private static final int TOO_MANY_CONNECTIONS = 432;
+    private static final int MAILBOX_UNAVAILABLE = 450;
     private static final int LOGIN_REQUIRED = 530;
     private static final int EXCEEDED_STORAGE = 552;
 
@@ -239,7 +247,7 @@ final class ReplyClassifier implements Statuses {
             return result(
                     AttemptOutcome.DEFERRED,
                     reply,
-                    "the server is full, has a fault or defers this sender; see its log if that lasts");
+                    "the server may be full, have a fault or defer this sender; see its log if that lasts");
         }
         return result(
                 concernsRecipient ? AttemptOutcome.UNRESOLVED : AttemptOutcome.FAILED,
@@ -251,7 +259,15 @@ final class ReplyClassifier implements Statuses {
         return reply.step() == Step.SENDER
                 || SENDER_TEXT.matcher(words).find()
                 || SERVER_FAULT.matcher(reply.status()).matches()
-                || SERVER_FAULT_TEXT.matcher(words).find();
+                || SERVER_FAULT_TEXT.matcher(words).find()
+                || !namesOneMail(reply, words);
+    }
+
+    /** Servers have many words for their own faults, so a temporary refusal is one mail's only if the reply says so. */
+    private static boolean namesOneMail(Reply reply, String words) {
+        return reply.code() == MAILBOX_UNAVAILABLE
+                || OF_ONE_MAIL.matcher(reply.status()).matches()
+                || OF_ONE_MAIL_TEXT.matcher(words).find();
     }
 
     /** Postfix can also say this to a client without a login, so only the user's own limits reject such a mail. */
