@@ -23,6 +23,8 @@ enum MySqlDriver {
             properties.putIfAbsent("socketFactory", WatchedSocketFactory.class.getName());
             // Otherwise the driver searches all jars for its codecs again at each login.
             properties.putIfAbsent("cacheCodecs", "true");
+            // After a server's redirect, the driver would continue on a connection without the session's locks.
+            properties.putIfAbsent("permitRedirect", "false");
             properties.setProperty("database", target.database());
             properties.setProperty("allowLocalInfile", "false");
             // The bulk protocol is turned off because it doesn't report the affected rows of each execution.

@@ -86,6 +86,7 @@ final class MySqlDriverOptions {
             new Passed("restrictedAuth", ""),
             new Passed("credentialType", ""),
             new Passed("disablePipeline", ""),
+            new Passed("permitRedirect", ""),
             new Passed("", "defaultAuthenticationPlugin"),
             new Passed("", "disabledAuthenticationPlugins"),
             new Passed("", "authenticationPlugins"));

@@ -2,6 +2,7 @@ package io.effectivelyonce.mysql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.localstack.mysql.MySqlVersion;
@@ -14,6 +15,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.common.config.types.Password;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +33,20 @@ abstract class AbstractMySqlLoginsIT extends MySqlFixture {
         assertThat(new ShippedDriverProbe(url, user(), PASSWORD).output())
                 .contains("1062")
                 .doesNotContain("Private");
+    }
+
+    /** Only MariaDB's driver follows redirects, and its URL lists the options that are in effect. */
+    @Test
+    void followsRedirectsOnlyIfAsked() throws SQLException {
+        Map<String, String> inEffect = Map.of("", "permitRedirect=false", "permitRedirect=true", "permitRedirect=true");
+        for (Map.Entry<String, String> each : inEffect.entrySet()) {
+            String url = "jdbc:mariadb://" + host(database) + "/" + database.name() + "?" + each.getKey();
+            ConnectionConfig config =
+                    new ConnectionConfig(url, Optional.of(user()), Optional.of(new Password(PASSWORD)), Map.of(), "");
+            try (Connection connection = ConnectionFactory.connect(config)) {
+                assertThat(connection.getMetaData().getURL()).contains(each.getValue());
+            }
+        }
     }
 
     /** Java reads a file of host names only when it starts. */
