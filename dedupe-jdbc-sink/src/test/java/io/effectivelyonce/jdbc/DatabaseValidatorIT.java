@@ -206,6 +206,13 @@ class DatabaseValidatorIT {
                 .contains("grant it");
         postgres.run("GRANT UPDATE, SELECT ON accounts TO reader");
         assertThat(setup.problems()).isEmpty();
+        postgres.run("REVOKE SELECT ON payments FROM reader; CREATE UNIQUE INDEX ON payments (amount)");
+        setup.set(
+                "statements.payment.sql",
+                "INSERT INTO payments VALUES (:event.id, :amount) ON CONFLICT (amount) DO NOTHING");
+        assertThat(onlyProblem(setup, "statements.payment.sql")).contains("SELECT on the columns", "ON CONFLICT");
+        postgres.run("GRANT SELECT (amount) ON payments TO reader");
+        assertThat(setup.problems()).isEmpty();
         postgres.run("DROP OWNED BY reader; DROP ROLE reader");
     }
 

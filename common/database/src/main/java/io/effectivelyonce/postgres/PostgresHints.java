@@ -12,17 +12,19 @@ final class PostgresHints {
     private static final String LOG = "look at the server's log";
 
     private final Map<String, String> byClass;
-    private final Map<String, String> byState = new HashMap<>(Map.of(
-            "2200H", "raise the sequence's limit, or give its column a wider type",
-            "23505", "use setval to move the column's sequence past the highest value",
-            "23514", "add the missing partition",
-            "25P03", "the server ended an idle transaction; check the load of the worker",
-            "40001", "another session changed the same rows; if this continues, find out which one",
-            "53100", "make space on the server's disk",
-            "53300", "close other sessions, or raise max_connections",
-            "53400", "raise the limit on the server",
-            "55P03", LOCKS,
-            "42501", "grant the role the missing privilege"));
+    private final Map<String, String> byState = new HashMap<>(
+            Map.of(
+                    "2200H", "raise the sequence's limit, or give its column a wider type",
+                    "23505", "use setval to move the column's sequence past the highest value",
+                    "23514", "add the missing partition",
+                    "25P03", "the server ended an idle transaction; check the load of the worker",
+                    "40001", "another session changed the same rows; if this continues, find out which one",
+                    "53100", "make space on the server's disk",
+                    "53300", "close other sessions, or raise max_connections",
+                    "53400", "raise the limit on the server",
+                    "55P03", LOCKS,
+                    "42501",
+                            "grant the role the missing privilege, which can be SELECT for the columns in WHERE or ON CONFLICT"));
 
     PostgresHints(ConnectionOptionNames options) {
         String network = SqlStateHints.network(options);

@@ -28,7 +28,8 @@ final class PostgresValidator {
 
     /** Maps the errors that appear only when a statement is planned, whatever its arguments are, to their remedies. */
     private static final Map<FailureCause, String> PLANNED = Map.of(
-            FailureCause.NO_PRIVILEGE, "grant it to the role",
+            FailureCause.NO_PRIVILEGE,
+                    "grant it to the role; a statement also needs SELECT on the columns in its WHERE, RETURNING or ON CONFLICT",
             FailureCause.NO_CONFLICT_KEY, "create the unique index, or name the columns of an existing one");
 
     private final JdbcSinkConfig config;
