@@ -27,7 +27,19 @@ public final class SqlStateClassifier {
         return kind.database().errorOf(thrown).cause();
     }
 
-    /** Classifies a failure of a statement, or of {@code COMMIT}, inside a transaction. */
+    /**
+     * Classifies a failure of {@code COMMIT}. MySQL and MariaDB defer no check until then, so an unknown error is their
+     * own, although the next records would succeed in a transaction that is rolled back.
+     */
+    public static DatabaseException ofCommit(DatabaseKind kind, SQLException thrown) {
+        DatabaseException plain = ofStatement(kind, "COMMIT", thrown);
+        return kind == DatabaseKind.MYSQL && plain.reason() == FailureCause.UNKNOWN
+                ? new DatabaseException(
+                        FailureCause.UNAVAILABLE, kind.database().errorOf(thrown), plain.getMessage(), "")
+                : plain;
+    }
+
+    /** Classifies a failure of a statement inside a transaction. */
     public static DatabaseException ofStatement(DatabaseKind kind, String doing, SQLException thrown) {
         return ofStatement(kind, doing, List.of(), thrown);
     }

@@ -154,7 +154,7 @@ final class MySqlErrorCodes {
                     "too many connections or requests",
                     "close other sessions, or raise the limit of the server or the user"),
             new Row(
-                    List.of(3, 1021, 1030, 1037, 1041, 1114, 1180, 1197, 1206),
+                    List.of(3, 1004, 1021, 1026, 1030, 1037, 1041, 1114, 1180, 1197, 1206),
                     FailureCause.UNAVAILABLE,
                     "out of disk space or memory",
                     "look at the server's log and its disk"),

@@ -31,6 +31,8 @@ final class PostgresErrorCodes {
         static final Clue TRANSACTION_IDS = new Clue(
                 "the server has run out of transaction ids",
                 failure -> Set.of("GetNewTransactionId", "GetNewMultiXactId").contains(failure.routine()));
+        static final Clue NOTIFY_QUEUE = new Clue(
+                "the queue of NOTIFY is full", failure -> failure.routine().equals("PreCommit_Notify"));
         static final Clue LOGIN_REFUSED =
                 new Clue("the driver or a pooler refuses the login", PostgresErrorFields::loginRefused);
         static final Clue CONSTRAINT = new Clue(
@@ -81,6 +83,7 @@ final class PostgresErrorCodes {
             row("08004 08P01", Clue.LOGIN_REFUSED, FailureCause.LOGIN_REFUSED, "a wrong password or startup parameter"),
             row("28", Clue.ANYTHING, FailureCause.LOGIN_REFUSED, "a wrong user or password"),
             row("54000", Clue.TRANSACTION_IDS, FailureCause.UNAVAILABLE, "the server needs a vacuum"),
+            row("54000", Clue.NOTIFY_QUEUE, FailureCause.UNAVAILABLE, "a listener keeps a transaction open"),
             row("55000", Clue.CLOSED, FailureCause.UNAVAILABLE, "maintenance"),
             row("2200H", Clue.ANYTHING, FailureCause.UNAVAILABLE, "a sequence is used up"),
             row("23503 23001", Clue.CONSTRAINT, FailureCause.MISSING_REFERENCE, "foreign key violation"),

@@ -40,6 +40,21 @@ class MySqlErrorCodesTest {
                 .isEqualTo(withoutRecord);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "1004, UNAVAILABLE,      UNAVAILABLE",
+        "1026, UNAVAILABLE,      UNAVAILABLE",
+        "1598, UNKNOWN,          UNAVAILABLE",
+        "3101, LASTING_CONFLICT, LASTING_CONFLICT"
+    })
+    void blamesNoRecordForFailedWriteToDisk(int number, FailureCause inStatement, FailureCause atCommit) {
+        SQLException thrown = new SQLException("Private", "HY000", number);
+
+        assertThat(SqlStateClassifier.causeOf(DatabaseKind.MYSQL, thrown)).isEqualTo(inStatement);
+        assertThat(SqlStateClassifier.ofCommit(DatabaseKind.MYSQL, thrown).reason())
+                .isEqualTo(atCommit);
+    }
+
     @Test
     void thePageShowsTheClasses() throws IOException {
         CodesPage.assertHasTable(

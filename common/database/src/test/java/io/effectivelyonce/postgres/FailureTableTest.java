@@ -24,6 +24,8 @@ class FailureTableTest {
         "08P01, Mauthentication failed, LOGIN_REFUSED",
         "28P01, '',                     LOGIN_REFUSED",
         "54000, RGetNewTransactionId,   UNAVAILABLE",
+        "54000, RPreCommit_Notify,      UNAVAILABLE",
+        "54000, Rindex_form_tuple,      INVALID_DATA",
         "2200H, Rnextval_internal,      UNAVAILABLE",
         "23503, nthe_key,               MISSING_REFERENCE",
         "23503, Rexec_stmt_raise,       INVALID_DATA",
