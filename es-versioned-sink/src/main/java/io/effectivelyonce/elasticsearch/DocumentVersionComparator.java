@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -27,7 +28,7 @@ import org.apache.kafka.connect.errors.ConnectException;
  * in the index, and also their contents if the versions are equal.
  */
 final class DocumentVersionComparator {
-    /** How many documents one request fetches with their contents. */
+    /** How many documents one request fetches with their contents, at most. */
     private static final int WHOLE_DOCUMENTS = 200;
 
     private final SearchCluster cluster;
@@ -53,8 +54,7 @@ final class DocumentVersionComparator {
                         && !operations.get(i).removes())
                 .boxed()
                 .toList();
-        for (int from = 0; from < current.size(); from += WHOLE_DOCUMENTS) {
-            List<Integer> page = current.subList(from, Math.min(current.size(), from + WHOLE_DOCUMENTS));
+        Consumer<List<Integer>> compareContents = page -> {
             Iterator<Map<?, ?>> stored =
                     documents(page.stream().map(operations::get).toList(), true).iterator();
             for (int i : page) {
@@ -72,6 +72,10 @@ final class DocumentVersionComparator {
                                             + " with other contents: the document was edited, or two events have this version, or a transform has changed"));
                 }
             }
+        };
+        for (int from = 0; from < current.size(); from += WHOLE_DOCUMENTS) {
+            List<Integer> page = current.subList(from, Math.min(current.size(), from + WHOLE_DOCUMENTS));
+            SearchCluster.lookUpInParts(page, i -> operations.get(i).key().index(), compareContents);
         }
         return found;
     }

@@ -12,6 +12,7 @@ import io.effectivelyonce.elasticsearch.document.DocumentAdapter;
 import io.effectivelyonce.elasticsearch.document.DocumentConverter;
 import io.effectivelyonce.elasticsearch.document.DocumentKey;
 import io.effectivelyonce.elasticsearch.index.IndexRegistry;
+import io.effectivelyonce.httpcommon.HttpResult.Failure;
 import io.effectivelyonce.sink.event.VersionedWrite;
 import io.effectivelyonce.sink.inspect.Effect;
 import io.effectivelyonce.sink.inspect.Evidence;
@@ -183,7 +184,10 @@ public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
             throw new ConnectException("interrupted", e);
         }
         if (reply instanceof NodeResponse.NoResponse none) {
-            throw new ConnectException(none.message() + "; check that connection.url can be reached from this machine");
+            throw none.failure() == Failure.TOO_LONG
+                    ? new SearchCluster.TooLargeException(none.message())
+                    : new ConnectException(
+                            none.message() + "; check that connection.url can be reached from this machine");
         }
         NodeResponse.Response response = (NodeResponse.Response) reply;
         if (response.status() == 404) {

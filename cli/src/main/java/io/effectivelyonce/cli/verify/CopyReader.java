@@ -2,10 +2,9 @@ package io.effectivelyonce.cli.verify;
 
 import io.effectivelyonce.cli.verify.SqlTable.Column;
 import io.effectivelyonce.cli.verify.SqlTable.TableRow;
-import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -23,10 +22,10 @@ interface CopyReader extends AutoCloseable {
     Optional<ValueKind> comparison(Column source);
 
     /**
-     * Returns the rows with these keys. Besides the given columns of the copy, each row has its version, so that every
-     * write changes it.
+     * Passes the keys to the action in their order, each with its row or with null, and holds only a few megabytes of
+     * rows at a time. Besides the given columns of the copy, each row has its version, so that every write changes it.
      */
-    Map<List<String>, TableRow> find(List<Column> columns, Collection<List<String>> keys);
+    void find(List<Column> columns, List<List<String>> keys, BiConsumer<List<String>, TableRow> action);
 
     /** Returns why the copy may store other values in this column than it gets; empty if nothing is known to. */
     default Optional<String> rewriter(Column source) {

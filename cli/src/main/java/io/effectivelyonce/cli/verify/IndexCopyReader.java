@@ -14,13 +14,13 @@ import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
@@ -105,7 +105,14 @@ final class IndexCopyReader implements CopyReader {
     }
 
     @Override
-    public Map<List<String>, TableRow> find(List<Column> columns, Collection<List<String>> keys) {
+    public void find(List<Column> columns, List<List<String>> keys, BiConsumer<List<String>, TableRow> action) {
+        SearchCluster.lookUpInParts(keys, each -> index, part -> {
+            Map<List<String>, TableRow> rows = lookUp(columns, part);
+            part.forEach(each -> action.accept(each, rows.get(each)));
+        });
+    }
+
+    private Map<List<String>, TableRow> lookUp(List<Column> columns, List<List<String>> keys) {
         Map<String, List<String>> byId = new HashMap<>();
         keys.forEach(each -> byId.put(CompositeId.of(reordered(each, key, idParts)), each));
         Map<List<String>, TableRow> rows = new HashMap<>();

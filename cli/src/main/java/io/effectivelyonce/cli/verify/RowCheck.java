@@ -12,6 +12,7 @@ import io.effectivelyonce.database.OnDemandConnection;
 import io.effectivelyonce.sink.inspect.SearchCluster;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -157,9 +158,11 @@ final class RowCheck {
 
     private void compareAll() {
         source.forEachPage(key, sourceColumns, page -> {
-            Map<List<String>, TableRow> copies =
-                    copy.find(copyColumns, page.stream().map(TableRow::key).toList());
-            page.forEach(row -> compareFirstTime(new RowPair(row.key(), row, copies.get(row.key()))));
+            Iterator<TableRow> rows = page.iterator();
+            copy.find(
+                    copyColumns,
+                    page.stream().map(TableRow::key).toList(),
+                    (each, copied) -> compareFirstTime(new RowPair(each, rows.next(), copied)));
             finishPage("Comparing " + source, tally.total() + suspects.size(), page.size());
         });
         if (copy.followsDeletes()) {
@@ -252,9 +255,13 @@ final class RowCheck {
     private void readPairs(List<List<String>> keys, Consumer<RowPair> action) {
         for (List<List<String>> page : SqlTable.inPages(keys)) {
             run.rate.acquire(page.size());
-            Map<List<String>, TableRow> sources = source.find(key, sourceColumns, page);
-            Map<List<String>, TableRow> copies = copy.find(copyColumns, page);
-            page.forEach(each -> action.accept(new RowPair(each, sources.get(each), copies.get(each))));
+            for (List<List<String>> part : source.inParts(key, sourceColumns, page)) {
+                Map<List<String>, TableRow> sources = source.find(key, sourceColumns, part);
+                copy.find(
+                        copyColumns,
+                        part,
+                        (each, copied) -> action.accept(new RowPair(each, sources.get(each), copied)));
+            }
         }
     }
 

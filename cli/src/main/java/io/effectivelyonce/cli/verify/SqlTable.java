@@ -35,6 +35,12 @@ import java.util.stream.Stream;
 final class SqlTable {
     static final int PAGE = 1_000;
 
+    /** A page of large rows ends before their values exceed this size, so that it fits into a small heap. */
+    private static final int PAGE_BYTES = 4_000_000;
+
+    /** The type of a computed column, whose name is its SQL. */
+    private static final String COMPUTED = "(computed)";
+
     record Column(String name, ValueKind kind, String type) {}
 
     /** A row with its key and its values by column name. A null value stands for SQL's NULL. */
@@ -147,30 +153,94 @@ final class SqlTable {
     }
 
     void forEachPage(List<Column> key, List<Column> wanted, Consumer<List<TableRow>> action) {
-        forEachPage(key, wanted, Optional.empty(), PAGE, action);
+        forEachPage(key, wanted, Optional.empty(), PAGE, sizeOf(wanted), action);
     }
 
     /**
-     * Passes the rows to the action in pages, ordered by a unique key. If {@code from} is given, it is the least value
-     * of the key's first column.
+     * Passes small rows to the action in pages, ordered by a unique key. If {@code from} is given, it is the least
+     * value of the key's first column.
      */
     void forEachPage(
             List<Column> key, List<Column> wanted, Optional<String> from, int size, Consumer<List<TableRow>> action) {
-        String order = " ORDER BY " + joined(key, this::sql) + " LIMIT " + size;
+        forEachPage(key, wanted, from, size, Optional.empty(), action);
+    }
+
+    private void forEachPage(
+            List<Column> key,
+            List<Column> wanted,
+            Optional<String> from,
+            int size,
+            Optional<Column> bytes,
+            Consumer<List<TableRow>> action) {
+        String order = " ORDER BY " + joined(key, this::sql) + " LIMIT ";
         String where = from.isPresent() ? " WHERE " + sql(key.get(0)) + " >= ?" : "";
         List<Object> arguments = new ArrayList<>();
         from.ifPresent(text -> arguments.add(argument(key.get(0), text)));
         while (true) {
-            List<TableRow> page = select(key, wanted, where + order, arguments);
-            if (!page.isEmpty()) {
-                action.accept(page);
+            List<Integer> limits = bytes.isPresent()
+                    ? partSizes(select(key, List.of(bytes.get()), where + order + size, arguments), bytes.get(), size)
+                    : List.of(size);
+            for (int limit : limits) {
+                List<TableRow> page = select(key, wanted, where + order + limit, arguments);
+                if (!page.isEmpty()) {
+                    action.accept(page);
+                }
+                if (page.size() < limit) {
+                    return;
+                }
+                arguments.clear();
+                where = " WHERE " + after(key, page.get(limit - 1).values(), arguments);
             }
-            if (page.size() < size) {
-                return;
-            }
-            arguments.clear();
-            where = " WHERE " + after(key, page.get(size - 1).values(), arguments);
         }
+    }
+
+    /** Splits a page of keys into parts whose rows fit into memory with these columns. */
+    List<List<List<String>>> inParts(List<Column> key, List<Column> wanted, List<List<String>> keys) {
+        Optional<Column> bytes = sizeOf(wanted);
+        if (bytes.isEmpty()) {
+            return List.of(keys);
+        }
+        Map<List<String>, TableRow> sizes = find(key, List.of(bytes.get()), keys);
+        List<List<List<String>>> parts = new ArrayList<>();
+        int from = 0;
+        for (int size : partSizes(keys.stream().map(sizes::get).toList(), bytes.get(), keys.size())) {
+            parts.add(keys.subList(from, from + size));
+            from += size;
+        }
+        return parts;
+    }
+
+    /** Returns a column with the bytes of a row's values, or empty if all their types are small. */
+    private Optional<Column> sizeOf(List<Column> wanted) {
+        String sum = wanted.stream()
+                .filter(column -> column.kind().mayBeLarge() && !column.type().equals("xid"))
+                .map(column -> "coalesce(octet_length(" + asText(column) + "), 0)")
+                .collect(Collectors.joining(" + "));
+        return sum.isEmpty() ? Optional.empty() : Optional.of(new Column(sum, ValueKind.NUMBER, COMPUTED));
+    }
+
+    /**
+     * Divides a number of rows into parts of at most {@link #PAGE_BYTES}, or of one row.
+     *
+     * @param first the first of those rows with their sizes; null stands for a row that doesn't exist
+     */
+    private static List<Integer> partSizes(List<TableRow> first, Column bytes, int total) {
+        List<Integer> sizes = new ArrayList<>();
+        int start = 0;
+        long sum = 0;
+        for (int i = 0; i < first.size(); i++) {
+            long more = first.get(i) == null
+                    ? 0
+                    : Long.parseLong(first.get(i).values().get(bytes.name()));
+            if (i > start && sum + more > PAGE_BYTES) {
+                sizes.add(i - start);
+                start = i;
+                sum = 0;
+            }
+            sum += more;
+        }
+        sizes.add(total - start);
+        return sizes;
     }
 
     /**
@@ -283,6 +353,9 @@ final class SqlTable {
      * digits of MySQL's {@code float}.
      */
     private String asText(Column column) {
+        if (column.type().equals(COMPUTED)) {
+            return column.name();
+        }
         String value = sql(column);
         return switch (column.kind()) {
             case BYTES -> postgres ? "encode(" + value + ", 'hex')" : "HEX(" + value + ")";

@@ -11,11 +11,11 @@ import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.database.OnDemandConnection;
 import io.effectivelyonce.database.TableName;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -88,8 +88,12 @@ final class TableCopyReader implements CopyReader {
     }
 
     @Override
-    public Map<List<String>, TableRow> find(List<Column> columns, Collection<List<String>> keys) {
-        return table.find(key, Stream.concat(columns.stream(), version.stream()).toList(), keys);
+    public void find(List<Column> columns, List<List<String>> keys, BiConsumer<List<String>, TableRow> action) {
+        List<Column> wanted = Stream.concat(columns.stream(), version.stream()).toList();
+        for (List<List<String>> part : table.inParts(key, columns, keys)) {
+            Map<List<String>, TableRow> rows = table.find(key, wanted, part);
+            part.forEach(each -> action.accept(each, rows.get(each)));
+        }
     }
 
     @Override

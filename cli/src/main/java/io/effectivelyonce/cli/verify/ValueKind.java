@@ -81,6 +81,10 @@ enum ValueKind {
         return this == TIMESTAMP || this == TIME;
     }
 
+    boolean mayBeLarge() {
+        return this == TEXT || this == BYTES || this == JSON || this == OTHER;
+    }
+
     /** Returns whether a value of this kind has the same text in a record's key as in the database. */
     boolean isSentAsItsText() {
         return this == NUMBER || this == TEXT || this == PADDED || this == UUID;

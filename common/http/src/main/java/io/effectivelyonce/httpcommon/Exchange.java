@@ -43,6 +43,7 @@ final class Exchange implements AsyncClientExchangeHandler {
     private volatile HttpResponse head;
     private volatile boolean written;
     private volatile boolean keepsConnection;
+    private volatile boolean tooLong;
     private RequestHead requestHead;
     private boolean responseEnded;
     private boolean sent;
@@ -68,6 +69,11 @@ final class Exchange implements AsyncClientExchangeHandler {
     private synchronized boolean begin() {
         sent = !ended.isDone();
         return sent;
+    }
+
+    /** Whether the response was aborted because its body exceeds the limit. */
+    boolean isTooLong() {
+        return tooLong;
     }
 
     /** Whether the server has reported success for a request that it doesn't have completely. */
@@ -182,6 +188,7 @@ final class Exchange implements AsyncClientExchangeHandler {
         data.get(taken);
         responseBody.writeBytes(taken);
         if (data.hasRemaining()) {
+            tooLong = true;
             throw new IOException("the response is longer than " + maxBytes + " bytes");
         }
     }

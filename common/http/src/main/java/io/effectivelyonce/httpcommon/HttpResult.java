@@ -59,6 +59,8 @@ public sealed interface HttpResult {
         TOO_LATE,
         /** The server's certificate is not trusted; nothing was sent. */
         UNTRUSTED,
+        /** The response is longer than the caller accepts. A caller that needs only the status never gets this. */
+        TOO_LONG,
         /** The connection was lost before the timeout. */
         CUT
     }

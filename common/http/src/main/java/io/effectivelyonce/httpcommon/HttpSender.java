@@ -160,6 +160,9 @@ public final class HttpSender implements AsyncSender {
                     message + ": the server refused the TLS handshake and has read no request; check "
                             + config.keyOption());
         }
+        if (exchange.isTooLong() && !exchange.isAnsweredEarly()) {
+            return new HttpResult.NoResponse(Failure.TOO_LONG, message);
+        }
         boolean late = cause instanceof TimeoutException || cause instanceof CancellationException;
         if (!late && !(cause instanceof ConnectException)) {
             config.connectionCut();

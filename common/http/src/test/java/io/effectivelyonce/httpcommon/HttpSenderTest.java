@@ -218,7 +218,7 @@ class HttpSenderTest {
                 .build();
 
         assertThat(sender.send(request, MEGABYTE)).isInstanceOfSatisfying(HttpResult.NoResponse.class, none -> {
-            assertThat(none.failure()).isEqualTo(Failure.CUT);
+            assertThat(none.failure()).isEqualTo(Failure.TOO_LONG);
             assertThat(none.message()).contains("longer than");
         });
         assertThat(sent.get()).isLessThan(64 * MEGABYTE);

@@ -110,7 +110,7 @@ public final class HttpTransport implements ClusterClient {
         for (URI node : inOrder) {
             long start = System.nanoTime();
             response = exchange(node, pathAndQuery, content, atMost);
-            if (response instanceof NodeResponse.Response answered && !NODE_UNAVAILABLE.contains(answered.status())) {
+            if (isOfWorkingNode(response)) {
                 nodes.reachable(node);
                 return response;
             }
@@ -128,6 +128,12 @@ public final class HttpTransport implements ClusterClient {
             }
         }
         return response;
+    }
+
+    private static boolean isOfWorkingNode(NodeResponse response) {
+        return response instanceof NodeResponse.Response answered
+                ? !NODE_UNAVAILABLE.contains(answered.status())
+                : ((NodeResponse.NoResponse) response).failure() == Failure.TOO_LONG;
     }
 
     private static boolean isNotConnected(NodeResponse response) {
