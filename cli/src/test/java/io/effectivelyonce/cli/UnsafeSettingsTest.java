@@ -69,11 +69,17 @@ class UnsafeSettingsTest {
             sink-business | connection.url=postgres://db.invalid/a?sslmode=require    | give connection.url | connection.url=postgres://db.invalid/a?sslmode=verify-full&sslrootcert=FILE
             sink-smtp     | delivery.connection.url=jdbc:postgresql://db.invalid/a    | give delivery.connection.url | delivery.connection.url=jdbc:postgresql://db.invalid/a?sslmode=verify-full&sslrootcert=FILE
             source-outbox | database.hostname=db.invalid                              | set database.sslmode |
+            sink-business | connection.url=postgres://db.invalid/a?sslmode=verify-full&sslfactory=org.postgresql.ssl.NonValidatingFactory | remove the sslfactory | connection.url=postgres://db.invalid/a?sslmode=verify-full&sslrootcert=FILE
+            sink-business | connection.url=postgres://db.invalid/a; connection.sslfactory=org.postgresql.ssl.NonValidatingFactory | then set connection.sslmode | connection.sslfactory; connection.sslmode=verify-full; connection.sslrootcert=FILE
+            sink-smtp     | delivery.connection.url=postgres://db.invalid/a?ssl=true&sslfactory=org.postgresql.ssl.NonValidatingFactory | then give delivery.connection.url | delivery.connection.url=postgres://db.invalid/a?ssl=true&sslmode=verify-full&sslrootcert=FILE
+            source-outbox | database.hostname=db.invalid; driver.sslfactory=org.postgresql.ssl.NonValidatingFactory | remove the sslfactory | driver.sslfactory; database.sslmode=verify-full; database.sslrootcert=FILE
+            sink-smtp     | smtp.host=db.invalid                                      | clear text |
 
             source-outbox | errors.tolerance=all                | drops a row |
             source-outbox | snapshot.mode=always                | whole outbox |
             source-outbox | heartbeat.interval.ms=0             | __debezium-heartbeat.shop |
             source-tables | heartbeat.action.query; message.prefix.exclude.list=audit | list=audit,heartbeat |
+            source-tables | heartbeat.action.query              | select 1 if it reads a standby | heartbeat.action.query=select 1
             source-outbox | slot.failover; snapshot.mode        | #choose-how | snapshot.mode=custom; snapshot.mode.custom.name=resume_at_slot
             source-outbox | slot.failover; snapshot.mode=no_data | other than resume_at_slot | slot.failover=true
             source-outbox | worker.exactly.once.source.support  | twice | worker.exactly.once.source.support=enabled
@@ -123,6 +129,10 @@ class UnsafeSettingsTest {
             sink-business | connection.url=jdbc:postgresql://db.invalid/a?ssl=true
             sink-business | connection.url=jdbc:postgresql://db.invalid/a?socketFactory=a.B&sslmode=disable
             sink-business | connector.class=com.example.SmtpSinkConnector; connection.password=PRIVATE
+            sink-business | connection.url=jdbc:postgresql://db.invalid/a?sslfactory=a.B
+            sink-business | connection.url=jdbc:postgresql://localhost/a?sslfactory=org.postgresql.ssl.NonValidatingFactory
+            sink-smtp     | smtp.host=localhost
+            sink-smtp     | smtp.host=mail.invalid; smtp.security
             source-outbox | database.hostname=localhost
             source-outbox | snapshot.mode=no_data
             source-outbox | heartbeat.interval.ms; transforms.outbox.type=org.apache.kafka.connect.transforms.RegexRouter

@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The {@link Rule rules} for secrets, and for TLS to PostgreSQL. */
+/** The {@link Rule rules} for secrets, and for TLS to PostgreSQL and to mail servers. */
 final class SecurityRules {
     private static final String SECRET_OPTION =
             "(?i)(?!template\\.).*(password|\\.secrets?|bearer\\.token|api\\.key(\\.value)?"
@@ -24,6 +24,9 @@ final class SecurityRules {
     private static final String RISK =
             "another server could pose as the database; once the database has a certificate for"
                     + " its host name and the workers have the authority's FILE, ";
+
+    private static final String TRUSTS_ALL = "org.postgresql.ssl.NonValidatingFactory";
+    private static final String REMOVE_FACTORY = "remove the sslfactory, which accepts every certificate, then ";
 
     private SecurityRules() {}
 
@@ -52,35 +55,61 @@ final class SecurityRules {
 
     static Optional<String> tlsOfDebezium(Settings source) {
         String prefix = source.has("driver.sslmode") ? "driver." : "database.";
-        return tlsOfOptions(source, prefix)
-                .filter(advice -> !source.is("database.hostname", SAME_MACHINE) && !hasFactory(source, "driver."));
+        if (source.is("database.hostname", SAME_MACHINE)) {
+            return Optional.empty();
+        }
+        if (trustsAll(source, "database.") || trustsAll(source, "driver.")) {
+            return Optional.of(RISK + REMOVE_FACTORY + setOptions(prefix));
+        }
+        return adviseIf(!isVerified(source, prefix) && !hasFactory(source, "driver."), RISK + setOptions(prefix));
+    }
+
+    /** While a server doesn't offer STARTTLS, the mails only wait. */
+    static Optional<String> tlsOfMailServer(Settings sink) {
+        return adviseIf(
+                sink.is("smtp.security", "none") && !sink.is("smtp.host", SAME_MACHINE),
+                "the mails cross the network in clear text; once the mail server offers STARTTLS on its port, with a"
+                        + " certificate that the workers trust, set smtp.security=starttls");
     }
 
     /** A mode in the URL overrides the option, and the delivery table takes the driver's properties only in its URL. */
     private static Optional<String> tlsOfUrl(Settings settings, String prefix) {
         Matcher url = POSTGRES_URL.matcher(settings.value(prefix + "url"));
-        if (!url.matches()
-                || url.group(1).matches(SAME_MACHINE)
-                || hasFactory(settings, prefix)
-                || url.group(2).matches("(?is).*[?&](sslmode=verify-full|socketFactory=|sslfactory=).*")) {
+        if (!url.matches() || url.group(1).matches(SAME_MACHINE)) {
             return Optional.empty();
         }
-        boolean hasMode = url.group(2).contains("sslmode=");
+        String rest = url.group(2);
+        boolean hasMode = rest.contains("sslmode=");
+        String remedy = hasMode || prefix.startsWith("delivery.")
+                ? "give " + prefix + "url the parameters sslmode=verify-full&sslrootcert=FILE"
+                : setOptions(prefix);
+        if (rest.contains(TRUSTS_ALL) || trustsAll(settings, prefix)) {
+            return Optional.of(RISK + REMOVE_FACTORY + remedy);
+        }
+        if (hasFactory(settings, prefix)
+                || rest.matches("(?is).*[?&](sslmode=verify-full|socketFactory=|sslfactory=).*")) {
+            return Optional.empty();
+        }
         if (!hasMode
                 && !settings.has(prefix + "sslmode")
-                && (url.group(2).matches(".*[?&]ssl=true.*") || settings.is(prefix + "ssl", "true"))) {
+                && (rest.matches(".*[?&]ssl=true.*") || settings.is(prefix + "ssl", "true"))) {
             // The driver takes this for verify-full.
             return Optional.empty();
         }
-        return hasMode || prefix.startsWith("delivery.")
-                ? Optional.of(RISK + "give " + prefix + "url the parameters sslmode=verify-full&sslrootcert=FILE")
-                : tlsOfOptions(settings, prefix);
+        return adviseIf(hasMode || prefix.startsWith("delivery.") || !isVerified(settings, prefix), RISK + remedy);
     }
 
-    private static Optional<String> tlsOfOptions(Settings settings, String prefix) {
-        return adviseIf(
-                !settings.is(prefix + "sslmode", "verify-full") && !hasFactory(settings, prefix),
-                RISK + "set " + prefix + "sslmode=verify-full and " + prefix + "sslrootcert=FILE");
+    private static String setOptions(String prefix) {
+        return "set " + prefix + "sslmode=verify-full and " + prefix + "sslrootcert=FILE";
+    }
+
+    private static boolean isVerified(Settings settings, String prefix) {
+        return settings.is(prefix + "sslmode", "verify-full") || hasFactory(settings, prefix);
+    }
+
+    /** With this factory, even verify-full checks only the name in a certificate that anyone can have made. */
+    private static boolean trustsAll(Settings settings, String prefix) {
+        return settings.value(prefix + "sslfactory").equals(TRUSTS_ALL);
     }
 
     /** A factory, such as that of Cloud SQL, may check the server in a way that the options don't show. */

@@ -14,6 +14,9 @@ final class SourceRules {
     private static final String INTERVAL = "heartbeat.interval.ms";
     private static final String QUERY = "heartbeat.action.query";
 
+    /** A standby can't write the heartbeat's message. With a query that writes nothing, status doesn't expect one. */
+    private static final String ON_STANDBY = ", replace the following query by select 1 if it reads a standby";
+
     /** Any other transform might fail at a heartbeat, or route it into a topic of events. */
     private static final String IGNORES_HEARTBEATS =
             "io\\.(effectivelyonce|debezium)\\..*(EventRouter|ExtractNewRecordState)";
@@ -57,7 +60,8 @@ final class SourceRules {
                 applies && !(source.number(INTERVAL) > 0 && source.has(QUERY)),
                 "while the tables are quiet, the replication slot can fill the database's disk, and status can't tell"
                         + " whether the connector publishes; make sure that it can write to the topic "
-                        + heartbeatTopic(source.connector().config()) + ", and then set " + INTERVAL + "=" + interval
+                        + heartbeatTopic(source.connector().config()) + (source.has(QUERY) ? "" : ON_STANDBY)
+                        + ", and then set " + INTERVAL + "=" + interval
                         + (source.has(QUERY) ? "" : heartbeatQuery(source)));
     }
 

@@ -46,7 +46,8 @@ public final class UnsafeSettings {
                         SinkRules::converterOfDeliveries,
                         SinkRules::queueHeaders,
                         SecurityRules::secrets,
-                        SecurityRules::tlsOfDeliveryTable);
+                        SecurityRules::tlsOfDeliveryTable,
+                        SecurityRules::tlsOfMailServer);
             case ELASTICSEARCH_SINK -> List.of(SinkRules::isolation, SinkRules::queueHeaders, SecurityRules::secrets);
             case POLLING_SOURCE ->
                 List.of(SourceRules::exactlyOnce, SecurityRules::secrets, SecurityRules::tlsOfConnection);

@@ -41,6 +41,7 @@ class HeartbeatsTest {
             heartbeat.interval.ms  | 0
             heartbeat.action.query | update unpublished set at = now()
             heartbeat.action.query | select pg_logical_emit_message(false, 'heartbeat', '')
+            heartbeat.action.query | select 1
             snapshot.mode          | initial_only
             transforms.outbox.type | org.apache.kafka.connect.transforms.Filter
             transforms.outbox.type | com.example.Unknown""")
