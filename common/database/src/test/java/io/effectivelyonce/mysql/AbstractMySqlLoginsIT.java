@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.database.DatabaseCheck;
 import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.localstack.mysql.MySqlVersion;
 import io.effectivelyonce.localstack.proxy.TcpProxy;
@@ -13,9 +14,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.config.types.Password;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,9 +75,17 @@ abstract class AbstractMySqlLoginsIT extends MySqlFixture {
 
     @Test
     void aFirstLoginWithoutTlsWorksOrNamesWhatItNeeds() throws SQLException {
-        String problem = problems(config(host(database), "useSSL=false")).getOrDefault(DatabaseOptions.URL, "none");
+        AtomicBoolean loggedIn = new AtomicBoolean();
+        Map<String, String> problems = new DatabaseCheck(config(host(database), "useSSL=false"), Duration.ofMinutes(2))
+                .problems(connection -> loggedIn.set(true));
 
-        assertThat(problem).contains(version == MySqlVersion.MARIADB ? "none" : "allowPublicKeyRetrieval=true");
+        if (version == MySqlVersion.MARIADB) {
+            assertThat(problems).isEmpty();
+            assertThat(loggedIn).isTrue();
+        } else {
+            assertThat(problems).containsOnlyKeys(DatabaseOptions.URL);
+            assertThat(problems.get(DatabaseOptions.URL)).contains("allowPublicKeyRetrieval=true");
+        }
         assertThat(isEncrypted(config(host(database), "useSSL=false&allowPublicKeyRetrieval=true")))
                 .isFalse();
     }
