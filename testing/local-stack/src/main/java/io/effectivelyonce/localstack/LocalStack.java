@@ -3,11 +3,13 @@ package io.effectivelyonce.localstack;
 import io.effectivelyonce.localstack.connect.ConnectWorker;
 import io.effectivelyonce.localstack.elasticsearch.ElasticsearchServer;
 import io.effectivelyonce.localstack.kafka.KafkaBroker;
+import io.effectivelyonce.localstack.kafka.KafkaCluster;
 import io.effectivelyonce.localstack.mysql.MySqlServer;
 import io.effectivelyonce.localstack.postgres.PostgresServer;
 import io.effectivelyonce.localstack.server.ManagedServer;
 import io.effectivelyonce.localstack.server.ServerLogs;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,7 +41,7 @@ public final class LocalStack implements AutoCloseable {
     private final Path folder;
     private final Map<String, PostgresServer> postgres;
     private final Optional<MySqlServer> mysql;
-    private final Optional<KafkaBroker> kafka;
+    private final Optional<KafkaCluster> kafka;
     private final Optional<ElasticsearchServer> elasticsearch;
     private final List<ConnectWorker> workers;
 
@@ -47,7 +49,7 @@ public final class LocalStack implements AutoCloseable {
             Path folder,
             Map<String, PostgresServer> postgres,
             Optional<MySqlServer> mysql,
-            Optional<KafkaBroker> kafka,
+            Optional<KafkaCluster> kafka,
             Optional<ElasticsearchServer> elasticsearch,
             List<ConnectWorker> workers) {
         this.folder = folder;
@@ -81,9 +83,14 @@ public final class LocalStack implements AutoCloseable {
         return require(mysql, MySqlServer.NAME);
     }
 
-    /** The Kafka broker. */
+    /** The first Kafka broker. */
     public KafkaBroker kafka() {
-        return require(kafka, "kafka");
+        return brokers().get(0);
+    }
+
+    /** All Kafka brokers. */
+    public List<KafkaBroker> brokers() {
+        return require(kafka, "kafka").brokers();
     }
 
     /** The Elasticsearch node. */
@@ -137,9 +144,11 @@ public final class LocalStack implements AutoCloseable {
     }
 
     private Stream<ManagedServer> allButWorkers() {
-        return Stream.concat(
-                postgres.values().stream(),
-                Stream.of(mysql, kafka, elasticsearch).flatMap(Optional::stream));
+        List<ManagedServer> servers = new ArrayList<>(postgres.values());
+        mysql.ifPresent(servers::add);
+        kafka.ifPresent(cluster -> servers.addAll(cluster.servers()));
+        elasticsearch.ifPresent(servers::add);
+        return servers.stream();
     }
 
     private static <S> S require(Optional<S> server, String name) {

@@ -6,7 +6,7 @@ import io.effectivelyonce.localstack.database.DatabaseServer;
 import io.effectivelyonce.localstack.elasticsearch.ElasticsearchServer;
 import io.effectivelyonce.localstack.elasticsearch.ElasticsearchSettings;
 import io.effectivelyonce.localstack.kafka.BrokerSettings;
-import io.effectivelyonce.localstack.kafka.KafkaBroker;
+import io.effectivelyonce.localstack.kafka.KafkaCluster;
 import io.effectivelyonce.localstack.mysql.MySqlServer;
 import io.effectivelyonce.localstack.mysql.MySqlSettings;
 import io.effectivelyonce.localstack.mysql.MySqlVersion;
@@ -28,7 +28,7 @@ public final class LocalStackBuilder {
     private final Path folder;
     private final Map<String, PostgresServer> postgres = new LinkedHashMap<>();
     private Optional<MySqlServer> mysql = Optional.empty();
-    private Optional<KafkaBroker> kafka = Optional.empty();
+    private Optional<KafkaCluster> kafka = Optional.empty();
     private Optional<ElasticsearchServer> elasticsearch = Optional.empty();
     private final List<WorkerSettings> workers = new ArrayList<>();
 
@@ -74,7 +74,13 @@ public final class LocalStackBuilder {
 
     /** Adds a Kafka broker with changed settings. */
     public LocalStackBuilder kafka(Consumer<BrokerSettings> changes) {
-        kafka = Optional.of(new KafkaBroker(layout, folder, changed(new BrokerSettings(), changes)));
+        kafka = Optional.of(KafkaCluster.ofOne(layout, folder, changed(new BrokerSettings(), changes)));
+        return this;
+    }
+
+    /** Adds three Kafka brokers that replicate every topic, and their controller. */
+    public LocalStackBuilder threeBrokers() {
+        kafka = Optional.of(KafkaCluster.ofThree(layout, folder));
         return this;
     }
 
@@ -110,10 +116,10 @@ public final class LocalStackBuilder {
     private List<ConnectWorker> connectWorkers() {
         List<ConnectWorker> planned = new ArrayList<>();
         for (WorkerSettings worker : workers) {
-            KafkaBroker broker = kafka.orElseThrow(
+            KafkaCluster cluster = kafka.orElseThrow(
                     () -> new IllegalStateException("A worker needs a broker: add kafka() to the stack"));
             String name = "connect-" + (planned.size() + 1);
-            planned.add(new ConnectWorker(name, layout, folder, broker, worker, this::addresses));
+            planned.add(new ConnectWorker(name, layout, folder, cluster, worker, this::addresses));
         }
         return planned;
     }
@@ -123,7 +129,7 @@ public final class LocalStackBuilder {
         Optional.ofNullable(postgres.get(PostgresServer.NAME))
                 .ifPresent(server -> addresses.putAll(address("POSTGRES", server)));
         mysql.ifPresent(server -> addresses.putAll(address("MYSQL", server)));
-        kafka.ifPresent(broker -> addresses.put("KAFKA_BOOTSTRAP_SERVERS", broker.bootstrapServers()));
+        kafka.ifPresent(cluster -> addresses.put("KAFKA_BOOTSTRAP_SERVERS", cluster.bootstrapServers()));
         elasticsearch.ifPresent(server -> addresses.put("ELASTICSEARCH_URL", server.url()));
         return addresses;
     }

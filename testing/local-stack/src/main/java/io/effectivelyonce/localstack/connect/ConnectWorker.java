@@ -1,6 +1,6 @@
 package io.effectivelyonce.localstack.connect;
 
-import io.effectivelyonce.localstack.kafka.KafkaBroker;
+import io.effectivelyonce.localstack.kafka.KafkaCluster;
 import io.effectivelyonce.localstack.server.BuildLayout;
 import io.effectivelyonce.localstack.server.Folders;
 import io.effectivelyonce.localstack.server.JavaServer;
@@ -71,7 +71,7 @@ public final class ConnectWorker extends JavaServer {
             Map.entry("scheduled.rebalance.max.delay.ms", "3000"));
 
     private final BuildLayout layout;
-    private final KafkaBroker kafka;
+    private final KafkaCluster kafka;
     private final WorkerSettings settings;
     private final Supplier<Map<String, String>> addresses;
     private final int port = Ports.free();
@@ -85,7 +85,7 @@ public final class ConnectWorker extends JavaServer {
             String name,
             BuildLayout layout,
             Path stack,
-            KafkaBroker kafka,
+            KafkaCluster kafka,
             WorkerSettings settings,
             Supplier<Map<String, String>> addresses) {
         super(name, stack);
@@ -178,11 +178,15 @@ rootLogger=INFO, out
 
     private Properties properties() {
         Properties properties = new Properties();
-        properties.putAll(DEFAULTS);
+        if (settings.usesDefaults()) {
+            properties.putAll(DEFAULTS);
+        }
         properties.putAll(settings.properties());
         properties.put("bootstrap.servers", kafka.bootstrapServers());
         for (String topic : List.of("config", "offset", "status")) {
-            properties.put(topic + ".storage.replication.factor", "1");
+            properties.put(
+                    topic + ".storage.replication.factor",
+                    Integer.toString(kafka.brokers().size()));
         }
         properties.putAll(settings.settings());
         properties.keySet().removeAll(settings.removed());

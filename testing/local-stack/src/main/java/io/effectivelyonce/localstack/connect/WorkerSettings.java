@@ -24,6 +24,13 @@ public final class WorkerSettings extends BaseSettings<WorkerSettings> {
 
     static final String LOG4J_PART = "worker-log4j";
 
+    /** With the timeouts for production, the demo and the tests would wait for minutes after they kill a worker. */
+    private static final Map<String, String> SHORT_TIMEOUTS = Map.of(
+            "session.timeout.ms", "6000",
+            "consumer.session.timeout.ms", "6000",
+            "scheduled.rebalance.max.delay.ms", "10000",
+            "producer.transaction.timeout.ms", "60000");
+
     private final Map<String, String> properties = new LinkedHashMap<>();
     private final Set<String> removed = new HashSet<>();
     private final List<PluginSource> plugins = new ArrayList<>();
@@ -32,6 +39,7 @@ public final class WorkerSettings extends BaseSettings<WorkerSettings> {
     private Optional<Path> exporterRules = Optional.empty();
     private RestAccess access = RestAccess.OPEN;
     private boolean later;
+    private boolean usesDefaults = true;
 
     public WorkerSettings() {
         // Each plugin has its own copy of its libraries. With the default cache the JVM would discard code and compile
@@ -53,10 +61,24 @@ public final class WorkerSettings extends BaseSettings<WorkerSettings> {
     }
 
     /**
-     * Reads the worker's properties from a file, as for a production worker. The stack replaces only addresses, ports,
-     * {@code plugin.path} and the replication factor of the worker's topics, which can't be the same here.
+     * Reads the worker's properties from a file for production, and shortens the timeouts that decide how soon the
+     * tasks of a killed worker continue.
      */
     public WorkerSettings properties(Path file) {
+        return read(file).properties(SHORT_TIMEOUTS);
+    }
+
+    /**
+     * Reads the worker's properties from a file, and adds none of the stack's defaults. The stack replaces only
+     * addresses, ports, {@code plugin.path} and the replication factor of the worker's topics, which can't be the same
+     * here.
+     */
+    public WorkerSettings unchangedProperties(Path file) {
+        usesDefaults = false;
+        return read(file);
+    }
+
+    private WorkerSettings read(Path file) {
         Properties read = new Properties();
         try (Reader in = Files.newBufferedReader(file)) {
             read.load(in);
@@ -67,7 +89,7 @@ public final class WorkerSettings extends BaseSettings<WorkerSettings> {
         return this;
     }
 
-    /** Sets the worker's properties from a map in the same way. */
+    /** Sets the worker's properties from a map, as from a file. */
     public WorkerSettings properties(Map<String, String> base) {
         properties.putAll(base);
         return this;
@@ -82,8 +104,8 @@ public final class WorkerSettings extends BaseSettings<WorkerSettings> {
     }
 
     /**
-     * Replaces the short timeouts of a properties file, for a worker that no test kills. The worker then keeps its
-     * tasks and its transactions if the machine stalls for a moment.
+     * Replaces the short timeouts of {@link #properties(Path)}, for a worker that no test kills. The worker then keeps
+     * its tasks and its transactions if the machine stalls for a moment.
      */
     public WorkerSettings longTimeouts() {
         return set("session.timeout.ms", LONG_TIMEOUT_MS)
@@ -156,6 +178,10 @@ public final class WorkerSettings extends BaseSettings<WorkerSettings> {
 
     RestAccess access() {
         return access;
+    }
+
+    boolean usesDefaults() {
+        return usesDefaults;
     }
 
     boolean isLater() {

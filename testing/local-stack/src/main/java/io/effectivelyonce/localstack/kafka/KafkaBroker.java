@@ -34,22 +34,31 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
-/** A Kafka broker that is its own KRaft controller. Topics are not created automatically. */
+/** A server of a {@link KafkaCluster}, usually its only one. Topics are not created automatically. */
 public final class KafkaBroker extends JavaServer {
     private static final String PART = "broker";
     private static final Duration FORMAT = Duration.ofMinutes(5);
     private static final Duration LEADERS = Duration.ofMinutes(2);
     private static final int PROBE_MS = 5_000;
 
+    /** All clusters can have the same id, because they never connect to each other. */
+    private static final Uuid CLUSTER_ID = new Uuid(1, 1);
+
     private final BuildLayout layout;
     private final BrokerSettings brokerSettings;
+    private final KafkaNode node;
     private final int port = Ports.free();
-    private final int controllerPort = Ports.free();
 
-    public KafkaBroker(BuildLayout layout, Path stack, BrokerSettings brokerSettings) {
-        super("kafka", stack);
+    KafkaBroker(BuildLayout layout, Path stack, BrokerSettings brokerSettings, KafkaNode node) {
+        super(node.name(), stack);
         this.layout = layout;
         this.brokerSettings = brokerSettings;
+        this.node = node;
+    }
+
+    /** The id by which Kafka's metadata name this broker. */
+    public int id() {
+        return node.id();
     }
 
     /** The {@code bootstrap.servers} for clients. */
@@ -124,18 +133,16 @@ public final class KafkaBroker extends JavaServer {
         }
     }
 
-    /**
-     * An empty data folder, which is formatted once for all brokers. They have the same cluster id, but never connect
-     * to each other.
-     */
+    /** An empty data folder, which is formatted once for this node of all clusters. */
     private Path formatted() throws IOException {
-        Path prepared = SharedFolderCache.folder(layout.target(PART).resolve("formatted-by-" + server()), folder -> {
+        Path shared = layout.target(PART).resolve(name() + "-formatted-by-" + server());
+        Path prepared = SharedFolderCache.folder(shared, folder -> {
             Path settings = folder.resolve("server.properties");
             write(properties(folder.resolve("data")), settings);
             List<String> command = new ArrayList<>(List.of(Jdk.current().program("java")));
             command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", layout.classPath(PART)));
             command.addAll(List.of("kafka.tools.StorageTool", "format", "-t"));
-            command.addAll(List.of(Uuid.randomUuid().toString(), "-c", settings.toString()));
+            command.addAll(List.of(CLUSTER_ID.toString(), "-c", settings.toString()));
             ServerProcess.run(command, folder, log(), FORMAT);
         });
         return prepared.resolve("data");
@@ -157,8 +164,8 @@ public final class KafkaBroker extends JavaServer {
 
     private Properties properties(Path data) {
         Properties properties = new Properties();
-        properties.put("process.roles", "broker,controller");
-        properties.put("node.id", "1");
+        properties.put("process.roles", node.roles());
+        properties.put("node.id", Integer.toString(node.id()));
         // The defaults of the internal topics need three brokers.
         for (String internal : List.of("offsets.topic", "transaction.state.log")) {
             properties.put(internal + ".replication.factor", "1");
@@ -188,10 +195,18 @@ public final class KafkaBroker extends JavaServer {
                 Long.toString(Duration.ofDays(365).toMillis()));
         properties.putAll(brokerSettings.settings());
         properties.put("log.dirs", data.toString());
-        properties.put("listeners", "PLAINTEXT://127.0.0.1:" + port + ",CONTROLLER://127.0.0.1:" + controllerPort);
-        properties.put("advertised.listeners", "PLAINTEXT://127.0.0.1:" + port);
+        String controller = "127.0.0.1:" + node.controllerPort();
+        List<String> listeners = new ArrayList<>();
+        if (node.isBroker()) {
+            listeners.add("PLAINTEXT://" + bootstrapServers());
+            properties.put("advertised.listeners", "PLAINTEXT://" + bootstrapServers());
+        }
+        if (node.isController()) {
+            listeners.add("CONTROLLER://" + controller);
+        }
+        properties.put("listeners", String.join(",", listeners));
         properties.put("controller.listener.names", "CONTROLLER");
-        properties.put("controller.quorum.voters", "1@127.0.0.1:" + controllerPort);
+        properties.put("controller.quorum.voters", KafkaNode.CONTROLLER + "@" + controller);
         properties.put("inter.broker.listener.name", "PLAINTEXT");
         properties.put("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT");
         brokerSettings.saslPort().ifPresent(secured -> {
@@ -223,6 +238,10 @@ public final class KafkaBroker extends JavaServer {
 
     @Override
     protected void probe() throws IOException, ExecutionException {
+        if (!node.isBroker()) {
+            new Socket(InetAddress.getLoopbackAddress(), node.controllerPort()).close();
+            return;
+        }
         // checked first, because an admin client without a broker fills the caller's log with warnings
         new Socket(InetAddress.getLoopbackAddress(), port).close();
         Map<String, Object> config = Map.of(

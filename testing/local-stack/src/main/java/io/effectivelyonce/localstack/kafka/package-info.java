@@ -1,2 +1,2 @@
-/** The Kafka broker. */
+/** Kafka's brokers. */
 package io.effectivelyonce.localstack.kafka;
