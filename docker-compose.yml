@@ -16,6 +16,8 @@
 #   docker compose --profile monitoring up
 #
 # Name the profile before "down" too, or these two stay.
+#
+# The health checks run every few seconds, because each container starts only when those that it needs are healthy.
 
 services:
   kafka:
@@ -35,8 +37,6 @@ services:
       KAFKA_TRANSACTION_STATE_LOG_MIN_ISR: "1"
       KAFKA_SHARE_COORDINATOR_STATE_TOPIC_REPLICATION_FACTOR: "1"
       KAFKA_SHARE_COORDINATOR_STATE_TOPIC_MIN_ISR: "1"
-      KAFKA_TRANSACTION_ABORT_TIMED_OUT_TRANSACTION_CLEANUP_INTERVAL_MS: "1000"
-      KAFKA_GROUP_INITIAL_REBALANCE_DELAY_MS: "0"
       # The sinks create missing topics, as the sources would. Otherwise their consumers log a warning twice a second.
       KAFKA_AUTO_CREATE_TOPICS_ENABLE: "true"
       KAFKA_NUM_PARTITIONS: "4"

@@ -33,7 +33,6 @@ spec:
     heartbeat.interval.ms: 10000
     heartbeat.action.query: select pg_logical_emit_message(true, 'heartbeat', '')
     message.prefix.exclude.list: heartbeat
-    producer.override.max.block.ms: 25000
     transforms: outbox
     transforms.outbox.type: io.effectivelyonce.outbox.OutboxEventRouter
     transforms.outbox.table.include.list: public.outbox
@@ -78,7 +77,6 @@ spec:
     heartbeat.interval.ms: 10000
     heartbeat.action.query: select pg_logical_emit_message(true, 'heartbeat', '')
     message.prefix.exclude.list: heartbeat
-    producer.override.max.block.ms: 25000
     transforms: outbox
     transforms.outbox.type: io.effectivelyonce.outbox.OutboxEventRouter
     transforms.outbox.table.include.list: public.email_outbox
@@ -186,7 +184,6 @@ spec:
   config:
     exactly.once.support: required
     transaction.boundary: poll
-    producer.override.transaction.timeout.ms: 60000
     database.hostname: '${env:POSTGRES_HOST}'
     database.port: '${env:POSTGRES_PORT}'
     database.user: '${env:POSTGRES_USER}'

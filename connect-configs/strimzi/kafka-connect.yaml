@@ -43,12 +43,10 @@ spec:
     header.converter: org.apache.kafka.connect.storage.StringConverter
     exactly.once.source.support: enabled
     consumer.isolation.level: read_committed
-    producer.transaction.timeout.ms: 60000
-    session.timeout.ms: 6000
-    heartbeat.interval.ms: 2000
-    consumer.session.timeout.ms: 6000
-    consumer.heartbeat.interval.ms: 2000
-    scheduled.rebalance.max.delay.ms: 10000
+    producer.transaction.timeout.ms: 300000
+    worker.sync.timeout.ms: 45000
+    session.timeout.ms: 20000
+    scheduled.rebalance.max.delay.ms: 60000
     offset.flush.interval.ms: 5000
     config.providers: env
     config.providers.env.class: org.apache.kafka.common.config.provider.EnvVarConfigProvider

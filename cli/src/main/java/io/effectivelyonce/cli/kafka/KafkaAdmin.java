@@ -207,7 +207,8 @@ public final class KafkaAdmin implements AutoCloseable {
             return "refuses the login (" + cause.getMessage() + "); check sasl.* and ssl.* in " + settings.origin();
         }
         return cause instanceof TimeoutException
-                ? "doesn't respond; check the address, and security.protocol in " + settings.origin()
+                ? "doesn't respond; check whether one of its brokers is down. If all of them run, check the address,"
+                        + " and security.protocol in " + settings.origin()
                 : "reports: " + cause.getMessage();
     }
 

@@ -63,8 +63,9 @@ record ObservedProgress(Duration maxAge, OffsetSample before, OffsetSample after
         return Health.stuck(
                 missing.isEmpty() ? delay() : delay() + ", and the topic " + missing + " doesn't exist",
                 "if the worker's log names a topic with UNKNOWN_TOPIC_OR_PARTITION, create it before any restart, which"
-                        + " could block the whole worker. Give a deleted topic as many partitions as it had. Restart"
-                        + " the task only if it fails afterwards. For other causes, see "
+                        + " could block the whole worker. Give a deleted topic as many partitions as it had, and add a"
+                        + " partition that a row names. Restart the task only if it fails afterwards. If nothing is"
+                        + " missing, check the brokers, and see "
                         + DebeziumProgress.PAGE);
     }
 

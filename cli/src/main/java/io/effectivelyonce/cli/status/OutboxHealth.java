@@ -75,8 +75,15 @@ record OutboxHealth(OutboxInspector outbox, OutboxStatus rows, Connector connect
             Polling.pause(Polling.PAUSE);
         } while (System.nanoTime() - end < 0);
         String silence = "no task has taken a row for " + outbox.reactionTime().toSeconds() + " s, or noted why";
-        String remedy = "check that the connector runs and that its worker reaches the database; see the worker's log";
-        return withBacklog(Health.State.STUCK, outbox.problem().orElse(silence) + "; ", remedy);
+        Optional<String> problem = outbox.problem();
+        if (problem.isPresent()) {
+            return withBacklog(Health.State.STUCK, problem.get() + "; ", "repair that, and see the worker's log");
+        }
+        // Connect keeps its tasks' states in Kafka, so during an outage a task that has ended still shows as RUNNING.
+        String remedy = "check the brokers, without which Connect can't start a task or report that one has ended. If"
+                + " they are healthy, check that the connector runs and that its worker reaches the database; see the"
+                + " worker's log";
+        return withBacklog(Health.State.STUCK, silence + "; ", remedy);
     }
 
     private Health flowing() {
@@ -98,7 +105,8 @@ record OutboxHealth(OutboxInspector outbox, OutboxStatus rows, Connector connect
         if (missing.isEmpty()) {
             return Health.stuck(
                     stall.reason() + "; " + rows.line(),
-                    "check the brokers and their ACLs, a schema registry, and the size limits of the producer and the topic");
+                    "check the brokers and their ACLs, a schema registry, the size limits of the producer and the topic,"
+                            + " and that the topic has the partition that a row names");
         }
         return Health.stuck(
                 "the topic " + String.join(", ", missing) + " doesn't exist; " + rows.line(),

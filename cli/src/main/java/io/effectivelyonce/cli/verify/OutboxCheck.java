@@ -204,8 +204,19 @@ final class OutboxCheck {
             tally.add(Grade.PENDING, RowOutcome.WAITING, search.sought.size());
         } else {
             search.sought.values().forEach(event -> countAbsent(outbox, event));
+            noteThatDebeziumMayWait();
         }
         search.sought.clear();
+    }
+
+    /** On MySQL, a Debezium that waits for Kafka looks like one that has passed the rows, and status can't tell. */
+    private void noteThatDebeziumMayWait() {
+        if (connector.kind() == ConnectorKind.DEBEZIUM_MYSQL && tally.count(Grade.WRONG, Grade.DOUBTFUL) > 0) {
+            tally.fail(
+                    "whether it waits for Kafka",
+                    "If its newest rows are absent too, first look for a missing topic or partition, or a broker that"
+                            + " is down; see docs/operating/troubleshooting.md#debezium-publishes-nothing");
+        }
     }
 
     /**

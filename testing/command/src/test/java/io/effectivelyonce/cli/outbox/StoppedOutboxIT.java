@@ -42,6 +42,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.config.ConfigResource;
@@ -62,6 +63,7 @@ class StoppedOutboxIT {
     /** With the intervals of these tests, {@code status} regards an offset as old after this time. */
     private static final Duration OFFSET_LIMIT = Duration.ofSeconds(67);
 
+    private static final String LIMITED_WAIT = "producer.override.max.block.ms=25000";
     private static final String RUNBOOK = "docs/runbook/dead-letters.md";
     private static final Path PARTS = SecuredStack.ROOT.resolve("testing/local-stack/parts");
 
@@ -126,7 +128,8 @@ class StoppedOutboxIT {
     List<DynamicTest> tellsStoppedFromHealthy() throws Exception {
         // The cases that wait for an old offset come first, so that the others run while they wait.
         start("reports a deleted topic", this::reportsDeletedTopic, GUIDE);
-        start("reports a missing topic", this::reportsMissingTopic, GUIDE_EXACTLY_ONCE);
+        start("reports a missing topic", this::reportsMissingTopic, SAMPLE);
+        start("reports a missing partition", this::reportsMissingPartition, SAMPLE, POLLING_SAMPLE);
         start("reports an unmoved offset", this::reportsUnmovedOffset, GUIDE);
         start("accepts a backlog", this::acceptsBacklog, SAMPLE);
         start("accepts a quiet database", this::acceptsQuiet, SAMPLE);
@@ -139,7 +142,8 @@ class StoppedOutboxIT {
         start("reports a shared slot", this::reportsSharedSlot, GUIDE);
         start("accepts no heartbeats", this::acceptsNoHeartbeats, GUIDE);
         start("accepts a login plugin", this::acceptsLoginPlugin, GUIDE);
-        start("explains a missing topic", this::explainsMissingTopic, SAMPLE);
+        start("explains a missing topic", this::explainsMissingTopic, GUIDE_EXACTLY_ONCE);
+        start("reports a topic for which it waits", this::reportsAwaitedTopic, POLLING_SAMPLE);
         start("explains sizes", this::explainsSizes, GUIDE);
         start("explains keys and names", this::explainsKeysAndNames, POLLING_SAMPLE);
         start("explains times and partitions", this::explainsTimesAndPartitions, SAMPLE);
@@ -216,10 +220,49 @@ class StoppedOutboxIT {
         createTopicAsAdvised(outbox, "offset");
     }
 
-    /** The samples limit the producer's wait for a topic, so their tasks fail. */
-    private void explainsMissingTopic(DeployedOutbox outbox) throws Exception {
+    private void reportsAwaitedTopic(DeployedOutbox outbox) throws Exception {
         createTopicsBeforehand(outbox);
         outbox.start();
+        outbox.insert("parcel", 1, 0);
+        outbox.awaitStatus(1, "stuck", outbox.name + ".parcel doesn't exist");
+
+        stack.kafka().createTopic(outbox.name + ".parcel", 1);
+        outbox.awaitPublishedOnce("parcel");
+        awaitRepaired(outbox);
+    }
+
+    private void reportsMissingPartition(DeployedOutbox outbox) throws Exception {
+        outbox.database.run("alter table outbox add part int default 0");
+        outbox.start("transforms.outbox.table.fields.additional.placement=part:partition");
+        outbox.database.run("alter table outbox alter part set default 1");
+        outbox.insert("parcel", 1, 0);
+        outbox.database.run("alter table outbox alter part set default 0");
+        if (outbox.setup == SAMPLE) {
+            awaitOldOffset();
+        }
+        outbox.awaitStatus(1, "stuck", "partition that a row names");
+
+        admin.createPartitions(Map.of(outbox.name + ".parcel", NewPartitions.increaseTo(2)))
+                .all()
+                .get();
+        if (outbox.setup == SAMPLE) {
+            restartAfterExpiredTransaction(outbox);
+        }
+        awaitRepaired(outbox);
+    }
+
+    /** The task fails if its transaction has expired while it waited. */
+    private static void restartAfterExpiredTransaction(DeployedOutbox outbox) {
+        patiently().pollInterval(Duration.ofSeconds(4)).untilAsserted(() -> {
+            outbox.restart();
+            outbox.run("status").exits(0);
+        });
+    }
+
+    /** A task fails only if its connector limits the producer's wait for a topic. */
+    private void explainsMissingTopic(DeployedOutbox outbox) throws Exception {
+        createTopicsBeforehand(outbox);
+        outbox.start(LIMITED_WAIT);
         outbox.insert("parcel", 1, 0);
         outbox.awaitFailure().prints(".parcel not present in metadata", "create the topic", "/tasks/0/restart");
 
@@ -251,11 +294,7 @@ class StoppedOutboxIT {
         assertThat(status.path("stalled").asText()).contains("Connect reports no failure");
         stack.kafka().createTopic(outbox.name + ".parcel", 1);
         if (outbox.setup != GUIDE) {
-            // The task fails if its transaction has expired meanwhile.
-            patiently().pollInterval(Duration.ofSeconds(4)).untilAsserted(() -> {
-                outbox.restart();
-                outbox.run("status").exits(0);
-            });
+            restartAfterExpiredTransaction(outbox);
         }
         outbox.awaitPublishedOnce("parcel");
         outbox.awaitPublishedOnce("order");
@@ -468,6 +507,7 @@ class StoppedOutboxIT {
         outbox.database.run(
                 "update outbox set created_at = now() + interval '1 day'; alter table outbox add part int default 1");
         outbox.deploy(
+                LIMITED_WAIT,
                 "transforms.outbox.table.field.event.timestamp=created_at",
                 "transforms.outbox.table.fields.additional.placement=part:partition");
         outbox.awaitFailure().prints("Partition 1", "correct the option that chooses it");

@@ -35,8 +35,8 @@ class PollingBrokerOutageIT {
     void survivesKilledOrFrozenBroker() throws Exception {
         Map<String, String> config = checkout.config("polling/source-outbox");
         config.put("transforms.outbox.route.topic.replacement", NAME);
-        Duration outage = Duration.ofMillis(Long.parseLong(config.get("producer.override.max.block.ms")))
-                .plusSeconds(10);
+        // A producer waits 30 seconds for the response to a request.
+        Duration outage = Duration.ofSeconds(35);
         try (LocalStack stack = start("polling-outage")) {
             createShop(stack);
             KafkaBroker kafka = stack.kafka();
@@ -68,7 +68,7 @@ class PollingBrokerOutageIT {
     void namesMissingTopicAndWaits() throws Exception {
         Map<String, String> config = checkout.config("polling/source-outbox");
         config.put("transforms.outbox.route.topic.replacement", "missing");
-        config.keySet().removeIf(key -> key.startsWith("topic.creation.") || key.endsWith("max.block.ms"));
+        config.keySet().removeIf(key -> key.startsWith("topic.creation."));
         try (LocalStack stack = start("polling-missing-topic")) {
             createShop(stack);
             insert();

@@ -20,6 +20,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -124,6 +126,44 @@ class MySqlOnlineChangeIT {
         stack.connect().rest().resume(source);
         assertPublishesRow(source, store, "outbox");
         stack.connect().rest().delete(source);
+    }
+
+    /** Only {@code verify} shows that Debezium waits for Kafka, because {@code status} can't tell on MySQL. */
+    @Test
+    void reportsMissingTopicAndPartition() throws Exception {
+        String source = "source-depot";
+        Database depot = stack.mysql().database("depot");
+        depot.run("create table outbox like shop.outbox", "alter table outbox add part int default 1");
+        Map<String, String> config = CHECKOUT.config("mysql/source-outbox");
+        config.replaceAll((option, value) -> value.replace("shop", "depot"));
+        config.put("transforms.outbox.route.topic.replacement", source);
+        config.put("transforms.outbox.table.fields.additional.placement", "part:partition");
+        config.keySet().removeIf(option -> option.startsWith("topic.creation."));
+        stack.kafka().createTopic("__debezium-heartbeat.depot", 1);
+        insertRow(depot, "outbox");
+        stack.connect().rest().put(source, config);
+        stack.connect().rest().awaitRunning(source, LIMIT);
+        assertVerifyFails(source);
+
+        stack.kafka().createTopic(source, 1);
+        assertVerifyFails(source);
+
+        try (Admin admin = stack.kafka().admin()) {
+            admin.createPartitions(Map.of(source, NewPartitions.increaseTo(2)))
+                    .all()
+                    .get();
+        }
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(CommandRun.on(stack.connect(), "verify " + source)
+                                .output())
+                        .contains("1 published"));
+        stack.connect().rest().delete(source);
+    }
+
+    private static void assertVerifyFails(String source) {
+        CommandRun verify = CommandRun.on(stack.connect(), "verify " + source);
+        assertThat(verify.exitCode()).as(verify.output()).isOne();
+        assertThat(verify.output()).contains("it is not in " + source, "missing topic or partition");
     }
 
     private void insertRow(Database database, String table) throws SQLException {

@@ -327,6 +327,7 @@ class PollingOutboxIT {
         insert("o", "Paid");
         Map<String, String> config = debezium(polling());
         config.put(TRANSFORM + "table.fields.additional.placement", "part:partition");
+        config.put("producer.override.max.block.ms", "25000");
         register("misplaced", config);
 
         await().atMost(LIMIT)

@@ -56,6 +56,8 @@ public record SecuredWorker(ConnectWorker worker, ConnectWorker second, Path etc
                     .properties(properties("worker-secured.properties"))
                     .cluster("secured")
                     .longTimeouts()
+                    // Tests stop a worker, and wait until the other one has its tasks.
+                    .set("scheduled.rebalance.max.delay.ms", 10_000)
                     .andJvm("-Djava.security.auth.login.config=" + etc.resolve("rest-jaas.conf"))
                     .plugin(checkout.bundle())
                     .plugin(older)
