@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.effectivelyonce.localstack.DatabaseExtension;
-import io.effectivelyonce.sink.config.TablesPage;
 import io.effectivelyonce.sink.testing.LogCapture;
+import io.effectivelyonce.sink.testing.TableFiles;
+import java.sql.Connection;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Nested;
@@ -72,10 +73,21 @@ abstract class AbstractSourceIT extends SourceFixture {
     }
 
     @Test
-    void usesTablesOfManualWithoutCreatePrivilege() throws Exception {
-        database.run(TablesPage.migration(database.url(), database.name(), "outbox-source"));
+    void createsTablesOfFile() throws Exception {
+        insert("a");
+        try (SourceHarness source = start()) {
+            assertThat(source.drain()).containsExactly("a");
+        }
+        try (Connection connection = database.connection()) {
+            TableFiles.of(database.url(), "outbox-source").assertSameAsTablesIn(connection);
+        }
+    }
+
+    @Test
+    void usesTablesOfFileWithoutCreatePrivilege() throws Exception {
+        database.run(TableFiles.of(database.url(), "outbox-source").withNewUser(database.name()));
         database.run("grant select, update (published_at) on outbox_event to " + database.name());
-        String[] user = {"connection.user", database.name(), "connection.password", TablesPage.PASSWORD};
+        String[] user = {"connection.user", database.name(), "connection.password", TableFiles.PASSWORD};
         insert("a");
 
         assertThat(problems(user)).isEmpty();

@@ -9,6 +9,7 @@ import io.effectivelyonce.sink.inspect.SinkInspector;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import io.effectivelyonce.sink.testing.TableFiles;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -94,6 +95,20 @@ abstract class AbstractDeliveryIT {
         assertThat(server.count("MAIL")).isEqualTo(40);
         assertThat(database.rows("SELECT response FROM deliveries"))
                 .allMatch(response -> response.contains("queued as 4F2A") && response.contains("@example.com>"));
+    }
+
+    @Test
+    void usesTableOfFileWithoutCreatePrivilege() throws IOException {
+        database.run(TableFiles.of(database.url(), "deliveries").withNewUser(database.name()));
+        config.put("delivery.connection.user", database.name());
+        config.put("delivery.connection.password", TableFiles.PASSWORD);
+        config.put("delivery.table.create", "false");
+        List<SinkRecord> mails = TestConfigs.mails(topic, 1);
+        write(mails);
+
+        assertThat(write(mails).count(Outcome.DUPLICATE)).isEqualTo(1);
+        assertThat(server.subjects()).hasSize(1);
+        assertThat(statuses()).containsExactly("sent");
     }
 
     @Test

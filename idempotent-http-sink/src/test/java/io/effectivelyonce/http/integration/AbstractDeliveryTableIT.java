@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.delivery.table.SameRules;
 import io.effectivelyonce.http.config.HttpSinkConfig;
-import io.effectivelyonce.sink.config.TablesPage;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import io.effectivelyonce.sink.testing.TableFiles;
 import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,12 +62,23 @@ abstract class AbstractDeliveryTableIT {
     }
 
     @Test
-    void usesTableOfManualWithoutCreatePrivilege() throws IOException {
+    void createsTableOfFile() throws IOException, SQLException {
+        try (Receiver receiver = Receiver.start();
+                SinkTaskHarness task = TestConfigs.start(receiver.url(), table.options("fail"))) {
+            task.write(SinkRecords.newTopic().mails(1));
+        }
+        try (Connection connection = table.database().connection()) {
+            TableFiles.of(table.database().url(), "deliveries").assertSameAsTablesIn(connection);
+        }
+    }
+
+    @Test
+    void usesTableOfFileWithoutCreatePrivilege() throws IOException {
         String user = table.database().name();
-        table.database().run(TablesPage.migration(table.database().url(), user, "HTTP sink"));
+        table.database().run(TableFiles.of(table.database().url(), "deliveries").withNewUser(user));
         Map<String, String> options = table.options("fail");
         options.put("delivery.connection.user", user);
-        options.put("delivery.connection.password", TablesPage.PASSWORD);
+        options.put("delivery.connection.password", TableFiles.PASSWORD);
         options.put("delivery.response.fields", "id");
         List<SinkRecord> mails = SinkRecords.newTopic().mails(2);
         try (Receiver receiver = Receiver.start()) {
