@@ -114,7 +114,6 @@
                 <include>io/effectivelyonce/sink/config/ForeignOptionsSection*</include>
                 <include>io/effectivelyonce/sink/config/ManualPage*</include>
                 <include>io/effectivelyonce/sink/config/Option*</include>
-                <include>io/effectivelyonce/sink/config/TablesPage*</include>
                 <include>io/effectivelyonce/sink/simulation/**</include>
                 <include>io/effectivelyonce/sink/testing/**</include>
                 <include>org/apache/kafka/connect/runtime/**</include>

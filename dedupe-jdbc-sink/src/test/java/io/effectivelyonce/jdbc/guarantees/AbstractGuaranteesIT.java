@@ -8,6 +8,7 @@ import io.effectivelyonce.jdbc.guarantees.claims.AbstractOwnClaimsIT;
 import io.effectivelyonce.jdbc.guarantees.claims.AbstractRecreatedTopicIT;
 import io.effectivelyonce.jdbc.guarantees.claims.AbstractRetentionIT;
 import io.effectivelyonce.jdbc.guarantees.claims.AbstractSinkTablesIT;
+import io.effectivelyonce.jdbc.guarantees.claims.AbstractTableFilesIT;
 import io.effectivelyonce.jdbc.guarantees.connections.AbstractLoginPluginsIT;
 import io.effectivelyonce.jdbc.guarantees.connections.AbstractSessionIT;
 import io.effectivelyonce.jdbc.guarantees.crashes.AbstractOutageIT;
@@ -77,6 +78,13 @@ abstract class AbstractGuaranteesIT {
     @Nested
     class SinkTables extends AbstractSinkTablesIT {
         SinkTables() {
+            super(server());
+        }
+    }
+
+    @Nested
+    class TableFiles extends AbstractTableFilesIT {
+        TableFiles() {
             super(server());
         }
     }

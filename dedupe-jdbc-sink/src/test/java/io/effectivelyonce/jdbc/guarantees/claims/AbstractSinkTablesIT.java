@@ -28,9 +28,8 @@ public abstract class AbstractSinkTablesIT extends SuitePart {
     }
 
     @Test
-    void expiresClaimsInTablesOfManualWithoutCreatePrivilege() throws IOException {
-        JdbcSinkProperties setup = server.onTablesOfManual(
-                        server.counting(), "JDBC sink: claims with dedupe.retention.ms", "JDBC sink: offsets")
+    void expiresClaimsInTablesOfFilesWithoutCreatePrivilege() throws IOException {
+        JdbcSinkProperties setup = server.onTableFiles(server.counting(), "claims-retention", "offsets")
                 .set("dedupe.consumer", "billing")
                 .set("event.time.from", "value.at")
                 .set("dedupe.retention.ms", Long.toString(Duration.ofDays(10).toMillis()));

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.localstack.DatabaseExtension;
 import io.effectivelyonce.localstack.PostgresExtension;
-import io.effectivelyonce.sink.config.TablesPage;
+import io.effectivelyonce.sink.testing.TableFiles;
 import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
@@ -73,10 +73,12 @@ public record ServerUnderTest(DatabaseExtension db, String scheme) {
         return setup.set("connection.user", db.name()).set("connection.password", "secret");
     }
 
-    /** Creates tables from these blocks of the manual, and connects as a new user who has only their grants. */
-    public JdbcSinkProperties onTablesOfManual(JdbcSinkProperties setup, String... titles) throws IOException {
-        db.run(TablesPage.migration(db.url(), db.name(), titles));
-        return setup.set("connection.user", db.name()).set("connection.password", TablesPage.PASSWORD);
+    /**
+     * Creates tables from these files of connect-configs/tables, and connects as a new user who has only their grants.
+     */
+    public JdbcSinkProperties onTableFiles(JdbcSinkProperties setup, String... files) throws IOException {
+        db.run(TableFiles.of(db.url(), files).withNewUser(db.name()));
+        return setup.set("connection.user", db.name()).set("connection.password", TableFiles.PASSWORD);
     }
 
     private JdbcSinkProperties connected(JdbcSinkProperties setup) {

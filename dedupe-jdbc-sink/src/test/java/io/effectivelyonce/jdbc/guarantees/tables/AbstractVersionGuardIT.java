@@ -12,6 +12,7 @@ import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import io.effectivelyonce.sink.testing.TableFiles;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -34,13 +35,20 @@ public abstract class AbstractVersionGuardIT extends TableModePart {
     }
 
     @Test
-    void usesTablesOfManualWithoutCreatePrivilege() throws IOException {
+    void createsDeletedRowsTableOfFile() throws IOException, SQLException {
         db.run(ORDERS);
-        JdbcSinkProperties setup = server.onTablesOfManual(
-                guarded("hard"),
-                "JDBC sink: claims that are kept forever",
-                "JDBC sink: offsets",
-                "JDBC sink: table mode with versions and hard deletes");
+        try (SinkTaskHarness task = guarded("hard").start()) {
+            task.write(versionedRow(0, 1, 1, null));
+        }
+        try (Connection connection = db.connection()) {
+            TableFiles.of(db.url(), "deleted-rows").assertSameAsTablesIn(connection);
+        }
+    }
+
+    @Test
+    void usesTablesOfFilesWithoutCreatePrivilege() throws IOException {
+        db.run(ORDERS);
+        JdbcSinkProperties setup = server.onTableFiles(guarded("hard"), "claims", "offsets", "deleted-rows");
         db.run("GRANT SELECT, INSERT, UPDATE, DELETE ON orders TO " + db.name());
         assertThat(setup.problems()).isEmpty();
 

@@ -8,10 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.sink.Outcome;
-import io.effectivelyonce.sink.config.TablesPage;
-import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
-import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.sql.Connection;
@@ -225,57 +222,6 @@ class PostgresRetentionIT {
         }
         assertThat(problems).isEmpty();
         assertThat(balance()).isEqualTo("28");
-    }
-
-    @Test
-    void addsPartitionsToTableOfManual() throws IOException {
-        JdbcSinkProperties sink = onDailyTableOfManual();
-        assertThat(sink.problems()).isEmpty();
-        try (SinkTaskHarness task = sink.start()) {
-            task.write(paid(0, 1, 1));
-            task.write(paid(1, 2, 6));
-            task.write(paid(2, 1, 1));
-        }
-        assertThat(amounts()).containsExactly("1", "2");
-    }
-
-    @Test
-    void namesPrivilegeForPartitions() throws IOException {
-        JdbcSinkProperties sink = onDailyTableOfManual();
-        postgres.run("REVOKE CREATE ON SCHEMA public FROM " + postgres.name());
-        try (LogCapture log = new LogCapture();
-                SinkTaskHarness task = sink.start()) {
-            await().atMost(CLEANED).untilAsserted(() -> assertThat(log.text()).contains("CREATE on its schema"));
-            postgres.run("GRANT CREATE ON SCHEMA public TO " + postgres.name());
-            task.write(paid(0, 1, 1));
-        }
-        assertThat(amounts()).containsExactly("1");
-    }
-
-    /** Runs the manual's blocks as a role for migrations, which is no superuser. */
-    private static JdbcSinkProperties onDailyTableOfManual() throws IOException {
-        String role = postgres.name();
-        String[] roleAndBlocks = TablesPage.migration(
-                        postgres.url(),
-                        role,
-                        "JDBC sink: claims with dedupe.retention.ms and dedupe.table.layout=daily",
-                        "JDBC sink: offsets")
-                .split("\n", 2);
-        postgres.run(roleAndBlocks[0]);
-        postgres.run("""
-                GRANT ALL ON ALL TABLES IN SCHEMA public TO %1$s;
-                GRANT ALL ON ALL SEQUENCES IN SCHEMA public TO %1$s;
-                CREATE ROLE %1$s_flyway;
-                ALTER SCHEMA public OWNER TO %1$s_flyway;
-                GRANT %1$s TO %1$s_flyway;
-                SET ROLE %1$s_flyway;
-                %2$s
-                RESET ROLE""".formatted(role, roleAndBlocks[1]));
-        return keeping("daily")
-                .set("connection.user", role)
-                .set("connection.password", TablesPage.PASSWORD)
-                .set("dedupe.table.create", "false")
-                .set("offsets.table.create", "false");
     }
 
     @Test

@@ -62,6 +62,8 @@ class ComposeTest {
         for (String sources : List.of(
                 "testing/end-to-end/src",
                 "testing/compatibility/src",
+                "dedupe-jdbc-sink/src/test",
+                "outbox-source/src/test",
                 "es-versioned-sink/src/test",
                 "idempotent-http-sink/src/test")) {
             try (Stream<Path> files = Files.walk(checkout.root().resolve(sources))) {
