@@ -20,8 +20,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BlocksOnPagesTest {
     private static final Path DOCS = Sources.ROOT.resolve("docs");
 
-    /** The SQL of these pages goes into the files of a migration tool, which has its own transactions. */
-    private static final List<String> MIGRATIONS = List.of("reference/tables.md", "recipes/stored-function.md");
+    /** The SQL of this page goes into the files of a migration tool, which has its own transactions. */
+    private static final String MIGRATION = "recipes/stored-function.md";
 
     @Test
     void stopsEveryBlockAtFirstError() throws IOException {
@@ -66,7 +66,7 @@ class BlocksOnPagesTest {
         return switch (block.getInfo()) {
             case "sh", "shell", "bash" ->
                 isNightlyScript(text) || showsResult(block) ? List.of() : BlockRules.checkShell(text);
-            case "sql" -> MIGRATIONS.stream().anyMatch(page::endsWith) ? List.of() : BlockRules.checkSql(text);
+            case "sql" -> page.endsWith(MIGRATION) ? List.of() : BlockRules.checkSql(text);
             default -> List.of();
         };
     }

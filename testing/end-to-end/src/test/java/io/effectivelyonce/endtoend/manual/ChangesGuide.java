@@ -8,6 +8,8 @@ import io.effectivelyonce.endtoend.support.PageConfig;
 import io.effectivelyonce.endtoend.support.PageShell;
 import io.effectivelyonce.localstack.postgres.PostgresServer;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +51,7 @@ final class ChangesGuide {
             guide.changeFields();
             guide.addTopic();
             guide.changeVersions();
-            guide.retireSinkAndKeepTables();
+            guide.retireSinkAndKeepTables(checkout.configs().resolve("tables/postgresql"));
             guide.assertEachEffectOnce();
             guide.sendMailAgain();
             guide.insertAboveAmount();
@@ -112,14 +114,12 @@ final class ChangesGuide {
         bakery.resume();
     }
 
-    private void retireSinkAndKeepTables() throws IOException, SQLException {
+    private void retireSinkAndKeepTables(Path tableFiles) throws IOException, SQLException {
         pasteSection("Retire a sink");
         retireAndBringBackInvoices();
 
-        for (String migration : PageConfig.blocks("reference/tables.md#PostgreSQL", "sql")) {
-            if (!migration.contains("dedupe.retention.ms")) {
-                bakery.run(migration.replace(" to connect;", " to current_user;"));
-            }
+        for (String file : List.of("claims", "offsets", "deleted-rows", "deliveries", "outbox-source")) {
+            bakery.run(Files.readString(tableFiles.resolve(file + ".sql")));
         }
         pasteSection("Keep the plugins' tables");
     }
