@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests that the links of the manual in each archive work without other files. */
+/** Tests that the links of the manual and of the samples' README in each archive work without other files. */
 class ArchivedGuideIT {
     private static final Pattern LINK = Pattern.compile("]\\(([^)#\\s]+)[^)]*\\)");
 
@@ -26,7 +26,7 @@ class ArchivedGuideIT {
         for (Map.Entry<String, byte[]> file : files.entrySet()) {
             // The libraries' notices are shipped as their authors wrote them.
             boolean isOurs = !file.getKey().contains("/doc/licences/");
-            if (isOurs && file.getKey().contains("/doc/") && file.getKey().endsWith(".md")) {
+            if (isOurs && file.getKey().endsWith(".md")) {
                 String page = new String(file.getValue(), StandardCharsets.UTF_8);
                 for (MatchResult link : LINK.matcher(page).results().toList()) {
                     String target = link.group(1);
@@ -46,6 +46,9 @@ class ArchivedGuideIT {
         }
 
         assertThat(followed).anyMatch(path -> path.contains("/etc/")).hasSizeGreaterThan(100);
+        assertThat(followed)
+                .anyMatch(path -> path.endsWith("/etc/tables/postgresql/claims.sql"))
+                .anyMatch(path -> path.endsWith("/etc/sink-naive.json"));
         assertThat(broken).isEmpty();
     }
 }
