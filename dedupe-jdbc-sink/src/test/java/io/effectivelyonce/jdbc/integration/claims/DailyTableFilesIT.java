@@ -21,7 +21,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests the files of the daily layout in connect-configs/tables. Only PostgreSQL has that layout; the other files of
@@ -37,9 +37,9 @@ class DailyTableFilesIT {
     private final Instant now = Instant.now();
 
     @ParameterizedTest
-    @CsvSource({"claims-daily, uuid", "claims-daily-text, text"})
-    void createsTablesOfFile(String file, String idType) throws IOException, SQLException {
-        try (SinkTaskHarness task = daily(idType).start()) {
+    @ValueSource(strings = {"claims-daily", "claims-daily-text"})
+    void createsTablesOfFile(String file) throws IOException, SQLException {
+        try (SinkTaskHarness task = sinkFor(file).start()) {
             task.write(paid(0, 1, 1));
         }
         try (Connection connection = postgres.connection()) {
@@ -48,9 +48,9 @@ class DailyTableFilesIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"claims-daily, uuid", "claims-daily-text, text"})
-    void addsPartitionsToTableOfFile(String file, String idType) throws IOException {
-        JdbcSinkProperties sink = onTablesOf(file, idType);
+    @ValueSource(strings = {"claims-daily", "claims-daily-text"})
+    void addsPartitionsToTableOfFile(String file) throws IOException {
+        JdbcSinkProperties sink = onTablesOf(file);
         assertThat(sink.problems()).isEmpty();
         try (SinkTaskHarness task = sink.start()) {
             task.write(paid(0, 1, 1));
@@ -62,7 +62,7 @@ class DailyTableFilesIT {
 
     @Test
     void failsWithoutPrivilegeToAddPartitions() throws IOException {
-        JdbcSinkProperties sink = onTablesOf("claims-daily", "uuid");
+        JdbcSinkProperties sink = onTablesOf("claims-daily");
         postgres.run("REVOKE CREATE ON SCHEMA public FROM " + postgres.name());
         try (LogCapture log = new LogCapture();
                 SinkTaskHarness task = sink.start()) {
@@ -80,7 +80,7 @@ class DailyTableFilesIT {
     }
 
     /** Runs the files with their grants as a role for migrations, which is no superuser. */
-    private static JdbcSinkProperties onTablesOf(String claims, String idType) throws IOException {
+    private static JdbcSinkProperties onTablesOf(String claims) throws IOException {
         String role = postgres.name();
         TableFiles files = TableFiles.of(postgres.url(), claims, "offsets");
         postgres.run(files.newUser(role));
@@ -93,19 +93,19 @@ class DailyTableFilesIT {
                 SET ROLE %1$s_flyway;
                 %2$s
                 RESET ROLE""".formatted(role, files.withGrantsTo(role)));
-        return daily(idType)
+        return sinkFor(claims)
                 .set("connection.user", role)
                 .set("connection.password", TableFiles.PASSWORD)
                 .set("dedupe.table.create", "false")
                 .set("offsets.table.create", "false");
     }
 
-    private static JdbcSinkProperties daily(String idType) {
+    private static JdbcSinkProperties sinkFor(String claims) {
         return JdbcSinkProperties.oneStatement(postgres)
                 .set(
                         "statements.one.sql",
                         "INSERT INTO payments (event_id, amount) VALUES (gen_random_uuid(), :amount)")
-                .set("event.id.type", idType)
+                .set("event.id.type", claims.endsWith("-text") ? "text" : "uuid")
                 .set("dedupe.table.layout", "daily")
                 .set("event.time.from", "value.at")
                 .set("dedupe.retention.ms", Long.toString(Duration.ofDays(10).toMillis()));
