@@ -6,6 +6,7 @@ import io.effectivelyonce.endtoend.Checkout;
 import io.effectivelyonce.endtoend.environment.Connector;
 import io.effectivelyonce.endtoend.environment.Mail;
 import io.effectivelyonce.endtoend.environment.Pipeline;
+import io.effectivelyonce.endtoend.support.PageConfig;
 import io.effectivelyonce.endtoend.workload.OrderLine;
 import io.effectivelyonce.endtoend.workload.Product;
 import io.effectivelyonce.endtoend.workload.Shop;
@@ -167,7 +168,7 @@ abstract class AbstractPipelineMoveIT {
     @Order(4)
     @Tag("slow")
     void movesDatabasesByDump() throws Exception {
-        move.follow("A database that moves by dump", 0);
+        stopConnectorsAndDeleteSourceOffsets();
         replaceDatabaseServer();
         move.startConnectors();
 
@@ -179,7 +180,7 @@ abstract class AbstractPipelineMoveIT {
     @Order(5)
     @Tag("slow")
     void startsOnCopyFromAnotherEnvironment() throws Exception {
-        move.follow("A database that moves by dump", 0);
+        stopConnectorsAndDeleteSourceOffsets();
         // The copy knows none of this environment's events, and has the offsets of other topics.
         pipeline.business().run("truncate processed_events", "update processed_offsets set next_offset = 1");
         pipeline.shop().run("truncate outbox");
@@ -191,6 +192,12 @@ abstract class AbstractPipelineMoveIT {
 
         placeOrders(4);
         assertEachEffectOnce();
+    }
+
+    /** These connectors log in as a superuser, so they take the runbook's step for MySQL instead of a lock-out. */
+    private void stopConnectorsAndDeleteSourceOffsets() throws Exception {
+        move.paste(PageConfig.blocks("runbook/failover.md#A restore or a major upgrade", "sh")
+                .get(0));
     }
 
     private void finishPlannedMove() throws Exception {

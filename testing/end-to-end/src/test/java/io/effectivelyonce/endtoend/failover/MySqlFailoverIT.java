@@ -94,10 +94,12 @@ class MySqlFailoverIT {
         return shop;
     }
 
-    /** Pastes a section's block, with the changes that the page names for MySQL. */
+    /** Pastes a section's blocks, with the changes that the page names for MySQL. */
     private void follow(String heading, ConnectWorker worker) throws IOException, InterruptedException {
         RunbookPage page = RunbookPage.named(checkout, heading);
-        String block = page.blocks("shell").get(0).replace("public", "shop").replaceAll("psql shop -c \"[^\"]*\"", "");
+        String block = String.join("", page.blocks("shell"))
+                .replace("public", "shop")
+                .replaceAll("psql shop -c \"[^\"]*\"", "");
         ProgramOutput output = page.pasteWithoutFunctions(
                 block,
                 Map.of(

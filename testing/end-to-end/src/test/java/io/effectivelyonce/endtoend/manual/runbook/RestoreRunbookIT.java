@@ -61,7 +61,6 @@ class RestoreRunbookIT {
     /** The blocks of the runbook's section, in their order. */
     private enum Block {
         STOP_FOR_RESTORE,
-        STOP_FOR_UPGRADE,
         LOCK_OUT,
         LET_IN,
         RESUME_AFTER_UPGRADE
@@ -130,12 +129,12 @@ class RestoreRunbookIT {
     }
 
     private void assertExactUpgrade(String mode) throws Exception {
-        ProgramOutput mistyped = paste(text(Block.STOP_FOR_UPGRADE).replace("outbox_slot", "mistyped"), old);
+        ProgramOutput mistyped = paste(waitBlock().replace("outbox_slot", "mistyped"), old);
         assertThat(mistyped.code()).as(mistyped.text()).isNotZero();
         assertThat(snapshotMode()).isEqualTo(mode);
         sendEvents(old);
 
-        follow(text(Block.STOP_FOR_UPGRADE), old);
+        follow(waitBlock(), old);
         lockOut();
         restoreWhileEventsArrive(old.dump(old.database("shop")));
         follow(text(Block.LET_IN), next);
@@ -163,10 +162,11 @@ class RestoreRunbookIT {
         restoreWhileEventsArrive(backup);
         follow(text(Block.LET_IN), next);
         sendEvents(next);
-        ProgramOutput mistyped = paste(snapshotBlock().replace("psql shop", "psql mistyped"), next);
+        follow(snapshotBlocks().get(0), next);
+        ProgramOutput mistyped = paste(snapshotBlocks().get(1).replace("psql shop", "psql mistyped"), next);
         assertThat(mistyped.code()).as(mistyped.text()).isNotZero();
         assertThat(pipeline.rest().offsets(debezium).toString()).contains("lsn");
-        follow(snapshotBlock(), next);
+        follow(snapshotBlocks().get(1), next);
 
         sendEvents(next);
         assertEachEventOnce(next);
@@ -227,7 +227,9 @@ class RestoreRunbookIT {
                 .untilAsserted(() -> assertThat(cli("status " + debezium).output())
                         .contains("beyond the end of the database's log", "#if-debezium-reads-the-database"));
 
-        follow(snapshotBlock(), next);
+        for (String block : snapshotBlocks()) {
+            follow(block, next);
+        }
         assertEachEventOnce(next);
         sendEvents(next);
         assertEachEventOnce(next);
@@ -343,9 +345,14 @@ class RestoreRunbookIT {
         return page().blocks("shell").get(List.of(Block.values()).indexOf(block));
     }
 
-    private static String snapshotBlock() throws IOException {
-        return PageConfig.blocks("runbook/failover.md#If Debezium reads the database", "shell")
+    private static String waitBlock() throws IOException {
+        return PageConfig.blocks("runbook/failover.md#Wait until Debezium has published everything", "shell")
                 .get(0);
+    }
+
+    /** The first block orders the snapshot, and the second starts it. */
+    private static List<String> snapshotBlocks() throws IOException {
+        return PageConfig.blocks("runbook/failover.md#If Debezium reads the database", "shell");
     }
 
     private void follow(String block, PostgresServer server) throws Exception {
