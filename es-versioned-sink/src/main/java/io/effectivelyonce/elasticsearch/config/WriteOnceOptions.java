@@ -24,7 +24,9 @@ final class WriteOnceOptions {
     private static final String UPSERTS =
             "upsert is not supported, because the server can't protect partial updates with versions. Removing this option is"
                     + " safe only if each record has its whole document. If other topics or programs add fields to the same documents, each"
-                    + " record would erase those: join the topics first, or give each its own index";
+                    + " record would erase those: join the topics first, or give each its own index. If another sink has upserted,"
+                    + " also write to a new index, because the old one has counted updates as versions and would ignore new"
+                    + " records: see docs/guides/migrating.md#if-the-old-sink-has-upserted";
 
     private WriteOnceOptions() {}
 
