@@ -116,7 +116,8 @@ final class RetryPolicy {
             return Optional.empty();
         }
         String why = "all attempts that " + DeliveryOptions.MAX_ATTEMPTS + " allows have failed ("
-                + failures.lastAttempt().message() + "); re-drive the record when the cause is gone";
+                + failures.lastAttempt().message()
+                + "); when the cause is gone, send the record again as docs/runbook/dead-letters.md says";
         return Optional.of(rejection(why, delivery, failures.lastAttempt()));
     }
 

@@ -15,12 +15,17 @@ import org.apache.kafka.connect.sink.SinkTaskContext;
  * overtake that record when the task is restarted.
  */
 public final class ErrorTolerance {
-    private static final String TOLERANCE = "errors.tolerance";
+    /** Connect's option that lets a task continue after an invalid record. */
+    public static final String TOLERANCE = "errors.tolerance";
+
     private static final String QUEUE = "errors.deadletterqueue.topic.name";
     private static final String HEADERS = "errors.deadletterqueue.context.headers.enable";
 
-    /** Connect would create the topic with a retention, and fails to create it with fewer than three brokers. */
-    private static final String NEW_QUEUE =
+    /**
+     * The options that add a dead letter queue to a connector that tolerates errors. Connect would create the topic
+     * with a retention, and fails to create it with fewer than three brokers.
+     */
+    public static final String NEW_QUEUE =
             QUEUE + " (create that topic first, with retention.ms=-1) and " + HEADERS + "=true";
 
     /** The options that a message names if it advises a dead letter queue. */
@@ -45,21 +50,21 @@ public final class ErrorTolerance {
         }
         ErrantRecordReporter reporter = context.errantRecordReporter();
         if (reporter == null) {
-            return stopping("errors.tolerance is all, but there is no dead letter queue: set " + NEW_QUEUE
-                    + " (or errors.log.enable=true to log such records and drop them)");
+            return stopping("errors.tolerance is all, but there is no dead letter queue: set " + NEW_QUEUE);
         }
         return new ErrorTolerance(reporter, "", namesQueue(config), enablesLog(config));
     }
 
     /**
      * Refuses {@code errors.tolerance=all} if rejected records would go neither to a dead letter queue nor to the log.
+     * The log alone is accepted, as Connect accepts it, but is never advised, because it loses the records.
      */
     public static void check(Map<String, String> config, OptionRules rules) {
-        if (tolerates(config) && !namesQueue(config) && !enablesLog(config)) {
+        if (drops(config) && !enablesLog(config)) {
             rules.report(
                     TOLERANCE,
-                    "all without a dead letter queue or a log would lose records silently: set " + NEW_QUEUE
-                            + ", or errors.log.enable=true to only log them");
+                    "all without a dead letter queue would lose records silently: set " + NEW_QUEUE + ", or set "
+                            + TOLERANCE + "=none to stop at an invalid record");
         }
     }
 
@@ -73,6 +78,11 @@ public final class ErrorTolerance {
                 ? Optional.of(QUEUE + " is set, but the task stops at the first invalid record; set " + TOLERANCE
                         + "=all" + (hasHeaders ? "" : " and " + HEADERS + "=true"))
                 : Optional.empty();
+    }
+
+    /** Returns whether invalid records are passed over without being kept in a dead letter queue. */
+    public static boolean drops(Map<String, String> config) {
+        return tolerates(config) && !namesQueue(config);
     }
 
     private static boolean tolerates(Map<String, String> config) {

@@ -181,8 +181,15 @@ class ConfigValidatorTest {
 
     @Test
     void toleranceWithoutADeadLetterQueueOrLogIsRefused() {
-        assertThat(problems(with("errors.tolerance", "all"))).containsOnlyKeys("errors.tolerance");
         Map<String, String> config = with("errors.tolerance", "all");
+        assertThat(problems(config))
+                .containsOnlyKeys("errors.tolerance")
+                .asString()
+                .contains("errors.deadletterqueue.topic.name", "errors.tolerance=none")
+                .doesNotContain("errors.log");
+        config.put("errors.log.enable", "true");
+        assertThat(problems(config)).isEmpty();
+        config.remove("errors.log.enable");
         config.put("errors.deadletterqueue.topic.name", "dead");
         assertThat(problems(config)).isEmpty();
     }
@@ -255,7 +262,7 @@ class ConfigValidatorTest {
     void theRefusalOfUpsertsSaysWhenTheOptionMayBeRemoved() {
         for (String key : List.of("write.method", "index.write.method")) {
             assertThat(problems(with(key, "upsert")).toString())
-                    .contains("safe only if each record has its whole document");
+                    .contains("safe only if each record has its whole document", "write to a new index");
         }
     }
 

@@ -57,7 +57,7 @@ final class OtherSinkKeys {
             .ignored("each record is sent in its own request", "batch.seperator")
             .ignored("each record is sent in its own request", "batch.key.pattern")
             .ignored("there are no regular expressions to separate", "regex.separator")
-            .ignored("there is no reporter; errors go to the dead letter queue", "report.errors.as")
+            .ignored("there is no reporter; errors.tolerance decides about rejected records", "report.errors.as")
             .ignored("no license is needed", "confluent.license")
             .ignored("no license is stored", "confluent.topic.*")
             .ignored("there is no reporter", "reporter.*")

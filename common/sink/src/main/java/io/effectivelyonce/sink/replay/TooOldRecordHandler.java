@@ -28,7 +28,8 @@ public final class TooOldRecordHandler {
     private static final String UNKNOWN = ", so it is unknown whether the event was applied. ";
     private static final String CHOICES =
             "Set behavior.on.too.old=apply if such events have had no effect yet, skip if they have had it"
-                    + " or are not wanted, reject to keep them in the dead letter queue, or fail to stop at them";
+                    + " or are not wanted, reject if the connector has a dead letter queue that is to keep them, or fail to"
+                    + " stop at them";
 
     private final TooOldBehavior behavior;
     private final LongAdder count;
