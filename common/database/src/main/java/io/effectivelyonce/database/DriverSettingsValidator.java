@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds problems in a JDBC URL or a property of the driver: credentials where the REST API shows them, and settings
@@ -32,7 +33,7 @@ public final class DriverSettingsValidator {
         this.besideUrl = besideUrl;
     }
 
-    /** Returns the problem with the JDBC URL, if there is one. */
+    /** Returns the problems with the JDBC URL as one message, if there are any. */
     public Optional<String> urlProblem(String url) {
         if (Databases.named(url).isEmpty()) {
             return Optional.of(options.url() + " must start with "
@@ -51,16 +52,16 @@ public final class DriverSettingsValidator {
         } catch (IllegalArgumentException e) {
             return Optional.of(options.url() + " " + e.getMessage());
         }
-        if (properties.keySet().stream()
-                .anyMatch(name -> name.equalsIgnoreCase("user")
-                        || DriverPlugins.SECRET.matcher(name).matches())) {
-            return Optional.of(credentials());
-        }
-        return properties.keySet().stream()
+        String problems = properties.keySet().stream()
                 .sorted()
-                .flatMap(name -> database.refusal(url, name, properties.get(name), allNames(url)).stream()
-                        .map(why -> options.url() + " sets " + name + ", which is refused: " + why))
-                .findFirst();
+                .flatMap(name -> name.equalsIgnoreCase("user")
+                                || DriverPlugins.SECRET.matcher(name).matches()
+                        ? Stream.of(credentials())
+                        : database.refusal(url, name, properties.get(name), allNames(url)).stream()
+                                .map(why -> options.url() + " sets " + name + ", which is refused: " + why))
+                .distinct()
+                .collect(Collectors.joining(". "));
+        return Optional.of(problems).filter(text -> !text.isEmpty());
     }
 
     /** Returns the problem with a property for the driver that the URL selects, if there is one. */

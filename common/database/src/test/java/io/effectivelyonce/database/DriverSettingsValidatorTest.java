@@ -47,6 +47,16 @@ class DriverSettingsValidatorTest {
     }
 
     @Test
+    void namesAllProblemsOfUrl() {
+        String url = "jdbc:postgresql://server/shop?user=me&password=Private&autosave=always&preferQueryMode=simple";
+
+        assertThat(validator.urlProblem(url).orElseThrow())
+                .contains("sets autosave", "sets preferQueryMode")
+                .containsOnlyOnce("contains credentials")
+                .doesNotContain("Private");
+    }
+
+    @Test
     void allOtherSettingsAreLeftToTheDriver() {
         assertThat(validator.urlProblem("jdbc:postgresql://one,two:5433/shop?targetServerType=primary&ssl=true"))
                 .isEmpty();

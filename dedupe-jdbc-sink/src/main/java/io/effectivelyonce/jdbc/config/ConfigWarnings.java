@@ -26,12 +26,7 @@ final class ConfigWarnings {
     static List<String> of(OptionValues values) {
         JdbcSinkConfig config = JdbcSinkConfig.of(values);
         List<String> warnings = new ArrayList<>();
-        if (config.table().isPresent() && config.claims().isPresent() && !values.isConfigured(EventIdOptions.FROM)) {
-            warnings.add(EventIdOptions.FROM
-                    + " is not set, so a record without the header id is invalid. Set it to header.id if"
-                    + " that is right; for topics without ids set " + EventIdOptions.FROM
-                    + "=topic,partition,offset");
-        }
+        aboutDefaultId(values).ifPresent(warnings::add);
         boolean dependsOnOffsets = config.offsetsAreVersions()
                 || (config.claims().isPresent() && config.eventId().isOfCoordinates());
         if (dependsOnOffsets && config.offsets().isEmpty()) {
@@ -55,6 +50,24 @@ final class ConfigWarnings {
         }
         warnings.addAll(aboutIgnoredOptions(config, values));
         return warnings;
+    }
+
+    /** Warns if a sink without statements takes its ids from the default header. The values may be invalid. */
+    static Optional<String> aboutDefaultId(OptionValues values) {
+        boolean hasStatements = values.isSet(StatementOptions.STATEMENTS)
+                || (!TableModeOptions.isChosen(values)
+                        && values.configured().keySet().stream()
+                                .anyMatch(key -> key.startsWith(StatementOptions.STATEMENTS + ".")));
+        boolean usesDefault = !hasStatements
+                && values.is(DedupeOptions.MODE, "table")
+                && !values.isConfigured(EventIdOptions.FROM);
+        return usesDefault
+                ? Optional.of(EventIdOptions.FROM
+                        + " is not set, so a record without the header id is invalid. Set it to header.id if"
+                        + " that is right; for topics without ids set " + EventIdOptions.FROM
+                        + "=topic,partition,offset, with the further options in"
+                        + " docs/guides/migrating.md#from-another-jdbc-sink")
+                : Optional.empty();
     }
 
     private static Optional<String> aboutForeignPlaceholders(StatementConfig statement, JdbcSinkConfig config) {

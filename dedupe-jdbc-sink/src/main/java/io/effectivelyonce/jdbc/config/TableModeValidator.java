@@ -44,7 +44,7 @@ final class TableModeValidator {
             rules.refuse(
                     STATEMENTS,
                     "is missing: name the statements to run, or set " + INSERT_MODE + " and " + PK_MODE
-                            + " for rows without SQL");
+                            + " for rows without SQL. Other JDBC sinks use " + INSERT_MODE + "=insert by default");
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Checks that a table has the unique key, the version column and the soft-delete flag that the configuration requires.
@@ -38,14 +39,26 @@ final class TableRequirements {
      * given.
      */
     Optional<Problem> problem(TableName table, TableDefinition definition, Set<String> key) {
-        return definition
-                .problem()
-                .flatMap(message -> problem(TableModeOptions.TABLE_NAME_FORMAT, message))
-                .or(() -> keyProblem(table, definition, key))
-                .or(() -> config.guard().flatMap(guard -> versionProblem(table, definition, guard)))
+        return problems(table, definition, key).stream().findFirst();
+    }
+
+    /**
+     * Returns the problems that need different remedies. One statement adds the columns for the version and for soft
+     * deletes, so they count as one problem.
+     */
+    List<Problem> problems(TableName table, TableDefinition definition, Set<String> key) {
+        Optional<Problem> unusable =
+                definition.problem().flatMap(message -> problem(TableModeOptions.TABLE_NAME_FORMAT, message));
+        if (unusable.isPresent()) {
+            return List.of(unusable.get());
+        }
+        Optional<Problem> ofColumns = config.guard()
+                .flatMap(guard -> versionProblem(table, definition, guard))
                 .or(() -> config.deletes()
                         .flatMap(TableConfig.Deletes::flag)
                         .flatMap(flag -> flagProblem(table, definition, flag)));
+        return Stream.concat(keyProblem(table, definition, key).stream(), ofColumns.stream())
+                .toList();
     }
 
     private Optional<Problem> keyProblem(TableName table, TableDefinition definition, Set<String> key) {

@@ -53,9 +53,13 @@ public final class TableValidator {
         }
         boolean adds = config.evolve() && catalog.mayAlter(table);
         new TableRequirements(access)
-                .problem(table, catalog.withKey(definition.get(), Set.copyOf(keyColumns())), Set.copyOf(keyColumns()))
-                .filter(problem -> !adds || problem.sql().isEmpty())
-                .ifPresent(this::report);
+                        .problems(
+                                table,
+                                catalog.withKey(definition.get(), Set.copyOf(keyColumns())),
+                                Set.copyOf(keyColumns()))
+                        .stream()
+                        .filter(problem -> !adds || problem.sql().isEmpty())
+                        .forEach(this::report);
         fields(table, definition.get());
         if (definition.get().problem().isEmpty()) {
             privileges(table);

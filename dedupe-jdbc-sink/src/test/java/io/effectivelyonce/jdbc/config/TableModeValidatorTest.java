@@ -123,6 +123,23 @@ class TableModeValidatorTest {
     }
 
     @Test
+    void namesAllEditsOfRefusedConfiguration() {
+        Map<String, String> config = right();
+        config.putAll(Map.of(
+                "topics", "a,b",
+                "table.name.format", "orders",
+                "version.from", "offset",
+                "errors.tolerance", "all",
+                "table.name.normalize", "true"));
+
+        assertThat(validate(config))
+                .filteredOn(value -> !value.errorMessages().isEmpty())
+                .extracting(ConfigValue::name)
+                .containsExactlyInAnyOrder("version.from", "errors.tolerance", "table.name.normalize", "event.id.from");
+        assertThat(problems(config, "event.id.from")).contains("event.id.from=topic,partition,offset");
+    }
+
+    @Test
     void withoutStatementsAndRowsNothingIsGuessed() {
         Map<String, String> config = right();
         config.keySet()

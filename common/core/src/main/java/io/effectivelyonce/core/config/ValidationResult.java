@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.config.Config;
 import org.apache.kafka.common.config.ConfigException;
@@ -60,6 +61,11 @@ public final class ValidationResult {
 
     public boolean hasProblems() {
         return byKey.values().stream().anyMatch(value -> !value.errorMessages().isEmpty());
+    }
+
+    /** Returns the keys that have a problem so far. */
+    public Set<String> refusedKeys() {
+        return byKey.keySet().stream().filter(this::hasProblem).collect(Collectors.toSet());
     }
 
     public boolean hasProblem(String key) {

@@ -47,6 +47,17 @@ public abstract class ConnectorOptions {
      */
     protected void checkOnlyInValidation(OptionValues values, OptionRules rules) {}
 
+    /**
+     * States further rules for a configuration that is refused anyway, so that the user learns of all edits at once.
+     * Some of the values may be invalid.
+     */
+    protected void checkIfRefused(OptionValues values, OptionRules rules) {}
+
+    /** Returns the keys on which no other check depends. If only these are refused, the servers are still checked. */
+    protected Set<String> independentKeys() {
+        return Set.of();
+    }
+
     /** Returns the likely mistakes in a valid configuration. */
     protected abstract List<String> warnings(OptionValues values);
 
@@ -113,12 +124,21 @@ public abstract class ConnectorOptions {
         OptionValues values = validated.values(props);
         addProblems(values, validated);
         validated.problems(misspellings(values).in(props));
+        OptionRules rules = new OptionRules(values, validated);
+        if (independentKeys().containsAll(validated.refusedKeys())) {
+            checkOnlyInValidation(values, rules);
+        }
         if (!validated.hasProblems()) {
-            checkOnlyInValidation(values, new OptionRules(values, validated));
             logWarnings(values);
         }
-        if (!validated.hasProblems() && values.getBoolean(ServerCheck.ENABLED)) {
-            validated.problems(serverProblems.apply(props));
+        Set<String> refused = validated.refusedKeys();
+        if (!refused.isEmpty()) {
+            checkIfRefused(values, rules);
+        }
+        if (independentKeys().containsAll(refused) && values.getBoolean(ServerCheck.ENABLED)) {
+            Map<String, String> accepted = new TreeMap<>(props);
+            accepted.keySet().removeAll(refused);
+            validated.problems(serverProblems.apply(accepted));
         }
         foreign().aliasesIn(configured).forEach(validated::move);
         return validated.config();

@@ -64,6 +64,11 @@ public abstract class SinkOptions extends ConnectorOptions {
     }
 
     @Override
+    protected final Set<String> independentKeys() {
+        return Set.of(ErrorTolerance.TOLERANCE);
+    }
+
+    @Override
     protected final List<String> warnings(OptionValues values) {
         List<String> warnings = new ArrayList<>(ownWarnings(values));
         ErrorTolerance.warning(values.configured()).ifPresent(warnings::add);
