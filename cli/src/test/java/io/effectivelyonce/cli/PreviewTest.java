@@ -65,6 +65,33 @@ class PreviewTest {
         assertThat(preview.err()).contains("can't check whether this file would take");
     }
 
+    @Test
+    void namesAllRefusedOptions() throws IOException {
+        Run preview = preview("batch.max.size=50\nerrors.tolerance=all\nrequest.methd=PUT")
+                .exits(3)
+                .hides("errors.log");
+
+        assertThat(preview.out().lines())
+                .filteredOn(line -> line.startsWith("refused: "))
+                .hasSize(3)
+                .asString()
+                .contains("batch.max.size", "errors.tolerance=none", "did you mean 'request.method'");
+    }
+
+    @Test
+    void refusesFileWhoseRecordIsAccepted() throws IOException {
+        preview("request.methd=PUT").exits(1).prints("refused: unknown key 'request.methd'", "outcome: accepted");
+    }
+
+    @Test
+    void saysThatInvalidRecordsAreDropped() throws IOException {
+        String logged = "errors.tolerance=all\nerrors.log.enable=true\n";
+
+        preview(logged).exits(0).prints("dropped: invalid records are dropped", "#get-dropped-records-back");
+        preview(logged + "errors.deadletterqueue.topic.name=dead").exits(0).hides("dropped");
+        preview("errors.log.enable=true").exits(0).hides("dropped");
+    }
+
     private Run preview(String option, String... more) throws IOException {
         Path connector = Files.writeString(folder.resolve("connector.properties"), """
                 name=hook

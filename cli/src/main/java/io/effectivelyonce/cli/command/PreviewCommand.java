@@ -3,9 +3,11 @@ package io.effectivelyonce.cli.command;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.effectivelyonce.cli.advice.CopiedSinkCheck;
+import io.effectivelyonce.cli.advice.RefusedOptions;
 import io.effectivelyonce.cli.advice.UnsafeSettings;
 import io.effectivelyonce.cli.connect.ConfigFiles;
 import io.effectivelyonce.cli.connect.Connector;
+import io.effectivelyonce.cli.deadletters.DroppedRecords;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
@@ -73,6 +75,7 @@ final class PreviewCommand extends AbstractCommand {
         Connector inUse = chosen;
         try {
             Sink sink = cluster.requireSink(chosen);
+            List<String> refused = List.of();
             if (chosen.status().isEmpty()) {
                 List<Connector> deployed = deployed(cluster, report);
                 warnOfTakenEvents(sink, deployed, report);
@@ -80,12 +83,29 @@ final class PreviewCommand extends AbstractCommand {
                         .filter(each -> each.name().equals(chosen.name()))
                         .findFirst()
                         .orElse(chosen);
+                refused = validate(sink, report);
             }
-            return preview(sink, report);
+            int exitCode = preview(sink, report);
+            return refused.isEmpty() ? exitCode : ExitCodes.ATTENTION;
         } finally {
+            if (chosen.kind().sink().isPresent()) {
+                report.sentences(
+                        "dropped", DroppedRecords.warning(chosen).stream().toList());
+            }
             // The advice needs no record, and the topic of a new pipeline has none.
             report.sentences("advice", UnsafeSettings.of(chosen, inUse, cluster.worker()));
         }
+    }
+
+    /** Prints and returns the reasons for which Connect would refuse the file. */
+    private static List<String> validate(Sink file, Report report) {
+        List<String> refused = RefusedOptions.of(file);
+        report.sentences("refused", refused);
+        if (!refused.isEmpty() && CommandException.fails(file::inspector)) {
+            throw new CommandException("no record can be previewed with these options; make the edits that the lines"
+                    + " 'refused' name, and preview again");
+        }
+        return refused;
     }
 
     /** A preview of a file works without Connect, but must not seem to have compared the file with other sinks. */

@@ -21,6 +21,7 @@ public record Notice(Kind kind, String text, boolean urgent) {
         EXPIRES,
         OFFSETS,
         REJECTED,
+        DROPPED,
         QUARANTINED,
         SKIPPED,
         UNKNOWN,
@@ -32,7 +33,11 @@ public record Notice(Kind kind, String text, boolean urgent) {
 
     /** Returns false for a notice that is only advice, which the text output has only with {@code --verbose}. */
     boolean isAlwaysShown() {
-        return urgent || kind == Kind.LOST || kind == Kind.NOT_PENDING || kind == Kind.NOT_CHECKED;
+        return urgent
+                || kind == Kind.LOST
+                || kind == Kind.DROPPED
+                || kind == Kind.NOT_PENDING
+                || kind == Kind.NOT_CHECKED;
     }
 
     Notice join(Notice other) {

@@ -1,6 +1,8 @@
 package io.effectivelyonce.cli.status;
 
 import io.effectivelyonce.cli.connect.ConnectorKind;
+import io.effectivelyonce.cli.deadletters.DeadLetterQueue;
+import io.effectivelyonce.cli.deadletters.DroppedRecords;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.sink.OffsetMover;
@@ -240,7 +242,9 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unsettle
         }
         if (allHave(notes, TaskNote.State.ALL_REJECTED) && !unsettled.areDeadLettersSettled) {
             String why = "records were rejected, and none applied, since the tasks started";
-            String remedy = "see: effectively-once dead-letters list " + sink.name();
+            String remedy = DeadLetterQueue.topic(sink).isPresent()
+                    ? "see: effectively-once dead-letters list " + sink.name()
+                    : "the worker's log says why; " + DroppedRecords.WAY_BACK;
             return new Health(state, why, remedy, notes.get(0).map(TaskNote::since));
         }
         return new Health(state, "", "");

@@ -1,5 +1,6 @@
 package io.effectivelyonce.cli.status;
 
+import io.effectivelyonce.cli.deadletters.DroppedRecords;
 import io.effectivelyonce.cli.kafka.KafkaTransactions;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.sink.Sink;
@@ -40,6 +41,7 @@ final class SinkStatus {
                 .ifPresent(this::reportTransaction);
         new RemovedRecords(sink).report(status);
         reportOffsets();
+        DroppedRecords.warning(sink.connector()).ifPresent(warning -> status.add(Notice.Kind.DROPPED, warning, false));
         SharedConsumerCheck.conflict(sink).ifPresent(conflict -> status.add(Notice.Kind.SHARED, conflict, true));
         DeadLetterRetention.of(sink, !open.areDeadLettersSettled && open.queued > 0)
                 .ifPresent(status::add);

@@ -1,6 +1,8 @@
 package io.effectivelyonce.jdbc.mode;
 
 import io.effectivelyonce.core.config.ChoiceValidator;
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.OnDemandConnection;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.change.Change;
@@ -16,6 +18,8 @@ import io.effectivelyonce.sink.event.VersionedWrite;
 import io.effectivelyonce.sink.inspect.Effect;
 import io.effectivelyonce.sink.inspect.RowVersion;
 import io.effectivelyonce.sink.inspect.WriteSet;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,14 +52,23 @@ final class TableMode implements WriteMode {
                 row.version().isPresent() ? ", version " + row.version().getAsLong() : "";
         String action = verb + " " + row.table() + version;
         try {
-            return database.run(
-                    "planning the row",
-                    connection ->
-                            new RowPreview(row.table(), others -> dialect.tables(connection, others)).of(action, row));
+            return database.run("planning the row", connection -> planned(action, row, connection));
         } catch (RecordException e) {
             throw e;
         } catch (ConnectException e) {
             return new Effect(action, "", columns(row), "", "The SQL depends on the table: " + e.getMessage());
+        }
+    }
+
+    /** A table that doesn't fit the record would stop the task, so the preview must not accept the record. */
+    private Effect planned(String action, RowChange row, Connection connection) throws SQLException, DatabaseException {
+        try {
+            return new RowPreview(row.table(), others -> dialect.tables(connection, others)).of(action, row);
+        } catch (DatabaseException e) {
+            if (e.reason() == FailureCause.MISCONFIGURED) {
+                throw new RecordException(RecordException.Reaction.FAIL, e.getMessage());
+            }
+            throw e;
         }
     }
 

@@ -1,0 +1,39 @@
+package io.effectivelyonce.cli.advice;
+
+import io.effectivelyonce.cli.connect.ConnectorKind;
+import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.core.connector.ServerCheck;
+import java.util.List;
+import java.util.Map;
+
+/** Runs a sink's own validation on a file, to find everything for which Connect would refuse that file. */
+public final class RefusedOptions {
+    private RefusedOptions() {}
+
+    /** Returns a sentence for each refused option. A server that this machine can't use only causes a warning. */
+    public static List<String> of(Sink file) {
+        Map<String, String> problems = file.problems(false);
+        if (mayAskServer(file)) {
+            file.problems(true).forEach((option, problem) -> {
+                if (option.startsWith("connection.") && !problems.containsKey(option)) {
+                    file.cluster().report().warn("the server can't be checked from this machine: " + problem);
+                } else {
+                    problems.put(option, problem);
+                }
+            });
+        }
+        return List.copyOf(problems.values());
+    }
+
+    /**
+     * Only a database or a search cluster is asked, so that a preview never contacts the receiver of requests or mails.
+     * An operator's own login has other privileges than the sink's, so it would find problems that the sink doesn't
+     * have.
+     */
+    private static boolean mayAskServer(Sink file) {
+        ConnectorKind kind = file.connector().kind();
+        return (kind == ConnectorKind.JDBC_SINK || kind == ConnectorKind.ELASTICSEARCH_SINK)
+                && !file.option(ServerCheck.ENABLED).equalsIgnoreCase("false")
+                && !file.cluster().hasOwnLogin();
+    }
+}
