@@ -65,7 +65,10 @@ class ExamplesOnPagesTest {
         assertTakenFrom(statements, SAMPLES.resolve("sink-business.json"));
     }
 
-    /** An id from the offset doesn't recognise an event that its producer sends twice. */
+    /**
+     * An id from the offset doesn't recognise an event that its producer sends twice. Only the guide to migrating
+     * begins with such ids, because the topics of other sinks rarely have any.
+     */
     @Test
     void theFirstEventIdInTheCodeOfEachPageIsTheProducers() throws IOException {
         List<String> firstIds = new ArrayList<>();
@@ -77,7 +80,12 @@ class ExamplesOnPagesTest {
                     .ifPresent(id -> firstIds.add(page.getFileName() + ": " + id));
         }
 
-        assertThat(firstIds).hasSizeGreaterThan(5).noneMatch(id -> id.contains("offset\"") || id.contains(",offset"));
+        assertThat(firstIds)
+                .hasSizeGreaterThan(5)
+                .filteredOn(id -> id.contains("offset\"") || id.contains(",offset"))
+                .singleElement()
+                .asString()
+                .startsWith("migrating.md");
     }
 
     /** With counted attempts, a short outage or a rate limit in unknown words would reject good records. */

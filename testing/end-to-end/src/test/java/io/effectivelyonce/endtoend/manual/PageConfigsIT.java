@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.effectivelyonce.endtoend.Checkout;
+import io.effectivelyonce.endtoend.KafkaScripts;
 import io.effectivelyonce.endtoend.environment.Connector;
 import io.effectivelyonce.endtoend.environment.Pipeline;
 import io.effectivelyonce.endtoend.environment.SearchApi;
+import io.effectivelyonce.endtoend.support.CommandLineTools;
 import io.effectivelyonce.endtoend.support.KeyedRequests;
 import io.effectivelyonce.endtoend.support.PageConfig;
 import io.effectivelyonce.endtoend.support.RawTopic;
@@ -17,13 +19,12 @@ import io.effectivelyonce.localstack.mysql.MySqlVersion;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -41,10 +43,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 @ExtendWith(SharedPipeline.class)
 class PageConfigsIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
-    private static final String PAYMENT = """
-            {"schema": {"type": "struct", "fields": [{"field": "payment", "type": "string"}, {"field": "cents", "type": "int32"}]},
-             "payload": {"payment": "%s", "cents": 1990}}
-            """;
 
     private final Pipeline pipeline;
     private final SearchApi search;
@@ -131,26 +129,14 @@ class PageConfigsIT {
     }
 
     @Test
-    void confluentsJdbcSinkBecomesOneThatWritesEachRecordOnce() throws Exception {
-        Database shop = database("page_payments");
-        pipeline.stack().kafka().createTopic("payments", 1);
-        Map.Entry<String, String> repeated = id();
-        send("payments", null, PAYMENT.formatted("p-1"), repeated);
-        send("payments", null, PAYMENT.formatted("p-1"), repeated);
-
-        String sink = replace("guides/migrating.md#Confluent's or Aiven's sink", shop.jdbcUrl());
-        awaitRows(shop, "select payment || ' ' || cents from payments", "p-1 1990");
-        readAgain(sink);
-        send("payments", null, PAYMENT.formatted("p-2"), id());
-
-        awaitRows(shop, "select payment || ' ' || cents from payments order by 1", "p-1 1990", "p-2 1990");
-    }
-
-    @Test
     void debeziumsJdbcSinkBecomesOneThatFollowsTheSameTable() throws Exception {
         String table = "create table customers (id int primary key, name text)";
         Database crm = database("page_crm", table, "insert into customers values (1, 'Ann'), (2, 'Bob')");
-        Database copies = database("page_copies", table, "insert into customers values (1, 'Anne')", addedColumn());
+        Database copies = database(
+                "page_copies",
+                table,
+                "insert into customers values (1, 'Anne')",
+                sql("guides/migrating.md#Debezium's sink").get(0));
         Map<String, String> source = Checkout.find().config(Connector.SOURCE_TABLES);
         source.putAll(Map.of(
                 "database.dbname", crm.name(),
@@ -191,6 +177,38 @@ class PageConfigsIT {
         awaitDocuments("catalogue", 2);
     }
 
+    /** The old sink has updated the lamp so often that its version is above the offsets that follow. */
+    @Test
+    void replacesIndexOfUpserts(@TempDir Path folder) throws Exception {
+        CommandLineTools.require("curl");
+        String topic = "upserted";
+        pipeline.stack().kafka().createTopic(topic, 1);
+        for (int update = 0; update < 5; update++) {
+            search.request("POST", "/upserted/_update/lamp", """
+                    {"doc": {"cents": %d}, "doc_as_upsert": true}""".formatted(update));
+        }
+        send(topic, "lamp", "{\"cents\": 1490}");
+        PageConfig sink = PageConfig.of("guides/migrating.md#From another Elasticsearch sink")
+                .get(1)
+                .at(pipeline.stack().elasticsearch().url(), pipeline);
+        sink.options().put("topics", topic);
+        register(new PageConfig(topic, sink.options()));
+        new RawTopic(pipeline.stack().kafka().bootstrapServers(), topic).awaitReadBy(topic);
+        awaitCents(topic, "lamp", 4);
+
+        pipeline.rest().stop(topic);
+        Path functions = Checkout.find().root().resolve("cli/src/main/sh/effectively-once-functions.sh");
+        String block = PageConfig.blocks("guides/migrating.md#If the old sink has upserted", "sh")
+                .get(0);
+        CommandLineTools.paste(
+                "source " + KafkaScripts.quoted(functions.toString()) + "; sink=upserted\n" + block, pipeline, folder);
+        sink.options().put("index.name.format", "${topic}-2");
+        pipeline.rest().put(topic, sink.options());
+        pipeline.rest().resume(topic);
+
+        awaitCents("upserted-2", "lamp", 1490);
+    }
+
     @Test
     void confluentsHttpSinkBecomesOneThatRepeatsARequestUnderItsKey() throws Exception {
         pipeline.stack().kafka().createTopic("crm-orders", 1);
@@ -201,15 +219,13 @@ class PageConfigsIT {
             config.options().replace("topics", "crm-orders"); // another test uses the topic orders
             String first = "{\"orderId\": \"o-1\"}";
             String second = "{\"orderId\": \"o-2\"}";
-            Map.Entry<String, String> repeated = id();
-            send("crm-orders", "ann", first, repeated);
-            send("crm-orders", "ann", first, repeated);
+            send("crm-orders", "ann", first);
 
             String sink = register(config);
             await().atMost(LIMIT).until(() -> service.keys().containsKey(first));
             readAgain(sink);
             // records with the same key are sent in order, so the first one is repeated before this one
-            send("crm-orders", "ann", second, id());
+            send("crm-orders", "ann", second);
             await().atMost(LIMIT).until(() -> service.keys().containsKey(second));
 
             Map<String, List<String>> keys = service.keys();
@@ -230,14 +246,6 @@ class PageConfigsIT {
     /** The SQL blocks of a page. */
     private static List<String> sql(String page) throws IOException {
         return PageConfig.blocks(page, "sql");
-    }
-
-    /** The statement on the page that adds a column to a table of Debezium's sink. */
-    private static String addedColumn() throws IOException {
-        Matcher statement =
-                Pattern.compile("`(alter table customers [^`]*)`").matcher(PageConfig.text("guides/migrating.md"));
-        assertThat(statement.find()).isTrue();
-        return statement.group(1);
     }
 
     /** Registers the configuration that replaces another sink's in a section's diff. */
