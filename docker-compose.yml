@@ -134,6 +134,7 @@ services:
       # for the command: docker compose exec connect effectively-once status
       EFFECTIVELY_ONCE_CONNECT: http://localhost:8083
       EFFECTIVELY_ONCE_WORKER_CONFIG: /connect-configs/worker.properties
+      KAFKA_HOME: /opt/kafka
       KAFKA_HEAP_OPTS: -Xms256m -Xmx1g
       LOG_DIR: /tmp/connect-logs
       # exports the worker's metrics, also if Prometheus doesn't run
