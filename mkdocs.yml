@@ -58,6 +58,7 @@ nav:
       - Apply events:
           - guides/jdbc-statements.md
           - guides/jdbc-tables.md
+          - guides/change-data-capture.md
           - guides/mysql.md
           - guides/elasticsearch.md
           - guides/http.md

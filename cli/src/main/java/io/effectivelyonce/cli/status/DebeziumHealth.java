@@ -123,7 +123,7 @@ final class DebeziumHealth {
     static String snapshotPage(Connector connector) {
         return connector.readsOutbox()
                 ? "docs/runbook/failover.md#if-debezium-reads-the-database"
-                : "docs/guides/jdbc-tables.md#after-a-failover-of-the-source";
+                : "docs/guides/change-data-capture.md#after-a-failover-of-the-source";
     }
 
     static String slot(Map<String, String> options) {

@@ -152,7 +152,7 @@ record FollowedTable(
      */
     String snapshotAdvice() {
         String incremental = "let " + debezium + " take an incremental snapshot of " + source
-                + " (see docs/guides/jdbc-tables.md#add-a-table)";
+                + " (see docs/guides/change-data-capture.md#add-a-table)";
         if (!SnapshotMode.of(debezium.config()).matches("initial|always|when_needed")
                 || debezium.config().containsKey("snapshot.include.collection.list")) {
             return incremental + ". Deleting its offsets may send nothing, because of its options snapshot.*";

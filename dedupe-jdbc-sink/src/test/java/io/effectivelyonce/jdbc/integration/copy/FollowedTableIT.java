@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * A table follows another one: the records are those of Debezium's PostgreSQL connector after
- * {@code ExtractNewRecordState}, and the configuration is that of docs/guides/jdbc-tables.md.
+ * {@code ExtractNewRecordState}, and the configuration is that of docs/guides/change-data-capture.md.
  */
 class FollowedTableIT {
     private static final String TOPIC = "rep.public.people";

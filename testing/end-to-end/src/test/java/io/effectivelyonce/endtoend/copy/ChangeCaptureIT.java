@@ -235,7 +235,7 @@ class ChangeCaptureIT {
         SINKS.forEach(pipeline.rest()::resume);
     }
 
-    /** Follows the instructions of docs/guides/jdbc-tables.md. */
+    /** Follows the instructions of docs/guides/change-data-capture.md. */
     private void aFailoverThatLosesChangesIsFollowedThroughANewSlot() throws Exception {
         source.runForBoth(
                 "update %s set title = 'lost' where id = 10", "insert into %s (id, title) values (12, 'lost as well')");

@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class GuidesIT {
     private static final Checkout CHECKOUT = Checkout.find();
     private static final Path FOLDER = CHECKOUT.target().resolve("tests/guides");
+    private static final String COPIES = "guides/change-data-capture.md";
     private static final String MYSQL = "guides/mysql.md";
     private static final String EXISTING_EVENTS = "guides/existing-events.md";
     private static final String RECEIPT = "recipes/receipt.md";
@@ -105,6 +106,7 @@ class GuidesIT {
                 assertMySqlSamplesApplyOrder(shell);
             } else if (page.equals("guides/jdbc-tables.md")) {
                 assertRepairsWithTransforms(shell);
+            } else if (page.equals(COPIES)) {
                 assertRefusedSourceLeavesSink(shell);
             } else if (page.equals(RECEIPT)) {
                 assertSendsFinishedMailToStoredAddress(shell, folder);
@@ -142,8 +144,7 @@ class GuidesIT {
 
     private static void assertRefusedSourceLeavesSink(PageShell shell) throws IOException {
         String before = shell.paste("config_of sink-tables");
-        String block =
-                PageConfig.blocks("guides/jdbc-tables.md#Add a table", "sh").get(1);
+        String block = PageConfig.blocks(COPIES + "#Add a table", "sh").get(1);
 
         shell.pasteFailing(block.replace("signal.data.collection", "tasks.max"), "error_code");
 
