@@ -37,7 +37,11 @@ final class RetryPolicy {
     private final OptionalInt maxAttempts;
     private final boolean resendsUnknown;
 
-    /** False in a re-drive and in the CLI's other writes, where a person waits for the result and can try again. */
+    /**
+     * False in a re-drive and in the CLI's other writes, where a person waits for the result and can try again. Also
+     * false if the time for retries could end during the wait, which would fail the task instead of rejecting the
+     * record.
+     */
     private final boolean waitsForRoute;
 
     /**
@@ -56,7 +60,9 @@ final class RetryPolicy {
         this.keyed = config.reliesOnKeys();
         this.maxAttempts = config.maxAttempts();
         this.resendsUnknown = config.onUnknown() == OnUnknown.RESEND;
-        this.waitsForRoute = !config.redrives();
+        Duration longestWait = retry.longest().multipliedBy(REFUSALS_OF_ROUTE);
+        this.waitsForRoute =
+                !config.redrives() && retry.timeout().stream().allMatch(timeout -> timeout.compareTo(longestWait) >= 0);
         this.recorded = config.deliveryTable().isPresent();
     }
 

@@ -76,6 +76,22 @@ class DeploymentTest {
         });
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"60000", "240000", "600000"})
+    void rejectsNotFoundBeforeRetryTimeout(String timeout) {
+        run.config.put("retry.timeout.ms", timeout);
+        run.failingStatus = 404;
+        run.addFailing(1, FOREVER);
+        run.run(() -> run.pass(Duration.ofMillis(Long.parseLong(timeout))));
+        assertThat(run.rejected).hasSize(1);
+    }
+
+    @Test
+    void outlastsMissingRouteWithLongRetryTimeout() {
+        run.config.put("retry.timeout.ms", "600000");
+        outlastsMissingRouteWithKeyInUrl(404);
+    }
+
     private void configureAs(String sample) throws IOException {
         Map<String, String> options = Samples.config(sample);
         options.keySet().removeIf(option -> option.matches(SIMULATED_OPTIONS));
