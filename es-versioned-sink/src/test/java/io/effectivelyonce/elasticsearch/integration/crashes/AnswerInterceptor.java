@@ -14,12 +14,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /**
  * Forwards HTTP requests to a server, and runs an action before the client gets the first response with a certain text.
  */
-final class AnswerInterceptor implements AutoCloseable {
+public final class AnswerInterceptor implements AutoCloseable {
     private final HttpServer http;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final AtomicBoolean found = new AtomicBoolean();
 
-    AnswerInterceptor(String server, String text, Runnable before) throws IOException {
+    public AnswerInterceptor(String server, String text, Runnable before) throws IOException {
         HttpForwarder forwarder = new HttpForwarder(server);
         http = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 50);
         http.createContext("/", exchange -> {
@@ -36,12 +36,12 @@ final class AnswerInterceptor implements AutoCloseable {
         http.start();
     }
 
-    String url() {
+    public String url() {
         return "http://127.0.0.1:" + http.getAddress().getPort();
     }
 
     /** Whether there was such a response. */
-    boolean found() {
+    public boolean found() {
         return found.get();
     }
 

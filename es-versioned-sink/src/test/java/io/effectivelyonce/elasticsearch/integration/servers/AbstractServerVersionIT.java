@@ -360,6 +360,33 @@ public abstract class AbstractServerVersionIT {
         return changed;
     }
 
+    @Test
+    void startsWhileClusterIsReadOnly() {
+        String setting = "{\"persistent\":{\"cluster.blocks.read_only\":VALUE}}";
+        server.ask("PUT", "/_cluster/settings", setting.replace("VALUE", "true"))
+                .required("acknowledged");
+        try (SinkTaskHarness task = start(Map.of("index.create", "false"))) {
+            try {
+                task.put(topic.product("p1", 7)).awaitWaiting();
+            } finally {
+                server.ask("PUT", "/_cluster/settings", setting.replace("VALUE", "null"));
+            }
+            assertThat(task.awaitOutcomes().count(Outcome.APPLIED)).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void validatesWhileIndexIsBlocked() {
+        server.ask("PUT", "/" + topic.name(), "").required("acknowledged");
+        server.ask("PUT", "/" + topic.name() + "/_settings", "{\"index.blocks.metadata\":true}")
+                .required("acknowledged");
+        try {
+            assertThat(problems(Map.of())).isEmpty();
+        } finally {
+            server.ask("PUT", "/" + topic.name() + "/_settings", "{\"index.blocks.metadata\":false}");
+        }
+    }
+
     SinkTaskHarness start(Map<String, String> changes) {
         return TestConfigs.start(server.url(), changes);
     }

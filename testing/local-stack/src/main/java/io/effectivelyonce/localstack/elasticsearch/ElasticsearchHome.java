@@ -32,6 +32,7 @@ final class ElasticsearchHome {
     private static final String TRANSPORT = "transport-netty4";
     private static final String ROOT = "rest-root";
     private static final String EMAIL = "email-analysis";
+    private static final String FAILURE_STORE = "io.effectivelyonce.testnode.failures.FailureStorePlugin";
     private static final String SECURITY = "elasticsearch-security";
     private static final String DESCRIPTOR = "plugin-descriptor.properties";
     private static final Duration COMPILE = Duration.ofMinutes(2);
@@ -90,7 +91,18 @@ final class ElasticsearchHome {
             Path analysis = module(home, EMAIL, "io.effectivelyonce.testnode.email.EmailAnalysisPlugin");
             jar(analysis.resolve("email-analysis.jar"), classes, own.resolve("email"));
             addSecurity(home);
+        } else {
+            addFailureStore(home, classes);
         }
+    }
+
+    private void addFailureStore(Path home, Path classes) throws IOException {
+        Path module = module(home, "failure-store", FAILURE_STORE);
+        jar(module.resolve("failure-store.jar"), classes, classes.resolve("io/effectivelyonce/testnode/failures"));
+        Path services = Files.createDirectories(classes.resolve("META-INF/services"));
+        Files.writeString(
+                services.resolve("org.elasticsearch.features.FeatureSpecification"), FAILURE_STORE + "$Features");
+        jar(module.resolve("features.jar"), classes, services);
     }
 
     /**
@@ -148,7 +160,7 @@ final class ElasticsearchHome {
         return classes;
     }
 
-    /** Packs the class files of a folder without its subfolders. */
+    /** Packs the files of a folder without its subfolders. */
     private static void jar(Path jar, Path classes, Path folder) throws IOException {
         try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar));
                 Stream<Path> files = Files.list(folder)) {
@@ -166,6 +178,8 @@ final class ElasticsearchHome {
         }
         if (secured) {
             sources.put("EmailAnalysisPlugin.java", source("newest/EmailAnalysisPlugin.java"));
+        } else if (line.isModular()) {
+            sources.put("FailureStorePlugin.java", source("shared/FailureStorePlugin.java"));
         }
         return sources;
     }
