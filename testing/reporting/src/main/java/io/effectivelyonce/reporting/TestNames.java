@@ -21,7 +21,12 @@ final class TestNames {
         return className(test)
                 + test.getUniqueIdObject().getSegments().stream()
                         .skip(2)
-                        .map(segment -> " " + segment.getValue().replaceFirst("\\(.*", ""))
+                        .map(segment -> " " + simpleName(segment))
                         .collect(Collectors.joining());
+    }
+
+    /** Leaves out a method's parameters, and the class that JUnit puts before a method from another package. */
+    private static String simpleName(UniqueId.Segment segment) {
+        return segment.getValue().replaceFirst("\\(.*", "").replaceFirst("^[^#]+#", "");
     }
 }
