@@ -9,8 +9,10 @@ import io.effectivelyonce.cli.output.Texts;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.HttpTimeoutException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
@@ -76,6 +78,10 @@ public final class ConnectHttp {
             throw failure(
                     "has no trusted certificate for this name; check the address, or give its authority with --ca-file");
         } catch (IOException e) {
+            if (e instanceof HttpTimeoutException && !(e instanceof HttpConnectTimeoutException)) {
+                throw failure("doesn't respond in time; check the brokers, because a worker waits for them. If they"
+                        + " are healthy, check --connect, and see the worker's log");
+            }
             throw failure(
                     "doesn't respond; check --connect, or give a configuration file in place of the connector's name");
         } catch (InterruptedException e) {

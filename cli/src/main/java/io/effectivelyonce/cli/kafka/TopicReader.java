@@ -22,6 +22,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndTimestamp;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
@@ -56,11 +57,11 @@ public final class TopicReader implements AutoCloseable {
                 .sorted()
                 .flatMap(topic -> IntStream.range(
                                 0,
-                                authorized(() -> consumer.partitionsFor(topic)).size())
+                                explained(() -> consumer.partitionsFor(topic)).size())
                         .mapToObj(number -> new TopicPartition(topic, number)))
                 .toList();
-        Map<TopicPartition, Long> first = consumer.beginningOffsets(partitions);
-        Map<TopicPartition, Long> end = consumer.endOffsets(partitions);
+        Map<TopicPartition, Long> first = explained(() -> consumer.beginningOffsets(partitions));
+        Map<TopicPartition, Long> end = explained(() -> consumer.endOffsets(partitions));
         return partitions.stream()
                 .map(each -> new OffsetRange(each, first.get(each), end.get(each)))
                 .toList();
@@ -72,8 +73,9 @@ public final class TopicReader implements AutoCloseable {
         if (!since.isAfter(Instant.EPOCH)) {
             return ranges;
         }
-        Map<TopicPartition, OffsetAndTimestamp> found = consumer.offsetsForTimes(
-                ranges.stream().collect(Collectors.toMap(OffsetRange::partition, range -> since.toEpochMilli())));
+        Map<TopicPartition, Long> times =
+                ranges.stream().collect(Collectors.toMap(OffsetRange::partition, range -> since.toEpochMilli()));
+        Map<TopicPartition, OffsetAndTimestamp> found = explained(() -> consumer.offsetsForTimes(times));
         return ranges.stream()
                 .map(range -> range.notBefore(Optional.ofNullable(found.get(range.partition()))
                         .map(OffsetAndTimestamp::offset)
@@ -138,7 +140,7 @@ public final class TopicReader implements AutoCloseable {
         long lastProgress = System.nanoTime();
         while (!open.isEmpty()) {
             long before = left(open);
-            ConsumerRecords<byte[], byte[]> polled = authorized(() -> consumer.poll(POLL));
+            ConsumerRecords<byte[], byte[]> polled = explained(() -> consumer.poll(POLL));
             open.removeIf(range -> finishes(range, polled, wantsMore));
             if (left(open) < before) {
                 lastProgress = System.nanoTime();
@@ -165,13 +167,19 @@ public final class TopicReader implements AutoCloseable {
         return finished;
     }
 
-    /** Names the grant that a refused request lacks. Read includes Describe, so it suffices for every request here. */
-    private <T> T authorized(Supplier<T> request) {
+    /**
+     * Names the usual cause of a timeout, and the grant that a refused request lacks. Read includes Describe, so it
+     * suffices for every request here.
+     */
+    private <T> T explained(Supplier<T> request) {
         try {
             return request.get();
         } catch (TopicAuthorizationException e) {
             throw new AuthorizationException(
                     settings.refusal("Read on topic " + String.join(", ", e.unauthorizedTopics())));
+        } catch (TimeoutException e) {
+            throw new TimeoutException(
+                    "Kafka doesn't respond (" + e.getMessage() + "); check whether one of its brokers is down");
         }
     }
 
