@@ -88,8 +88,7 @@ public final class HttpInspector extends SinkInspector<DeliveryRequest> {
     private HttpInspector(Map<String, String> props, HttpSinkConfig config) {
         super(props, new RequestConverter(config), Optional.of(config.eventId()));
         this.config = config;
-        this.stored = config.deliveryTable()
-                .map(table -> new DeliveryTableInspector(table, config.ageLimits(), config.name()));
+        this.stored = config.deliveryTable().map(table -> new DeliveryTableInspector(config));
         this.noTable = new NoRequestLog(config.ageLimits());
     }
 

@@ -80,8 +80,7 @@ public final class SmtpInspector extends SinkInspector<Mail> {
     private SmtpInspector(Map<String, String> props, SmtpSinkConfig config) {
         super(props, new MailConverter(config), Optional.of(config.eventId()));
         this.renderer = new MailRenderer(config);
-        this.stored =
-                new DeliveryTableInspector(config.deliveryTable().orElseThrow(), config.ageLimits(), config.name());
+        this.stored = new DeliveryTableInspector(config);
     }
 
     @Override

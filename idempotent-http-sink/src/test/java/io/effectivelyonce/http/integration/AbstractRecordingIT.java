@@ -134,7 +134,7 @@ abstract class AbstractRecordingIT {
 
     private static DeliveryTableInspector storedRequests(Map<String, String> options) {
         HttpSinkConfig config = new HttpSinkConfig(options);
-        return new DeliveryTableInspector(config.deliveryTable().orElseThrow(), config.ageLimits(), "test");
+        return new DeliveryTableInspector(config);
     }
 
     @Test

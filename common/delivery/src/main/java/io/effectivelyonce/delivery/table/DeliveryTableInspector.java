@@ -4,6 +4,7 @@ import io.effectivelyonce.database.OnDemandConnection;
 import io.effectivelyonce.database.OwnTable;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.delivery.config.AgeLimits;
+import io.effectivelyonce.delivery.config.DeliveryConfig;
 import io.effectivelyonce.delivery.config.DeliveryTableConfig;
 import io.effectivelyonce.sink.inspect.DedupeTable;
 import io.effectivelyonce.sink.inspect.Evidence;
@@ -11,10 +12,12 @@ import io.effectivelyonce.sink.inspect.Finding;
 import io.effectivelyonce.sink.inspect.RequestsInDoubt;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -23,7 +26,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 /** Reads and changes the rows of one consumer in the delivery table on behalf of the CLI. */
 public final class DeliveryTableInspector implements DedupeTable, RequestsInDoubt, AutoCloseable {
     private static final String IN_DOUBT =
-            "(status = 'unknown' OR (status = 'sending' AND lease_until < current_timestamp(6)))";
+            "(status = 'unknown' OR (status = 'sending' AND lease_until < current_timestamp(6) - interval '%2$d' second))";
     private static final String FIND = "SELECT event_id, status, updated_at FROM %s WHERE ";
     private static final String ANY = "SELECT 1 FROM %s WHERE consumer = ? LIMIT 1";
     private static final String LIST =
@@ -38,13 +41,19 @@ public final class DeliveryTableInspector implements DedupeTable, RequestsInDoub
     private final OnDemandConnection database;
     private final TableRetention retention;
     private final AgeLimits limits;
+    /** How long a request can still be on its way after its lease has ended. */
+    private final Duration beyondLease;
+
     private boolean exists;
 
-    public DeliveryTableInspector(DeliveryTableConfig config, AgeLimits limits, String application) {
-        this.config = config;
-        this.database = new OnDemandConnection(config.connection(application));
+    /** @param sink the configuration of a sink that has a delivery table */
+    public DeliveryTableInspector(DeliveryConfig sink) {
+        this.config = sink.deliveryTable().orElseThrow();
+        this.limits = sink.ageLimits();
+        this.database = new OnDemandConnection(config.connection(sink.name()));
         this.retention = new TableRetention(config, limits);
-        this.limits = limits;
+        // With idempotency keys the lease covers only the start of a request, because a repeat would do no harm.
+        this.beyondLease = sink.reliesOnKeys() ? sink.requestTimeout() : Duration.ZERO;
     }
 
     /** How far back the table reaches. */
@@ -162,7 +171,7 @@ public final class DeliveryTableInspector implements DedupeTable, RequestsInDoub
     }
 
     private String withTable(String sql) {
-        return sql.formatted(config.tableName().sql());
+        return String.format(Locale.ROOT, sql, config.tableName().sql(), beyondLease.toSeconds());
     }
 
     @Override
