@@ -40,7 +40,8 @@ public final class RetryOptions {
                                 + " 501 and 505), even if that status is not listed. With any other status the record"
                                 + " is rejected after its third failure, unless the last five different records have"
                                 + " all failed. If the address contains a part of the record, 404, 405 and 410 reject"
-                                + " the record after its eighth failure.")
+                                + " the record after its eighth failure, or at the latest after its twentieth if no"
+                                + " other request succeeds meanwhile.")
                 .add(
                         DeliveryOptions.RULES,
                         ConfigDef.Type.STRING,
