@@ -113,7 +113,7 @@ class RunbookCommandsIT extends AbstractCommandIT {
                 run("preview NAME --json").exits(0).json().at("/effects/0/body").asText();
         String changes = stack.file("{\"mappings\":{\"properties\":{\"price\":{\"type\":\"double\"}}}}");
 
-        run(printed("runbook/topics-and-indices.md", "move-index").replace("changes.json", changes))
+        run(printed("guides/elasticsearch.md", "move-index").replace("changes.json", changes))
                 .exits(0);
 
         assertThat(get(name + "-2/_doc/a")).contains("\"_version\":7", "\"_source\":" + previewed);
