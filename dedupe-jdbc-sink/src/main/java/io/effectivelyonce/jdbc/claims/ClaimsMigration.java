@@ -74,6 +74,21 @@ public abstract class ClaimsMigration {
                 + " must name the table of the consumer that this connector replaces. ";
     }
 
+    /**
+     * Returns the advice for ids of several parts that are to be text, although the table has UUIDs. Those UUIDs are
+     * hashes, which no copy can turn back into the parts.
+     */
+    Optional<String> adviceForHashedIds(ClaimsLayout layout) {
+        return idColumn(layout)
+                .filter(id -> id.kind() == Kind.UUID && config.composite() && config.type() == EventIdType.TEXT)
+                .map(id ->
+                        "Ids from several selectors are hashed to UUIDs, so a copy of the claims would never match them"
+                                + " as text, and their events would be applied again. If consumer '" + config.consumer()
+                                + "' has claims in this table, keep " + EventIdOptions.TYPE
+                                + "=uuid. Only for a new consumer, set "
+                                + DedupeOptions.TABLE + "=" + config.table().with("_text"));
+    }
+
     /** Returns the advice to copy the ids, with a script if the table shows which ids are this consumer's. */
     String copy(ClaimsLayout layout, boolean hasCutoff) {
         Optional<ClaimsColumn> id = idColumn(layout);

@@ -66,6 +66,10 @@ public abstract class ClaimsTable extends OwnTable {
             return Optional.empty();
         }
         String problems = this + " " + String.join(". It also ", check.problems());
+        Optional<String> hashed = migration.adviceForHashedIds(layout);
+        if (hashed.isPresent()) {
+            return Optional.of(problems + ". " + hashed.get());
+        }
         if (check.needsCopy()) {
             // A script can't know which partitions the copy would need.
             return Optional.of(problems + ". "

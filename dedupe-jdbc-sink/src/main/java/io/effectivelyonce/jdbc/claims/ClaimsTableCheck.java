@@ -94,7 +94,8 @@ final class ClaimsTableCheck {
                 + config.type().columnType();
         if (id.kind() == Kind.UUID) {
             if (config.type() != EventIdType.UUID) {
-                copy(mismatch + "; if all ids are UUIDs, set " + EventIdOptions.TYPE + "=uuid, and keep the table");
+                String keep = "; if all ids are UUIDs, set " + EventIdOptions.TYPE + "=uuid, and keep the table";
+                copy(config.composite() ? mismatch : mismatch + keep);
             }
         } else if (id.isExactText() || id.kind() == Kind.INEXACT_TEXT) {
             if (config.type() != EventIdType.TEXT) {

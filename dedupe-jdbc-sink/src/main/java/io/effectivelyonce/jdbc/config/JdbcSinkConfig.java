@@ -165,6 +165,7 @@ public record JdbcSinkConfig(
         return Optional.of(new ClaimsConfig(
                 consumer,
                 type,
+                options.getList(EventIdOptions.FROM).size() > 1,
                 TableName.parse(options.text(DedupeOptions.TABLE), StatementOptions.syntax(options.configured())),
                 options.getBoolean(DedupeOptions.CREATE),
                 retention(options),

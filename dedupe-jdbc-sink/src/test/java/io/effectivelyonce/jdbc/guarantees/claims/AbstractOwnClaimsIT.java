@@ -332,6 +332,31 @@ public abstract class AbstractOwnClaimsIT extends SuitePart {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"topic,partition,offset", "topic,header.id"})
+    void offersNoCopyOfHashedIds(String ids) {
+        JdbcSinkProperties setup = server.counting().set("event.id.from", ids);
+        try (SinkTaskHarness task = setup.start()) {
+            task.write(paidDaysAgo(0, 0, 1));
+        }
+
+        assertThat(problem(setup.set("event.id.type", "text")))
+                .contains("keep event.id.type=uuid", "new consumer, set dedupe.table.name=processed_events_text")
+                .doesNotContain("INSERT", "Insert");
+
+        try (SinkTaskHarness task = setup.set("event.id.type", "uuid").start()) {
+            task.write(paidDaysAgo(0, 0, 1));
+        }
+        assertThat(balance()).isEqualTo("1");
+        setup.set("event.id.type", "text")
+                .set("dedupe.consumer", "new")
+                .set("dedupe.table.name", "processed_events_text");
+        try (SinkTaskHarness task = setup.start()) {
+            task.write(paidDaysAgo(0, 0, 1));
+        }
+        assertThat(db.count("processed_events_text")).isOne();
+    }
+
+    @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void advisedCopyForTextIdsKeepsClaims(boolean retention) {
         JdbcSinkProperties setup = retention ? keepingTenDays() : server.counting();
