@@ -52,6 +52,7 @@ final class RedriveCommand extends AbstractWriteCommand {
         report.json(
                 "found", ReplayPlan.states(due).stream().map(ReportRow::json).toList());
         report.summary("events", rows, row -> row.has("risk"));
+        refuseTimestampsOfQueue(due);
         if (value.isPresent() && due.get(0).invalid().isEmpty()) {
             report.table(
                     "effects",
@@ -70,6 +71,19 @@ final class RedriveCommand extends AbstractWriteCommand {
         steps.startTask(force);
         Decision.Kind kind = value.isPresent() ? Decision.Kind.CORRECTED : Decision.Kind.REDRIVEN;
         return writeEach(due, each -> repairs(evidence).write(each, kind, force));
+    }
+
+    /** --force doesn't lift this refusal, because the sink would write a wrong version, day or name for certain. */
+    private void refuseTimestampsOfQueue(List<RecordEvidence> due) {
+        List<RecordEvidence> refused = due.stream()
+                .filter(each -> sink.records().refusesTimestampOf(each.corrected()))
+                .toList();
+        if (!refused.isEmpty()) {
+            throw CommandException.refused("nothing was changed, because " + refused.size() + " of " + due.size()
+                    + " dead letters may have the timestamp of a queue, and the sink needs the record's own. Write each"
+                    + " of them from its topic, and dismiss it if it is superseded: effectively-once reapply "
+                    + sink.name() + " --record " + refused.get(0).position() + " --execute");
+        }
     }
 
     private static ReportRow row(RecordEvidence record) {

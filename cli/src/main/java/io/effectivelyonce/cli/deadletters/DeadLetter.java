@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.record.TimestampType;
 
 /**
  * A record of a dead letter queue.
@@ -37,9 +38,19 @@ public record DeadLetter(String connector, ConsumerRecord<byte[], byte[]> origin
                         header(queued, "topic") + ":" + header(queued, "partition") + ":" + header(queued, "offset"))
                 .map(position -> new DeadLetter(
                         header(queued, "connector.name"),
-                        position.record(queued.timestamp(), queued.key(), queued.value(), originalHeaders(queued)),
+                        original(position, queued),
                         reasonOf(queued),
                         header(queued, "exception.message")));
+    }
+
+    /** A record that was itself a dead letter may have got its timestamp from the earlier queue. */
+    private static ConsumerRecord<byte[], byte[]> original(
+            RecordPosition position, ConsumerRecord<byte[], byte[]> queued) {
+        ConsumerRecord<byte[], byte[]> original =
+                position.record(queued.timestamp(), queued.key(), queued.value(), originalHeaders(queued));
+        boolean restamped = queued.timestampType() == TimestampType.LOG_APPEND_TIME
+                || original.headers().lastHeader(PREFIX + "topic") != null;
+        return restamped ? RecordPosition.restamped(original) : original;
     }
 
     /**

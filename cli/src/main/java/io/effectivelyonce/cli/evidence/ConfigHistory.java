@@ -3,6 +3,7 @@ package io.effectivelyonce.cli.evidence;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.cli.connect.ConfigFiles;
 import io.effectivelyonce.cli.connect.Connector;
+import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.kafka.TopicReader;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Texts;
@@ -118,6 +119,10 @@ final class ConfigHistory {
 
     /** Returns what the earlier configurations say about a passed record whose effect the target lacks. */
     Optional<Judgement> judge(InspectedRecord record, SinkOffsets offsets) {
+        if (RecordPosition.isRestamped(record.raw())) {
+            // A queue's timestamp doesn't show which configuration was in force for the record.
+            return Optional.empty();
+        }
         Finding finding = record.evidence().finding();
         if (UNWRITTEN.contains(finding) && filtered(record.raw())) {
             return Judgement.is(RecordState.FILTERED, "the configuration of its time excluded it");

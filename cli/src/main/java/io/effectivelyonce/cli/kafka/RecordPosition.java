@@ -46,12 +46,17 @@ public record RecordPosition(TopicPartition partition, long offset) {
 
     /** Builds a consumer record that has this position. */
     public ConsumerRecord<byte[], byte[]> record(long timestamp, byte[] key, byte[] value, List<Header> headers) {
+        return record(timestamp, TimestampType.CREATE_TIME, key, value, headers);
+    }
+
+    private ConsumerRecord<byte[], byte[]> record(
+            long timestamp, TimestampType type, byte[] key, byte[] value, List<Header> headers) {
         return new ConsumerRecord<>(
                 partition.topic(),
                 partition.partition(),
                 offset,
                 timestamp,
-                TimestampType.CREATE_TIME,
+                type,
                 ConsumerRecord.NULL_SIZE,
                 ConsumerRecord.NULL_SIZE,
                 key,
@@ -63,7 +68,21 @@ public record RecordPosition(TopicPartition partition, long offset) {
     /** Returns a copy of the record with another value. */
     public static ConsumerRecord<byte[], byte[]> withValue(ConsumerRecord<byte[], byte[]> record, byte[] value) {
         List<Header> headers = List.of(record.headers().toArray());
-        return of(record).record(record.timestamp(), record.key(), value, headers);
+        return of(record).record(record.timestamp(), record.timestampType(), record.key(), value, headers);
+    }
+
+    /**
+     * Returns a copy of a dead letter's record that says that its timestamp may be a queue's. The copy has a timestamp
+     * without a type, which no record from Kafka has.
+     */
+    public static ConsumerRecord<byte[], byte[]> restamped(ConsumerRecord<byte[], byte[]> record) {
+        List<Header> headers = List.of(record.headers().toArray());
+        return of(record)
+                .record(record.timestamp(), TimestampType.NO_TIMESTAMP_TYPE, record.key(), record.value(), headers);
+    }
+
+    public static boolean isRestamped(ConsumerRecord<?, ?> record) {
+        return record.timestampType() == TimestampType.NO_TIMESTAMP_TYPE && record.timestamp() >= 0;
     }
 
     @Override

@@ -1,7 +1,9 @@
 package io.effectivelyonce.cli.repair;
 
+import io.effectivelyonce.cli.deadletters.DeadLetter;
 import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.decisions.DecisionTopic;
+import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.sink.Sink;
@@ -96,8 +98,22 @@ public final class LiveRepairSteps implements RepairSteps, AutoCloseable {
 
     @Override
     public Optional<Instant> claim(String id, ConsumerRecord<byte[], byte[]> record) {
-        table().dismiss(id, sink.records().readablePart(record).orElseThrow());
+        table().dismiss(
+                        id,
+                        sink.records().readablePart(withOwnTimestamp(record)).orElseThrow());
         return sink.records().stored(id).flatMap(Evidence::at);
+    }
+
+    /** A claim may take its day from the record's timestamp, which only the topic has if the queue has replaced it. */
+    private ConsumerRecord<byte[], byte[]> withOwnTimestamp(ConsumerRecord<byte[], byte[]> record) {
+        if (!RecordPosition.isRestamped(record)
+                || !sink.option("event.time.from").equals("timestamp")) {
+            return record;
+        }
+        return sink.reader()
+                .find(RecordPosition.of(record))
+                .filter(inTopic -> DeadLetter.identity(inTopic).equals(DeadLetter.identity(record)))
+                .orElse(record);
     }
 
     @Override

@@ -2,10 +2,12 @@ package io.effectivelyonce.cli.sink;
 
 import io.effectivelyonce.cli.connect.ConfigFiles;
 import io.effectivelyonce.cli.connect.WorkerConfig;
+import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.core.config.RawOptions;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.json.ExactJsonConverter;
+import io.effectivelyonce.sink.redrive.RestampedRecord;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -77,7 +79,12 @@ final class RecordDecoder {
         for (UnaryOperator<SinkRecord> transform : transforms) {
             record = record.map(transform);
         }
-        return record;
+        return record.map(decoded -> marked(raw, decoded));
+    }
+
+    /** The mark is added after the transforms, because they return records of the plain class. */
+    private static SinkRecord marked(ConsumerRecord<byte[], byte[]> raw, SinkRecord decoded) {
+        return RecordPosition.isRestamped(raw) ? new RestampedRecord(decoded) : decoded;
     }
 
     /**
@@ -86,7 +93,7 @@ final class RecordDecoder {
      */
     Optional<SinkRecord> withoutValue(ConsumerRecord<byte[], byte[]> raw) {
         return transforms.isEmpty()
-                ? unlessInvalid(() -> Optional.of(with(raw, SchemaAndValue.NULL)))
+                ? unlessInvalid(() -> Optional.of(marked(raw, with(raw, SchemaAndValue.NULL))))
                 : Optional.empty();
     }
 

@@ -1,6 +1,7 @@
 package io.effectivelyonce.cli.sink;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.output.Texts;
@@ -71,6 +72,14 @@ public final class RecordInspector {
         } catch (RecordException e) {
             return new DetachedTask.Result(Outcome.REJECTED, e.getMessage());
         }
+    }
+
+    /** Returns whether the sink needs the timestamp of a dead letter's record, which the queue may have replaced. */
+    public boolean refusesTimestampOf(ConsumerRecord<byte[], byte[]> raw) {
+        return RecordPosition.isRestamped(raw)
+                && RecordDecoder.unlessInvalid(() -> decoder.decode(raw))
+                        .filter(inspector::refusesTimestampOf)
+                        .isPresent();
     }
 
     /** Returns whether the converters and transforms can process the record. */

@@ -30,7 +30,8 @@ public final class DeadLetterRetention {
             String text = "Kafka has removed " + removed + " of the dead letters in " + queue + ", open or not. Find"
                     + " their records with effectively-once verify " + sink.name()
                     + " --since beginning; when those and"
-                    + " the other dead letters are settled, delete the queue and create it with retention.ms=-1";
+                    + " the other dead letters are settled, delete the queue and create it with retention.ms=-1"
+                    + " and message.timestamp.type=CreateTime";
             return notice(text, true);
         }
         Optional<TopicRetention> retention = sink.admin().retention(queue);

@@ -86,7 +86,8 @@ final class SinkCheck {
         new RemovedRecords(sink)
                 .lost()
                 .forEach(gap -> lost(gap, "before the sink had finished it" + RemovedRecords.OTHER_CAUSE));
-        SinkEvidence evidence = new SinkEvidence(sink, original -> original.timestamp() < since.toEpochMilli());
+        SinkEvidence evidence = new SinkEvidence(
+                sink, original -> original.timestamp() < since.toEpochMilli() || RecordPosition.isRestamped(original));
         evidence.queue().requireWhole();
         List<OffsetRange> ranges = sink.reader().ranges(sink.topics(), since).stream()
                 .flatMap(period -> all.stream()

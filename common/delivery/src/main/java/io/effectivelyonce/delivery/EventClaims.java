@@ -6,6 +6,8 @@ import io.effectivelyonce.delivery.table.Claim;
 import io.effectivelyonce.delivery.table.ClaimResponse;
 import io.effectivelyonce.sink.PendingRecord;
 import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.redrive.DeadLetterConverter;
+import io.effectivelyonce.sink.redrive.RestampedRecord;
 import io.effectivelyonce.sink.replay.LogVerdict;
 import io.effectivelyonce.sink.replay.OffsetMark;
 import io.effectivelyonce.sink.replay.ReusedOffsetDetector;
@@ -41,8 +43,13 @@ final class EventClaims {
     }
 
     Claim of(Delivery<?> delivery) {
-        SinkRecord record = delivery.pending().record();
+        SinkRecord record = recordOf(delivery);
         return Claim.of(consumers.apply(record), delivery.pending().event(), record);
+    }
+
+    private SinkRecord recordOf(Delivery<?> delivery) {
+        SinkRecord record = delivery.pending().record();
+        return redrive && DeadLetterConverter.isRestamped(record) ? DeadLetterConverter.original(record) : record;
     }
 
     /** The error with which the record is rejected or stops the task, if the answer calls for one. */
@@ -69,6 +76,9 @@ final class EventClaims {
     }
 
     private Optional<RecordException> tooOld(Delivery<?> delivery, ClaimResponse.TooOld found) {
+        if (found.behavior() == TooOldBehavior.FAIL && recordOf(delivery) instanceof RestampedRecord restamped) {
+            return Optional.of(restamped.refusal(TooOldBehavior.OPTION));
+        }
         TooOldRecordHandler records = tooOld.computeIfAbsent(found.behavior(), metrics.tooOld()::with);
         if (delivery.markHappened(Delivery.Once.TOO_OLD)) {
             records.report(delivery.pending().record(), found.finding());

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.effectivelyonce.sink.json.JsonObjects;
+import io.effectivelyonce.sink.redrive.RestampedRecord;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -34,12 +35,15 @@ final class TimestampField {
         String document = operation.document();
         try {
             Map<String, Object> members = members(document);
+            if (members.containsKey(NAME)) {
+                return operation;
+            }
             Optional<Object> time = sources.stream()
                     .map(members::get)
                     .filter(Objects::nonNull)
                     .findFirst()
-                    .or(() -> Optional.ofNullable(record.timestamp()).map(Instant::ofEpochMilli));
-            if (members.containsKey(NAME) || time.isEmpty()) {
+                    .or(() -> timeOf(record));
+            if (time.isEmpty()) {
                 return operation;
             }
             String added = "{\"" + NAME + "\":" + JsonObjects.text(time.get()) + (members.isEmpty() ? "" : ",");
@@ -48,6 +52,11 @@ final class TimestampField {
         } catch (IOException e) {
             return operation; // beyond the parser's limits
         }
+    }
+
+    private static Optional<Instant> timeOf(SinkRecord record) {
+        RestampedRecord.refuseIfRestamped(record, "a document without " + NAME + ", which a data stream requires,");
+        return Optional.ofNullable(record.timestamp()).map(Instant::ofEpochMilli);
     }
 
     /** The names at the top level. Only the sources have values, and only those that can be a time. */

@@ -11,6 +11,7 @@ import io.effectivelyonce.sink.RecordConverter.Converted;
 import io.effectivelyonce.sink.RecordConverter.Filtered;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.RecordException.Reaction;
+import io.effectivelyonce.sink.redrive.RestampedRecord;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.Unions;
@@ -293,6 +294,31 @@ class DocumentConverterTest {
                 .event()
                 .key()
                 .id();
+    }
+
+    @Test
+    void refusesTimestampOfAQueueForDataStream() {
+        Map<String, String> config = Map.of(
+                "connection.url",
+                "http://127.0.0.1:1",
+                "write.method",
+                "create",
+                "data.stream.type",
+                "logs",
+                "data.stream.dataset",
+                "shop",
+                "data.stream.timestamp.field",
+                "at");
+        DocumentConverter converter = new DocumentConverter(new ElasticsearchSinkConfig(config), TestConfigs.INDICES);
+
+        assertThatThrownBy(() -> converter.convert(restamped("name"))).hasMessageContainingAll("@timestamp", "reapply");
+        assertThat(converter.convert(restamped("at"))).isInstanceOf(Converted.class);
+        assertThat(converter.convert(restamped("@timestamp"))).isInstanceOf(Converted.class);
+    }
+
+    private static SinkRecord restamped(String field) {
+        return new RestampedRecord(
+                new SinkRecord("products", 0, null, "p1", null, Map.of(field, "2026-11-30"), 0, 17L, null));
     }
 
     private static Conversion<BulkOperation> read(Map<String, String> changes, Object key, Object value) {

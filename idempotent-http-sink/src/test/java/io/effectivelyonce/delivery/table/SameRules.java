@@ -113,7 +113,7 @@ public final class SameRules {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
-        return new Claim(options.consumer(), request, id, true);
+        return new Claim(options.consumer(), request, id, true, false);
     }
 
     /** What the sink uses of each response to a claim, apart from times. */

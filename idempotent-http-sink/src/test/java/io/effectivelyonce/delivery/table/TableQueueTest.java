@@ -29,7 +29,7 @@ class TableQueueTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
-        return new TableWork.Request(new Claim(consumer, request, UUID.randomUUID(), true), answer -> {});
+        return new TableWork.Request(new Claim(consumer, request, UUID.randomUUID(), true, false), answer -> {});
     }
 
     private static TableWork.Result sent(String event) {

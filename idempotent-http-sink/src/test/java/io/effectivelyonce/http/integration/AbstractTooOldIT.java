@@ -145,6 +145,36 @@ abstract class AbstractTooOldIT {
         assertThat(receiver.done()).containsExactly("mail");
     }
 
+    private static Map<String, String> redriving(String tooOld) {
+        return Map.of("redrive.dead.letters", "true", "behavior.on.too.old", tooOld, "delivery.consumer", "mailer");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"fail", "skip"})
+    void refusesDeadLetterOfUnknownAge(String tooOld) {
+        SinkRecord letter = SinkRecords.restampedDeadLetter(0, mail(30));
+        try (SinkTaskHarness redrive = withTable(redriving(tooOld))) {
+            assertThat(redrive.awaitFailureAt(letter))
+                    .hasMessageContainingAll("behavior.on.too.old", "reapply SINK --record " + mails.name() + ":0:0");
+        }
+        assertThat(receiver.done()).isEmpty();
+
+        send(redriving("apply"), letter);
+        assertThat(receiver.done()).containsExactly("30 days");
+    }
+
+    @Test
+    void needsNoAgeOfDeadLetterWithRow() {
+        SinkRecord original = mail(0);
+        receiver.treating(mail -> Reply.refused(422));
+        send(Map.of("delivery.consumer", "mailer"), original);
+        receiver.treating(mail -> Reply.ok());
+
+        send(redriving("fail"), SinkRecords.restampedDeadLetter(0, original));
+
+        assertThat(receiver.done()).containsExactly("0 days");
+    }
+
     @Test
     void aRecreatedTopicStopsTheTaskIfIdsAreOffsets() {
         Map<String, String> options = Map.of("event.id.from", "topic,partition,offset");

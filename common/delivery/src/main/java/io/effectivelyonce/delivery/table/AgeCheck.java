@@ -31,7 +31,16 @@ record AgeCheck(AgeLimits limits, Instant began, Instant cutoff, InstantSource c
     }
 
     Optional<ClaimResponse.TooOld> check(Claim claim) {
-        return claim.recordTime().flatMap(this::check);
+        return claim.restamped() ? ofUnknownAge() : claim.recordTime().flatMap(this::check);
+    }
+
+    /** The record may be of any age. It isn't skipped or rejected for that, because it may be young as well. */
+    private Optional<ClaimResponse.TooOld> ofUnknownAge() {
+        return check(Instant.EPOCH)
+                .map(ifOld -> new ClaimResponse.TooOld(
+                        ifOld.behavior() == TooOldBehavior.APPLY ? TooOldBehavior.APPLY : TooOldBehavior.FAIL,
+                        "the record's age is unknown, because a dead letter queue may have replaced its timestamp"
+                                + " (effectively-once reapply reads the record from its own topic)"));
     }
 
     private Optional<ClaimResponse.TooOld> check(Instant time) {

@@ -1,5 +1,6 @@
 package io.effectivelyonce.delivery.table;
 
+import io.effectivelyonce.sink.redrive.RestampedRecord;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
@@ -13,27 +14,29 @@ import org.apache.kafka.connect.sink.SinkRecord;
  *     table can store that
  * @param counts false if its request was not sent. If an earlier attempt is in doubt, the result then takes this
  *     attempt back
+ * @param restamped whether the record's age is unknown, because it is a {@link RestampedRecord}
  */
-public record Claim(String consumer, Request request, UUID id, boolean counts) {
+public record Claim(String consumer, Request request, UUID id, boolean counts, boolean restamped) {
     private static final int TIME_SHIFT = 16;
     private static final long VERSION_7 = 0x7000;
 
     public static Claim of(String consumer, Request request, SinkRecord record) {
-        long millis = record.timestamp() == null ? 0 : record.timestamp();
+        boolean restamped = record instanceof RestampedRecord;
+        long millis = record.timestamp() == null || restamped ? 0 : record.timestamp();
         long time = Long.numberOfLeadingZeros(millis) < TIME_SHIFT ? 0 : millis << TIME_SHIFT;
         long variantAndRandom = Long.MIN_VALUE | (ThreadLocalRandom.current().nextLong() >>> 2);
-        return new Claim(consumer, request, new UUID(time | VERSION_7, variantAndRandom), true);
+        return new Claim(consumer, request, new UUID(time | VERSION_7, variantAndRandom), true, restamped);
     }
 
     public Claim unused() {
-        return new Claim(consumer, request, id, false);
+        return new Claim(consumer, request, id, false, restamped);
     }
 
     String eventId() {
         return request.eventId();
     }
 
-    /** The record's timestamp; empty if it has none. */
+    /** The record's timestamp; empty if it has none, or only that of a queue. */
     public Optional<Instant> recordTime() {
         return recordTime(id);
     }

@@ -10,6 +10,7 @@ import io.effectivelyonce.sink.event.VersionedWrite;
 import io.effectivelyonce.sink.filter.EventFilter;
 import io.effectivelyonce.sink.filter.TypeCondition;
 import io.effectivelyonce.sink.redrive.DeadLetterConverter;
+import io.effectivelyonce.sink.redrive.RestampedRecord;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
 import io.effectivelyonce.sink.task.DetachedTask;
 import java.util.ArrayList;
@@ -38,12 +39,14 @@ public abstract class SinkInspector<E> implements AutoCloseable {
     private final RecordConverter<E> converter;
     private final Optional<EventIdExtractor> ids;
     private final MetadataFields metadata;
+    private final Optional<String> transformUsingTimestamp;
 
     protected SinkInspector(Map<String, String> props, RecordConverter<E> converter, Optional<EventIdExtractor> ids) {
         this.props = props;
         this.converter = EventFilter.around(props, converter);
         this.ids = ids;
         this.metadata = new MetadataFields(props);
+        this.transformUsingTimestamp = RestampedRecord.transformUsingTimestamp(props);
     }
 
     /** Returns the fields that comparisons of this sink's records leave out. */
@@ -167,6 +170,16 @@ public abstract class SinkInspector<E> implements AutoCloseable {
         }
     }
 
+    /** Returns whether the sink refuses a dead letter because it needs a timestamp that the queue may have replaced. */
+    public final boolean refusesTimestampOf(SinkRecord record) {
+        try {
+            read(record);
+            return false;
+        } catch (RecordException e) {
+            return e.reason().equals(RestampedRecord.REASON);
+        }
+    }
+
     /** Says why the sink filters this record. */
     public final String whyFiltered(SinkRecord record) {
         return Stream.concat(Stream.of(EventFilter.condition(props)), conditions().stream())
@@ -233,6 +246,7 @@ public abstract class SinkInspector<E> implements AutoCloseable {
 
     private Optional<ConvertedRecord<E>> read(SinkRecord delivered) {
         SinkRecord record = original(delivered);
+        transformUsingTimestamp.ifPresent(option -> RestampedRecord.refuseIfRestamped(record, option));
         return converter.convert(record) instanceof RecordConverter.Converted<E> converted
                 ? Optional.of(new ConvertedRecord<>(record, converted.event()))
                 : Optional.empty();

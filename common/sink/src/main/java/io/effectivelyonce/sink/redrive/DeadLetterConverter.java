@@ -3,6 +3,9 @@ package io.effectivelyonce.sink.redrive;
 import io.effectivelyonce.sink.RecordConverter;
 import io.effectivelyonce.sink.RecordException;
 import java.util.Iterator;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.connect.header.Header;
 import org.apache.kafka.connect.sink.SinkRecord;
 
@@ -15,24 +18,45 @@ public final class DeadLetterConverter<E> implements RecordConverter<E> {
     private static final String PREFIX = "__connect.errors.";
 
     private final RecordConverter<E> converter;
+    private final Optional<String> transformUsingTimestamp;
 
-    public DeadLetterConverter(RecordConverter<E> converter) {
+    public DeadLetterConverter(Map<String, String> props, RecordConverter<E> converter) {
         this.converter = converter;
+        this.transformUsingTimestamp = RestampedRecord.transformUsingTimestamp(props);
     }
 
     @Override
     public Conversion<E> convert(SinkRecord record) {
-        return converter.convert(original(record));
+        SinkRecord original = original(record);
+        transformUsingTimestamp.ifPresent(option -> RestampedRecord.refuseIfRestamped(original, option));
+        return converter.convert(original);
     }
 
-    /** Returns a copy of a dead letter with the topic, partition and offset at which the record first failed. */
+    /**
+     * Returns whether a record is a dead letter whose timestamp may be a queue's. Connect copies the timestamp from one
+     * queue to the next, and nothing shows whether the earlier queue had made it.
+     */
+    public static boolean isRestamped(SinkRecord record) {
+        int queues = 0;
+        for (Header header : record.headers()) {
+            queues += header.key().equals(PREFIX + "topic") ? 1 : 0;
+        }
+        boolean byLastQueue =
+                record instanceof RestampedRecord || record.timestampType() == TimestampType.LOG_APPEND_TIME;
+        return queues > 1 || (queues == 1 && byLastQueue);
+    }
+
+    /**
+     * Returns a copy of a dead letter with the topic, partition and offset at which the record first failed. The copy
+     * is a {@link RestampedRecord} if its timestamp may be a queue's.
+     */
     public static SinkRecord original(SinkRecord record) {
         String source = text(record, "topic");
         int partition = (int) number(record, "partition", Integer.MAX_VALUE);
         long offset = number(record, "offset", Long.MAX_VALUE);
         // if a transform has changed the topic, its name is kept, as it is for the original record
         boolean renamed = !record.topic().equals(record.originalTopic());
-        return new SinkRecord(
+        SinkRecord original = new SinkRecord(
                 renamed ? record.topic() : source,
                 partition,
                 record.keySchema(),
@@ -46,6 +70,7 @@ public final class DeadLetterConverter<E> implements RecordConverter<E> {
                 source,
                 partition,
                 offset);
+        return isRestamped(record) ? new RestampedRecord(original) : original;
     }
 
     /**

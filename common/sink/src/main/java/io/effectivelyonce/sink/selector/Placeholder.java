@@ -1,5 +1,6 @@
 package io.effectivelyonce.sink.selector;
 
+import io.effectivelyonce.sink.redrive.RestampedRecord;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -111,6 +112,7 @@ public final class Placeholder implements RecordTemplate.Part {
     /** Returns the value in a record, which may be null or missing. */
     public SelectedValue select(SinkRecord record) {
         if (time.isPresent() && record.timestamp() != null) {
+            RestampedRecord.refuseIfRestamped(record, "a placeholder for the timestamp");
             return SelectedValue.ofText(time.get().format(Instant.ofEpochMilli(record.timestamp())));
         }
         return ofTopic(record.topic()).map(SelectedValue::ofText).orElseGet(() -> orDefault(selector.select(record)));

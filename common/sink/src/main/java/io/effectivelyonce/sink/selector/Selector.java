@@ -2,6 +2,7 @@ package io.effectivelyonce.sink.selector;
 
 import io.effectivelyonce.core.config.Misspellings;
 import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.redrive.RestampedRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -92,7 +93,10 @@ public final class Selector {
             case TOPIC -> SelectedValue.of(Schema.STRING_SCHEMA, record.topic());
             case PARTITION -> SelectedValue.of(Schema.INT32_SCHEMA, record.originalKafkaPartition());
             case OFFSET -> SelectedValue.of(Schema.INT64_SCHEMA, record.originalKafkaOffset());
-            case TIMESTAMP -> SelectedValue.of(Schema.OPTIONAL_INT64_SCHEMA, record.timestamp());
+            case TIMESTAMP -> {
+                RestampedRecord.refuseIfRestamped(record, "the selector timestamp");
+                yield SelectedValue.of(Schema.OPTIONAL_INT64_SCHEMA, record.timestamp());
+            }
             case ITEM -> walk(item, 0);
         };
     }

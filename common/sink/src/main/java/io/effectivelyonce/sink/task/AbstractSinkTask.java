@@ -73,7 +73,7 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
         Parts<E> parts = startParts(props, tolerance, metrics);
         RecordConverter<E> converter = EventFilter.around(props, parts.converter());
         if (readsDeadLetters) {
-            converter = new DeadLetterConverter<>(converter);
+            converter = new DeadLetterConverter<>(props, converter);
         }
         started = new StartedSinkTask<>(context, converter, parts.writer(), tolerance, parts.limits(), outcomes);
         boolean withNotes = Boolean.parseBoolean(props.getOrDefault(TaskNote.OPTION, "true"));

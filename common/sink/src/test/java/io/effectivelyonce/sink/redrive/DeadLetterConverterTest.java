@@ -6,15 +6,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.effectivelyonce.sink.Coordinates;
 import io.effectivelyonce.sink.RecordConverter;
 import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.selector.Placeholder;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.connect.header.ConnectHeaders;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DeadLetterConverterTest {
     private final AtomicReference<SinkRecord> converted = new AtomicReference<>();
-    private final DeadLetterConverter<String> converter = new DeadLetterConverter<>(record -> {
+    private final DeadLetterConverter<String> converter = new DeadLetterConverter<>(Map.of(), record -> {
         converted.set(record);
         return new RecordConverter.Filtered<>();
     });
@@ -70,6 +75,64 @@ class DeadLetterConverterTest {
         assertThatThrownBy(() -> converter.convert(deadLetter("dead-letters", headers("orders", "4294967296", "4711"))))
                 .isInstanceOf(RecordException.class)
                 .hasMessageContaining("__connect.errors.partition");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"timestamp", "timestamp.yyyy-MM", "timestamp?"})
+    void refusesTimestampOfAQueue(String name) {
+        DeadLetterConverter<Object> selecting = new DeadLetterConverter<>(
+                Map.of(),
+                record ->
+                        new RecordConverter.Converted<>(Placeholder.parse(name).select(record), 0));
+        ConnectHeaders twice = headers("orders", "3", "4711");
+        headers("first-queue", "0", "2").forEach(twice::add);
+
+        assertRefuses(selecting, restamped());
+        assertRefuses(selecting, deadLetter("dead-letters", twice));
+        assertThat(selecting.convert(deadLetter("dead-letters", headers("orders", "3", "4711"))))
+                .isInstanceOf(RecordConverter.Converted.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "TimestampRouter, topic.format, true",
+        "InsertField$Value, timestamp.field, true",
+        "InsertField$Value, offset.field, false",
+        "TimestampConverter$Value, field, false",
+        "RegexRouter, regex, false"
+    })
+    void refusesOnlyTransformsThatUseTimestamp(String type, String option, boolean refused) {
+        Map<String, String> props = Map.of(
+                "transforms",
+                "one",
+                "transforms.one.type",
+                "org.apache.kafka.connect.transforms." + type,
+                "transforms.one." + option,
+                "x");
+        DeadLetterConverter<String> transformed =
+                new DeadLetterConverter<>(props, record -> new RecordConverter.Filtered<>());
+
+        assertThat(transformed.convert(deadLetter("dead-letters", headers("orders", "3", "4711"))))
+                .isInstanceOf(RecordConverter.Filtered.class);
+        if (refused) {
+            assertRefuses(transformed, restamped());
+        } else {
+            assertThat(transformed.convert(restamped())).isInstanceOf(RecordConverter.Filtered.class);
+        }
+    }
+
+    private static void assertRefuses(DeadLetterConverter<?> refusing, SinkRecord deadLetter) {
+        assertThatThrownBy(() -> refusing.convert(deadLetter))
+                .hasMessageContainingAll("reapply SINK --record orders:3:4711", "CreateTime")
+                .isInstanceOfSatisfying(
+                        RecordException.class,
+                        error -> assertThat(error.reaction()).isEqualTo(RecordException.Reaction.FAIL));
+    }
+
+    private static SinkRecord restamped() {
+        ConnectHeaders headers = headers("orders", "3", "4711");
+        return new SinkRecord(
+                "dead-letters", 0, null, "key", null, "value", 5, 17L, TimestampType.LOG_APPEND_TIME, headers);
     }
 
     private static ConnectHeaders headers(String topic, Object partition, Object offset) {

@@ -205,6 +205,34 @@ public final class SinkRecords {
                 timestamp);
     }
 
+    /** The record's dead letter at this offset of the queue {@code dead}, which has given it the present time. */
+    public static SinkRecord restampedDeadLetter(long offset, SinkRecord record) {
+        return deadLetter(offset, record, System.currentTimeMillis(), TimestampType.LOG_APPEND_TIME);
+    }
+
+    /** The record's dead letter at this offset of the queue {@code dead}, which has kept the record's timestamp. */
+    public static SinkRecord deadLetter(long offset, SinkRecord record) {
+        return deadLetter(offset, record, record.timestamp(), TimestampType.CREATE_TIME);
+    }
+
+    private static SinkRecord deadLetter(long offset, SinkRecord record, Long timestamp, TimestampType type) {
+        ConnectHeaders headers = new ConnectHeaders(record.headers());
+        headers.addString("__connect.errors.topic", record.topic());
+        headers.addString("__connect.errors.partition", record.kafkaPartition().toString());
+        headers.addString("__connect.errors.offset", Long.toString(record.kafkaOffset()));
+        return new SinkRecord(
+                "dead",
+                0,
+                record.keySchema(),
+                record.key(),
+                record.valueSchema(),
+                record.value(),
+                offset,
+                timestamp,
+                type,
+                headers);
+    }
+
     /** The same record after a transform has changed its topic. */
     public static SinkRecord renamed(String topic, SinkRecord record) {
         return record.newRecord(

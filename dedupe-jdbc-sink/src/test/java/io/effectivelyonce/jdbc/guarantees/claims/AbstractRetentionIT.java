@@ -9,8 +9,10 @@ import io.effectivelyonce.jdbc.guarantees.support.ServerUnderTest;
 import io.effectivelyonce.jdbc.guarantees.support.SuitePart;
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
@@ -201,6 +203,67 @@ public abstract class AbstractRetentionIT extends SuitePart {
         }
         assertThat(db.count("payments WHERE amount = 1")).isEqualTo(1);
         assertThat(db.count("payments WHERE amount = 3")).isEqualTo(1);
+    }
+
+    /** Has no key and no version, so that only the claims prevent a second effect. */
+    private JdbcSinkProperties countingByOffsets() {
+        return keepingTenDays()
+                .set("dedupe.table.layout", layout)
+                .set("event.id.from", "topic,partition,offset")
+                .set("event.id.type", "text")
+                .set("event.time.from", "timestamp");
+    }
+
+    private static SinkRecord producedDaysAgo(int offset, int days) {
+        return SinkRecords.timestamped(
+                Instant.now().minus(Duration.ofDays(days)).toEpochMilli(), SinkRecords.payment(offset, id(0), 1));
+    }
+
+    @Test
+    void redrivesAndReplaysOffsetsAcrossCutoff() {
+        List<SinkRecord> topic = List.of(producedDaysAgo(0, 5), producedDaysAgo(1, 5), producedDaysAgo(2, 1));
+        List<SinkRecord> queue =
+                List.of(SinkRecords.deadLetter(0, topic.get(1)), SinkRecords.deadLetter(1, topic.get(2)));
+        JdbcSinkProperties sink = countingByOffsets().set("behavior.on.too.old", "reject");
+        JdbcSinkProperties redrive =
+                countingByOffsets().set("behavior.on.too.old", "reject").set("redrive.dead.letters", "true");
+        assertOutcomes(sink, topic.subList(0, 1), Outcome.APPLIED, 1);
+        assertOutcomes(redrive, queue, Outcome.APPLIED, 2);
+        assertOutcomes(sink, topic, Outcome.DUPLICATE, 3);
+
+        // The sink's own cleanup deletes the claims from before a shorter retention, once they are a day old.
+        db.run("UPDATE processed_events SET processed_at = processed_at - interval '2' day");
+        String threeDays = Long.toString(Duration.ofDays(3).toMillis());
+        try (SinkTaskHarness task = sink.set("dedupe.retention.ms", threeDays).start()) {
+            task.write(producedDaysAgo(3, 0));
+            await().untilAsserted(() -> assertThat(db.count("processed_events")).isEqualTo(2));
+        }
+
+        assertOutcomes(sink, topic, Outcome.REJECTED, 2);
+        assertOutcomes(redrive, queue, Outcome.REJECTED, 1);
+        try (SinkTaskHarness task = redrive.start()) {
+            assertThat(task.awaitFailureAt(SinkRecords.restampedDeadLetter(2, topic.get(1))))
+                    .hasMessageContaining("reapply SINK --record orders:0:1");
+        }
+        assertThat(balance()).isEqualTo("4");
+    }
+
+    private static void assertOutcomes(JdbcSinkProperties setup, List<SinkRecord> records, Outcome outcome, int count) {
+        try (SinkTaskHarness task = setup.start()) {
+            task.write(records);
+            assertThat(task.count(outcome)).isEqualTo(count);
+        }
+    }
+
+    @Test
+    void startsOnTopicOlderThanRetention() {
+        List<SinkRecord> topic = List.of(producedDaysAgo(0, 40), producedDaysAgo(1, 0));
+        try (SinkTaskHarness task = countingByOffsets().start()) {
+            assertThat(task.awaitFailureAt(topic)).hasMessageContaining("behavior.on.too.old=apply");
+        }
+
+        assertOutcomes(countingByOffsets().set("behavior.on.too.old", "apply"), topic, Outcome.APPLIED, 2);
+        assertOutcomes(countingByOffsets(), topic, Outcome.DUPLICATE, 2);
     }
 
     @Test

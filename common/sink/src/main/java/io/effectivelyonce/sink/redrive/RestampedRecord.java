@@ -1,0 +1,76 @@
+package io.effectivelyonce.sink.redrive;
+
+import io.effectivelyonce.core.config.RawOptions;
+import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.RecordException.Reaction;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.connect.sink.SinkRecord;
+
+/**
+ * A dead letter whose timestamp may be one that a queue has made. That timestamp is later than the record's own, so it
+ * would make an old version win, or give the event a claim of another day. Whatever decides or writes something by a
+ * record's timestamp must therefore call {@link #refuseIfRestamped} first.
+ */
+public final class RestampedRecord extends SinkRecord {
+    /** The {@linkplain RecordException#reason reason code} of a refusal. */
+    public static final String REASON = "queue-timestamp";
+
+    public RestampedRecord(SinkRecord record) {
+        super(
+                record.topic(),
+                record.kafkaPartition(),
+                record.keySchema(),
+                record.key(),
+                record.valueSchema(),
+                record.value(),
+                record.kafkaOffset(),
+                record.timestamp(),
+                record.timestampType(),
+                record.headers(),
+                record.originalTopic(),
+                record.originalKafkaPartition(),
+                record.originalKafkaOffset());
+    }
+
+    /**
+     * Refuses a record of this class.
+     *
+     * @param use what needs the timestamp, as the subject of a sentence
+     */
+    public static void refuseIfRestamped(SinkRecord record, String use) {
+        if (record instanceof RestampedRecord restamped) {
+            throw restamped.refusal(use);
+        }
+    }
+
+    /** The error stops the task, because a rejection would only pass the dead letter on to a further queue. */
+    public RecordException refusal(String use) {
+        String position = originalTopic() + ":" + originalKafkaPartition() + ":" + originalKafkaOffset();
+        return new RecordException(
+                        Reaction.FAIL,
+                        use + " needs the record's own timestamp, which a dead letter may have lost if its queue has"
+                                + " message.timestamp.type=LogAppendTime, or if it has passed through two queues. Write"
+                                + " the record from its topic instead: effectively-once reapply SINK --record "
+                                + position
+                                + ". For later dead letters, give the queue message.timestamp.type=CreateTime")
+                .withReason(REASON);
+    }
+
+    /**
+     * Returns the option of the first transform that copies the timestamp into a field or into the topic's name. The
+     * transforms run before the sink gets a record, so only the configuration shows that, and only for Kafka's own.
+     */
+    public static Optional<String> transformUsingTimestamp(Map<String, String> props) {
+        return RawOptions.list(props, "transforms").stream()
+                .map(name -> "transforms." + name)
+                .filter(option -> {
+                    String type = RawOptions.text(props, option + ".type").replaceFirst(".*\\.", "");
+                    return type.equals("TimestampRouter")
+                            || (type.startsWith("InsertField")
+                                    && !RawOptions.text(props, option + ".timestamp.field")
+                                            .isEmpty());
+                })
+                .findFirst();
+    }
+}
