@@ -26,7 +26,8 @@ public final class ErrorTolerance {
      * with a retention, and fails to create it with fewer than three brokers.
      */
     public static final String NEW_QUEUE =
-            QUEUE + " (create that topic first, with retention.ms=-1) and " + HEADERS + "=true";
+            QUEUE + " (create that topic first, with retention.ms=-1 and message.timestamp.type=CreateTime) and "
+                    + HEADERS + "=true";
 
     /** The options that a message names if it advises a dead letter queue. */
     public static final String QUEUE_OPTIONS = TOLERANCE + "=all, " + NEW_QUEUE;
