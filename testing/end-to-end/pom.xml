@@ -53,6 +53,20 @@
       </exclusions>
     </dependency>
     <dependency>
+      <!-- the sink that SwitchedSinksIT replaces -->
+      <groupId>io.effectivelyonce</groupId>
+      <artifactId>part-debezium-jdbc</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <!-- its jars are copied for the Avro tests -->
       <groupId>io.effectivelyonce</groupId>
       <artifactId>part-apicurio-avro</artifactId>

@@ -5,11 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.cli.AbstractCommandIT;
 import io.effectivelyonce.cli.SecuredStack;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -22,6 +26,7 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -219,7 +224,7 @@ class DecisionsIT extends AbstractCommandIT {
     }
 
     @Test
-    void aTransformOfKafkaWritesOnlyInTheWorkersVersion() throws Exception {
+    void aTransformOfKafkaWritesOnlyInTheWorkersVersion(@TempDir Path root) throws Exception {
         jdbcSink();
         useQueue();
         set(
@@ -227,8 +232,9 @@ class DecisionsIT extends AbstractCommandIT {
                 "transforms.rename.type=org.apache.kafka.connect.transforms.ReplaceField$Value",
                 "transforms.rename.renames=cents:amount");
         send("k", "{\"cents\":700}");
+        send("l", "{\"cents\":701}");
         deploy();
-        awaitOffset(1);
+        awaitOffset(2);
         sql("alter table NAME drop constraint small");
 
         for (String command :
@@ -239,8 +245,24 @@ class DecisionsIT extends AbstractCommandIT {
         }
         assertThat(trace("--key k")).containsExactly("rejected");
 
-        run("dead-letters redrive NAME --all --execute" + WORKERS_JARS).exits(0);
-        assertThat(amounts()).containsExactly("700");
+        run("dead-letters redrive NAME --key k --execute" + WORKERS_JARS).exits(0);
+        Process cli = installedAsPageSays(root, "dead-letters redrive " + name + " --key l --execute");
+        String output = new String(cli.getInputStream().readAllBytes(), UTF_8);
+        assertThat(cli.waitFor()).as(output).isZero();
+        assertThat(amounts()).containsExactly("700", "701");
+    }
+
+    /** Starts the CLI with the installation page's variables for Kafka. The worker's file is in another folder. */
+    private Process installedAsPageSays(Path root, String line) throws IOException {
+        Files.createSymbolicLink(
+                Files.createDirectories(root.resolve("opt/kafka")).resolve("libs"),
+                SecuredStack.ROOT.resolve("testing/local-stack/parts/worker-secured/target/lib"));
+        ProcessBuilder cli = stack.unpacked(line).redirectErrorStream(true);
+        Pattern.compile("(?m)^export (KAFKA_HOME)=(\\S+)$")
+                .matcher(Files.readString(SecuredStack.ROOT.resolve("docs/getting-started/install.md")))
+                .results()
+                .forEach(export -> cli.environment().put(export.group(1), root + export.group(2)));
+        return cli.start();
     }
 
     /** As the runbook says. */

@@ -189,6 +189,35 @@ class DatabaseCommandsIT extends AbstractOffsetsIT {
     }
 
     @Test
+    void previewNamesAllEditsOfTable() throws Exception {
+        sql("create table NAME (id text, amount int)");
+        useDatabase("connection.");
+        set("connector.class=DedupeJdbcSink", "insert.mode=upsert", "pk.mode=record_key", "pk.fields=id");
+        set("dedupe.mode=none", "version.from=offset", "version.column=kafka_offset", "errors.tolerance=all");
+        pay(1);
+
+        run("preview " + configFile()).exits(3).prints("no unique index", "kafka_offset", "errors.tolerance=none");
+
+        set("errors.tolerance=none");
+        run("preview " + configFile()).exits(1).prints("outcome: invalid", "no unique index");
+
+        sql("alter table NAME add primary key (id), add column kafka_offset bigint");
+        run("preview " + configFile()).exits(0).prints("outcome: accepted").hides("refused");
+    }
+
+    @Test
+    void previewsStatementWithoutDatabase() throws Exception {
+        jdbcSink();
+        pay(1);
+        config.put("connection.url", config.get("connection.url").replace("/command", "/absent"));
+
+        run("preview " + configFile())
+                .exits(0)
+                .prints("can't be checked from this machine", "amount = 1")
+                .hides("refused:");
+    }
+
+    @Test
     @Tag("slow")
     void previewsStatementBehindTransform() throws Exception {
         jdbcSink();

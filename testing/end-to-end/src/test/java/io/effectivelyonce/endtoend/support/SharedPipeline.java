@@ -21,8 +21,9 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
  * One pipeline for all test classes that don't stop its servers. Each class uses its own topics and connectors. Its
- * worker also has the Avro converter. Four more Connect clusters use the same broker, and run only while a test needs
- * them: a {@link SecuredWorker}, a {@link SpareCluster}, a {@link KillableWorker} and a {@link StockWorker}.
+ * worker also has the Avro converter. Five more Connect clusters use the same broker, and run only while a test needs
+ * them: a {@link SecuredWorker}, a {@link SpareCluster}, a {@link KillableWorker}, a {@link StockWorker} and a
+ * {@link MigrationWorker}.
  */
 public final class SharedPipeline implements ParameterResolver {
     @Override
@@ -32,7 +33,8 @@ public final class SharedPipeline implements ParameterResolver {
                 || type == SecuredWorker.class
                 || type == SpareCluster.class
                 || type == KillableWorker.class
-                || type == StockWorker.class;
+                || type == StockWorker.class
+                || type == MigrationWorker.class;
     }
 
     @Override
@@ -50,6 +52,9 @@ public final class SharedPipeline implements ParameterResolver {
         if (type == StockWorker.class) {
             return started.stock;
         }
+        if (type == MigrationWorker.class) {
+            return started.migration;
+        }
         return type == SpareCluster.class ? started.spare : started.pipeline;
     }
 
@@ -59,6 +64,7 @@ public final class SharedPipeline implements ParameterResolver {
         private final SpareCluster spare;
         private final KillableWorker killable;
         private final StockWorker stock;
+        private final MigrationWorker migration;
         private final Optional<Mailpit> mailpit;
 
         Started() {
@@ -86,13 +92,15 @@ public final class SharedPipeline implements ParameterResolver {
                             plan.connect(setup::applyTo).connect(setup::applyTo);
                             plan.connect(worker -> KillableWorker.configure(worker, checkout, mail));
                             plan.connect(worker -> StockWorker.configure(worker, checkout));
+                            plan.connect(worker -> MigrationWorker.configure(worker, checkout));
                             spares.applyTo(plan);
                         });
                 List<ConnectWorker> workers = pipeline.stack().workers();
                 secured = setup.started(workers.get(1), workers.get(2));
                 killable = new KillableWorker(workers.get(3), mail);
                 stock = new StockWorker(workers.get(4));
-                spare = spares.started(workers.subList(5, workers.size()));
+                migration = new MigrationWorker(workers.get(5));
+                spare = spares.started(workers.subList(6, workers.size()));
             } catch (SQLException | IOException | GeneralSecurityException e) {
                 throw new IllegalStateException("The shared pipeline did not start", e);
             }
