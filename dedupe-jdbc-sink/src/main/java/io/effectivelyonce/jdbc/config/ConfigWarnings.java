@@ -58,9 +58,8 @@ final class ConfigWarnings {
                 || (!TableModeOptions.isChosen(values)
                         && values.configured().keySet().stream()
                                 .anyMatch(key -> key.startsWith(StatementOptions.STATEMENTS + ".")));
-        boolean usesDefault = !hasStatements
-                && values.is(DedupeOptions.MODE, "table")
-                && !values.isConfigured(EventIdOptions.FROM);
+        boolean usesDefault =
+                !hasStatements && values.is(DedupeOptions.MODE, "table") && !values.isConfigured(EventIdOptions.FROM);
         return usesDefault
                 ? Optional.of(EventIdOptions.FROM
                         + " is not set, so a record without the header id is invalid. Set it to header.id if"
