@@ -18,6 +18,8 @@ import io.effectivelyonce.cli.status.RemovedRecords;
 import io.effectivelyonce.cli.status.SharedConsumerCheck;
 import io.effectivelyonce.cli.verify.Tally.Example;
 import io.effectivelyonce.cli.verify.Tally.Grade;
+import io.effectivelyonce.sink.inspect.Finding;
+import io.effectivelyonce.sink.inspect.RequestsInDoubt;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -48,6 +50,8 @@ final class SinkCheck {
     private final SupersededRecords superseded;
     private final Map<String, FollowedTable> followed = new TreeMap<>();
     private final Map<String, Set<String>> changedKeys = new TreeMap<>();
+    /** The events whose requests or mails were in doubt when the check began. */
+    private final Set<String> idsInDoubt = new HashSet<>();
     /** True if a record of the period was applied, or is known to be a true duplicate. */
     private boolean hasEffect;
     /** True if a record was dropped for a claim whose first record was not found. */
@@ -94,6 +98,9 @@ final class SinkCheck {
                         .filter(whole -> whole.partition().equals(period.partition()))
                         .map(whole -> widened(period, whole, evidence)))
                 .toList();
+        List<RequestsInDoubt.Request> inDoubt =
+                sink.inspector().requestsInDoubt().map(RequestsInDoubt::list).orElse(List.of());
+        inDoubt.forEach(request -> idsInDoubt.add(request.eventId()));
         checkPeriod(ranges, evidence);
         Predicate<RecordPosition> older = position -> ranges.stream().noneMatch(range -> range.contains(position));
         evidence.deadLetters().stream()
@@ -119,9 +126,7 @@ final class SinkCheck {
                             + " dropped as duplicates. Check that event.id.from is an id that each event has for itself"
                             + (idsAreOffsets ? ReusedOffsets.PRECAUTION : ""));
         }
-        if (sink.inspector().requestsInDoubt().stream()
-                .flatMap(requests -> requests.list().stream())
-                .anyMatch(request -> request.since().isBefore(since))) {
+        if (inDoubt.stream().anyMatch(request -> request.since().isBefore(since))) {
             tally.fail(
                     "older " + sink.deliveryKind().pluralInDoubt(),
                     (sink.deliveryKind() == DeliveryKind.MAIL ? "Mails" : "Requests")
@@ -267,9 +272,20 @@ final class SinkCheck {
                     case MISSING -> Grade.WRONG;
                     case UNRECORDED ->
                         sink.connector().hasNoLiveTask() && !record.isPassed() ? Grade.DOUBTFUL : Grade.UNCHECKABLE;
-                    case NONE -> Grade.DOUBTFUL;
+                    case NONE -> !overdue && isBeingSent(record) ? Grade.PENDING : Grade.DOUBTFUL;
                 };
         };
+    }
+
+    /**
+     * Returns whether the record's request or mail has no result yet, although a task may still record one. A task that
+     * isn't running leaves its requests without a result.
+     */
+    private boolean isBeingSent(RecordEvidence record) {
+        return record.target().finding() == Finding.IN_DOUBT
+                && record.id().filter(idsInDoubt::contains).isEmpty()
+                && !sink.connector().is("STOPPED")
+                && sink.connector().taskStates().stream().allMatch("RUNNING"::equals);
     }
 
     private Example example(RecordEvidence record, ConsumerRecord<byte[], byte[]> raw) {

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** The HTTP service of a sink, which keeps the bodies that it gets. */
@@ -15,6 +16,7 @@ public final class Service implements AutoCloseable {
 
     public final List<String> received = new CopyOnWriteArrayList<>();
     public volatile int status;
+    private volatile CompletableFuture<Void> mayRespond = CompletableFuture.completedFuture(null);
     private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 
     public Service(int firstStatus) throws IOException {
@@ -22,6 +24,7 @@ public final class Service implements AutoCloseable {
         server.createContext("/", exchange -> {
             int answer = status;
             received.add(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
+            mayRespond.join();
             if (answer != NO_ANSWER) {
                 exchange.sendResponseHeaders(answer, -1);
             }
@@ -34,8 +37,18 @@ public final class Service implements AutoCloseable {
         return "http://127.0.0.1:" + server.getAddress().getPort() + "/";
     }
 
+    /** Leaves each request without a response until {@link #releaseResponses}. */
+    public void holdResponses() {
+        mayRespond = new CompletableFuture<>();
+    }
+
+    public void releaseResponses() {
+        mayRespond.complete(null);
+    }
+
     @Override
     public void close() {
+        releaseResponses();
         server.stop(0);
     }
 }

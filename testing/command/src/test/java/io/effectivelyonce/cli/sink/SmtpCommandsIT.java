@@ -135,6 +135,20 @@ class SmtpCommandsIT extends AbstractCommandIT {
     }
 
     @Test
+    void verifiesWhileMailIsOnItsWay() throws Exception {
+        proxy.holdReplies();
+        order("1");
+        deploy();
+        awaitCommand().until(() -> proxy.heldReplies() == 1);
+
+        run("verify NAME").exits(0).prints("1 unknown");
+
+        proxy.releaseReplies();
+        awaitOffset(1);
+        run("verify NAME").exits(0).prints("1 applied");
+    }
+
+    @Test
     void skipsInvalidMail() throws Exception {
         config.keySet().removeIf(option -> option.startsWith("errors."));
         send("1", "{\"to\": \"no address\"}");
