@@ -89,10 +89,7 @@ nav:
           - runbook/topics-and-indices.md
       - operating/performance.md
       - compatibility.md
-      - Upgrades:
-          - upgrades/0.11.0.md
-          - upgrades/0.10.0.md
-          - older-versions.md
+      - upgrading.md
   - Reference:
       - Options:
           - outbox-smt: reference/outbox-smt.md

@@ -38,8 +38,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Follows the upgrade steps of docs/compatibility.md with every plugin, while events arrive: a worker with a release
- * runs alone, then beside one with today's archive, and then leaves the cluster to it.
+ * Follows the upgrade steps of docs/upgrading.md with every plugin, while events arrive: a worker with a release runs
+ * alone, then beside one with today's archive, and then leaves the cluster to it.
  */
 @ExtendWith(SharedPipeline.class)
 @Execution(ExecutionMode.CONCURRENT)
