@@ -38,6 +38,11 @@ final class SqlTable {
     /** A page of large rows ends before their values exceed this size, so that it fits into a small heap. */
     private static final int PAGE_BYTES = 4_000_000;
 
+    /**
+     * The assumed size of a row that the table lacks, because the other side of the comparison may have a large one.
+     */
+    private static final int MISSING_ROW_BYTES = 100_000;
+
     /** The type of a computed column, whose name is its SQL. */
     private static final String COMPUTED = "(computed)";
 
@@ -230,7 +235,7 @@ final class SqlTable {
         long sum = 0;
         for (int i = 0; i < first.size(); i++) {
             long more = first.get(i) == null
-                    ? 0
+                    ? MISSING_ROW_BYTES
                     : Long.parseLong(first.get(i).values().get(bytes.name()));
             if (i > start && sum + more > PAGE_BYTES) {
                 sizes.add(i - start);

@@ -309,6 +309,11 @@ public final class SecuredStack implements AutoCloseable {
         return run(line, unpacked(line, securedWorkerConfig(), javaOptions()));
     }
 
+    /** The same in a heap of this size, such as {@code 256m}. */
+    public Run runInHeap(String line, String heap) {
+        return run(line, unpacked(line, securedWorkerConfig(), SHORT_LIVED + " -Xmx" + heap));
+    }
+
     private Run run(String line, ProcessBuilder command) {
         try {
             Path err = Path.of(file(""));

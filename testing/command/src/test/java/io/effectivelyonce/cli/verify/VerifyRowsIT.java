@@ -283,6 +283,46 @@ class VerifyRowsIT extends AbstractVerifyIT {
         }
     }
 
+    /** Together the documents exceed what the CLI reads of one response. */
+    @Test
+    void comparesLargeDocuments() throws Exception {
+        compareDocumentsOfOneMegabyte(20);
+    }
+
+    @Test
+    @Tag("slow")
+    void comparesMoreThanHeapHolds() throws Exception {
+        compareDocumentsOfOneMegabyte(300);
+    }
+
+    private void compareDocumentsOfOneMegabyte(int rows) throws Exception {
+        sql("create table NAME (id int primary key, body text); insert into NAME select n, repeat(md5(n::text), 31250)"
+                + " from generate_series(1, " + rows + ") n");
+        stack.servers.kafka().createTopic(name + ".public." + name, 2);
+        Map<String, String> source = debezium();
+        source.putAll(WITH_SCHEMAS);
+        source.putAll(Map.of("snapshot.fetch.size", "10", "max.batch.size", "10", "max.queue.size", "20"));
+        connect().put(source(), source);
+        set("connector.class=VersionedElasticsearchSinkConnector", "index.name.format=${topic.table}");
+        set("connection.url=" + stack.servers.elasticsearch().url(), "behavior.on.null.values=delete");
+        inIndex("PUT", "", "{\"mappings\":{\"enabled\":false}}");
+        deploy();
+        awaitCommand().untilAsserted(() -> {
+            inIndex("POST", "/_refresh", "");
+            assertThat(get(name + "/_count")).contains("\"count\":" + rows + ",");
+        });
+
+        assertThat(verifyInUsualHeap("", 0)).isEqualTo("applied=" + rows);
+        assertThat(verifyInUsualHeap(" --rows", 0)).isEqualTo("equal=" + rows);
+        // Debezium doesn't publish this, so only the index has large values.
+        sql("truncate NAME");
+        assertThat(verifyInUsualHeap(" --rows", 1)).isEqualTo("extra=" + rows);
+    }
+
+    private String verifyInUsualHeap(String options, int exitCode) {
+        return counts(stack.runInHeap("verify --json " + name + options, "256m").exits(exitCode));
+    }
+
     private void followIntoATable() {
         set(
                 "connector.class=DedupeJdbcSink",
