@@ -2,7 +2,9 @@ package io.effectivelyonce.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -81,6 +83,36 @@ class PreviewTest {
     @Test
     void refusesFileWhoseRecordIsAccepted() throws IOException {
         preview("request.methd=PUT").exits(1).prints("refused: unknown key 'request.methd'", "outcome: accepted");
+    }
+
+    @Test
+    void onlyWarnsIfProxyRefusesThisMachine() throws IOException {
+        HttpServer proxy = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        proxy.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(407, -1);
+            exchange.close();
+        });
+        proxy.start();
+        try {
+            String url = "http://127.0.0.1:" + proxy.getAddress().getPort();
+            Path connector = Files.writeString(folder.resolve("index.properties"), """
+                    name=index
+                    connector.class=VersionedElasticsearchSinkConnector
+                    topics=orders
+                    key.converter=org.apache.kafka.connect.storage.StringConverter
+                    header.converter=org.apache.kafka.connect.storage.StringConverter
+                    value.converter=io.effectivelyonce.sink.json.ExactJsonConverter
+                    version.from=offset
+                    connection.url=""" + url);
+            Path file = Files.writeString(folder.resolve("value.json"), value);
+
+            Run.of("preview", connector.toString(), "--value-file=" + file, "--key=k", "--connect=" + url)
+                    .exits(0)
+                    .prints("can't be checked from this machine: proxy.username", "outcome: accepted")
+                    .hides("refused:");
+        } finally {
+            proxy.stop(0);
+        }
     }
 
     @Test

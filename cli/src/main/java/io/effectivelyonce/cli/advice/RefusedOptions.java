@@ -8,6 +8,12 @@ import java.util.Map;
 
 /** Runs a sink's own validation on a file, to find everything for which Connect would refuse that file. */
 public final class RefusedOptions {
+    /**
+     * Matches the options for reaching a server and logging in. Their check depends on the machine, because a worker
+     * can trust other certificates, take another route, or have another identity at AWS.
+     */
+    private static final String ACCESS = "(connection|elastic\\.https|proxy|aws)\\..*";
+
     private RefusedOptions() {}
 
     /** Returns a sentence for each refused option. A server that this machine can't use only causes a warning. */
@@ -15,7 +21,7 @@ public final class RefusedOptions {
         Map<String, String> problems = file.problems(false);
         if (mayAskServer(file)) {
             file.problems(true).forEach((option, problem) -> {
-                if (option.startsWith("connection.") && !problems.containsKey(option)) {
+                if (option.matches(ACCESS) && !problems.containsKey(option)) {
                     file.cluster().report().warn("the server can't be checked from this machine: " + problem);
                 } else {
                     problems.put(option, problem);
