@@ -45,14 +45,6 @@ final class SecurityRules {
                         + "; use a reference, as in docs/reference/deployment.md#secrets");
     }
 
-    static Optional<String> tlsOfConnection(Settings settings) {
-        return tlsOfUrl(settings, "connection.");
-    }
-
-    static Optional<String> tlsOfDeliveryTable(Settings sink) {
-        return sink.has("delivery.table") ? tlsOfUrl(sink, "delivery.connection.") : Optional.empty();
-    }
-
     static Optional<String> tlsOfDebezium(Settings source) {
         String prefix = source.has("driver.sslmode") ? "driver." : "database.";
         if (source.is("database.hostname", SAME_MACHINE)) {
@@ -73,7 +65,8 @@ final class SecurityRules {
     }
 
     /** A mode in the URL overrides the option, and the delivery table takes the driver's properties only in its URL. */
-    private static Optional<String> tlsOfUrl(Settings settings, String prefix) {
+    static Optional<String> tlsOfUrl(Settings settings) {
+        String prefix = settings.has("delivery.table") ? "delivery.connection." : "connection.";
         Matcher url = POSTGRES_URL.matcher(settings.value(prefix + "url"));
         if (!url.matches() || url.group(1).matches(SAME_MACHINE)) {
             return Optional.empty();

@@ -1,14 +1,14 @@
 package io.effectivelyonce.cli.advice;
 
 import static io.effectivelyonce.cli.advice.Rule.adviseIf;
+import static io.effectivelyonce.cli.connect.ConnectorKind.JDBC_SINK;
 
 import io.effectivelyonce.cli.connect.Connector;
-import io.effectivelyonce.cli.connect.ConnectorKind;
 import io.effectivelyonce.sink.json.ExactJsonConverter;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** The {@link Rule rules} for sinks. */
 final class SinkRules {
@@ -32,7 +32,7 @@ final class SinkRules {
 
     /** A connector that re-drives dead letters needs the consumer name of another connector, not its own name. */
     static Optional<String> consumer(Settings sink, Connector deployed) {
-        boolean claims = sink.connector().kind() == ConnectorKind.JDBC_SINK;
+        boolean claims = sink.connector().kind() == JDBC_SINK;
         boolean hasTable = claims ? !sink.is("dedupe.mode", "none") : sink.has(DELIVERY_TABLE);
         String option = claims ? "dedupe.consumer" : "delivery.consumer";
         String inUse = deployed.written(option);
@@ -45,22 +45,17 @@ final class SinkRules {
                                 + inUse);
     }
 
-    static Optional<String> jdbcTables(Settings sink) {
-        List<String> tables = new ArrayList<>(List.of("dedupe", "offsets"));
-        tables.removeIf(table -> sink.is(table + ".mode", "none"));
-        if (sink.has("version.from") && sink.is("delete.enabled", "true") && !sink.is("delete.mode", "soft")) {
-            tables.add("guard");
-        }
-        return creation(sink, tables);
-    }
-
-    static Optional<String> deliveryTable(Settings sink) {
-        return creation(sink, sink.has(DELIVERY_TABLE) ? List.of("delivery") : List.of());
-    }
-
-    private static Optional<String> creation(Settings sink, List<String> tables) {
-        List<String> missing = tables.stream()
-                .filter(table -> !sink.is(table + ".table.create", "false"))
+    /** Only the sink that has a table defines the option that creates it. */
+    static Optional<String> ownTables(Settings sink) {
+        boolean guardsDeletes =
+                sink.has("version.from") && sink.is("delete.enabled", "true") && !sink.is("delete.mode", "soft");
+        List<String> missing = Stream.of("dedupe", "offsets", "guard", "delivery")
+                .filter(table -> switch (table) {
+                    case "guard" -> guardsDeletes;
+                    case "delivery" -> sink.has(DELIVERY_TABLE);
+                    default -> !sink.is(table + ".mode", "none");
+                })
+                .filter(table -> sink.is(table + ".table.create", "true"))
                 .map(table -> table + ".table.create=false")
                 .toList();
         return adviseIf(
@@ -71,7 +66,8 @@ final class SinkRules {
 
     /**
      * The exact converter gives some numbers other digits, which would change an id or a key that comes from the value.
-     * A transform can move such a number into a key, or refuse a decimal.
+     * A transform can move such a number into a key, or refuse a decimal. Without a delivery table, a repeated request
+     * could have other digits under the same idempotency key.
      */
     static Optional<String> converter(Settings sink) {
         UnaryOperator<String> inEffect = sink.has("value.converter") ? sink::value : sink::ofWorker;
@@ -83,14 +79,9 @@ final class SinkRules {
                 && !sink.is("pk.mode", "record_value")
                 && !sink.has("transforms");
         return adviseIf(
-                losesDigits && keepsIds,
+                losesDigits && keepsIds && (sink.connector().kind() == JDBC_SINK || sink.has(DELIVERY_TABLE)),
                 "JsonConverter loses digits of long numbers; set value.converter=" + ExactJsonConverter.class.getName()
                         + " and value.converter.schemas.enable=false");
-    }
-
-    /** Without a delivery table, a repeated request could have other digits under the same idempotency key. */
-    static Optional<String> converterOfDeliveries(Settings sink) {
-        return converter(sink).filter(advice -> sink.has(DELIVERY_TABLE));
     }
 
     static Optional<String> queueHeaders(Settings sink) {

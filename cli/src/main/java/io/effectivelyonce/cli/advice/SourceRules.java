@@ -2,7 +2,7 @@ package io.effectivelyonce.cli.advice;
 
 import static io.effectivelyonce.cli.advice.Rule.adviseIf;
 
-import io.effectivelyonce.cli.connect.SnapshotMode;
+import io.effectivelyonce.cli.connect.DebeziumOptions;
 import io.effectivelyonce.core.config.RawOptions;
 import java.util.Map;
 import java.util.Optional;
@@ -39,12 +39,11 @@ final class SourceRules {
 
     /** The advice names no option, because slot.failover protects nothing without the settings of the servers. */
     static Optional<String> failover(Settings source) {
-        Map<String, String> mode = Map.of(MODE, source.value(MODE), CUSTOM_MODE, source.value(CUSTOM_MODE));
-        boolean takesSnapshot = SnapshotMode.of(mode).matches("initial|always|when_needed");
+        DebeziumOptions mode =
+                new DebeziumOptions(Map.of(MODE, source.value(MODE), CUSTOM_MODE, source.value(CUSTOM_MODE)));
+        boolean takesSnapshot = mode.snapshotMode().matches("initial|always|when_needed");
         return adviseIf(
-                source.connector().readsOutbox()
-                        && !SnapshotMode.resumesAtSlot(mode)
-                        && !source.is("slot.failover", "true"),
+                source.connector().readsOutbox() && !mode.resumesAtSlot() && !source.is("slot.failover", "true"),
                 "after a failover of the database, Debezium can skip events without an error; choose a protection"
                         + (takesSnapshot ? "" : " other than resume_at_slot, whose snapshot could publish old rows,")
                         + " in docs/guides/outbox-debezium.md#choose-how-to-survive-a-failover");
@@ -60,14 +59,10 @@ final class SourceRules {
                 applies && !(source.number(INTERVAL) > 0 && source.has(QUERY)),
                 "while the tables are quiet, the replication slot can fill the database's disk, and status can't tell"
                         + " whether the connector publishes; make sure that it can write to the topic "
-                        + heartbeatTopic(source.connector().config()) + (source.has(QUERY) ? "" : ON_STANDBY)
+                        + new DebeziumOptions(source.connector().config()).heartbeatTopic()
+                        + (source.has(QUERY) ? "" : ON_STANDBY)
                         + ", and then set " + INTERVAL + "=" + interval
                         + (source.has(QUERY) ? "" : heartbeatQuery(source)));
-    }
-
-    private static String heartbeatTopic(Map<String, String> options) {
-        String prefix = options.getOrDefault("topic.heartbeat.prefix", "__debezium-heartbeat");
-        return options.getOrDefault("topic.heartbeat.name", prefix + "." + RawOptions.text(options, "topic.prefix"));
     }
 
     /** Debezium refuses a list of excluded prefixes beside a list of included ones. */

@@ -30,27 +30,26 @@ public final class UnsafeSettings {
                 List.of(
                         SinkRules::isolation,
                         sink -> SinkRules.consumer(sink, deployed),
-                        SinkRules::jdbcTables,
+                        SinkRules::ownTables,
                         SinkRules::converter,
                         SinkRules::queueHeaders,
                         SecurityRules::secrets,
-                        SecurityRules::tlsOfConnection);
+                        SecurityRules::tlsOfUrl);
             case HTTP_SINK, SMTP_SINK ->
                 List.of(
                         SinkRules::isolation,
                         sink -> SinkRules.consumer(sink, deployed),
-                        SinkRules::deliveryTable,
+                        SinkRules::ownTables,
                         SinkRules::tooOld,
                         SinkRules::retryTime,
                         SinkRules::countedAttempts,
-                        SinkRules::converterOfDeliveries,
+                        SinkRules::converter,
                         SinkRules::queueHeaders,
                         SecurityRules::secrets,
-                        SecurityRules::tlsOfDeliveryTable,
+                        SecurityRules::tlsOfUrl,
                         SecurityRules::tlsOfMailServer);
             case ELASTICSEARCH_SINK -> List.of(SinkRules::isolation, SinkRules::queueHeaders, SecurityRules::secrets);
-            case POLLING_SOURCE ->
-                List.of(SourceRules::exactlyOnce, SecurityRules::secrets, SecurityRules::tlsOfConnection);
+            case POLLING_SOURCE -> List.of(SourceRules::exactlyOnce, SecurityRules::secrets, SecurityRules::tlsOfUrl);
             case DEBEZIUM_POSTGRES ->
                 List.of(
                         SourceRules::tolerance,

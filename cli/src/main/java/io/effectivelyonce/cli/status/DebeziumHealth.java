@@ -2,6 +2,7 @@ package io.effectivelyonce.cli.status;
 
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.ConnectorKind;
+import io.effectivelyonce.cli.connect.DebeziumOptions;
 import io.effectivelyonce.cli.connect.SourceDatabase;
 import io.effectivelyonce.cli.connect.WorkerConfig;
 import io.effectivelyonce.core.config.RawOptions;
@@ -21,8 +22,6 @@ import java.util.Optional;
  * replication slot, the publication and the grants.
  */
 final class DebeziumHealth {
-    static final String DEFAULT_SLOT = "debezium";
-
     private static final Health RUNNING = new Health(Health.State.RUNNING, "", "");
     private static final String SNAPSHOT_TABLES = "snapshot.include.collection.list";
 
@@ -91,22 +90,23 @@ final class DebeziumHealth {
             Connection connection, Connector connector, WorkerConfig worker, Optional<Health> reported)
             throws SQLException {
         Map<String, String> options = worker.resolve(connector.config());
+        String slot = new DebeziumOptions(options).slot();
         String snapshotPage = snapshotPage(connector);
-        if (Sql.text(connection, INVALIDATED, slot(options)).isPresent()) {
+        if (Sql.text(connection, INVALIDATED, slot).isPresent()) {
             return new Health(
                     reported.map(Health::state).orElse(Health.State.STUCK),
-                    "PostgreSQL has invalidated the replication slot " + slot(options) + ", whose changes are lost",
+                    "PostgreSQL has invalidated the replication slot " + slot + ", whose changes are lost",
                     "drop the slot and take a new snapshot, with the steps in " + snapshotPage);
         }
         if (connector.failedWith(OFFSET_IS_GONE)) {
             return new Health(
                     Health.State.FAILED,
-                    "the replication slot " + slot(options) + " is gone, or has passed the connector's offset",
+                    "the replication slot " + slot + " is gone, or has passed the connector's offset",
                     "take a new snapshot, with the steps in " + snapshotPage);
         }
         // Connect lists a task only when it has started, which includes the creation of its slot.
         boolean mayBeStarting = reported.isEmpty() || reported.get().state() == Health.State.UNASSIGNED;
-        Optional<String> blocker = Sql.text(connection, SLOT_BLOCKER, slot(options));
+        Optional<String> blocker = Sql.text(connection, SLOT_BLOCKER, slot);
         if (mayBeStarting && blocker.isPresent()) {
             return new Health(
                     reported.map(Health::state).orElse(Health.State.STUCK),
@@ -126,17 +126,13 @@ final class DebeziumHealth {
                 : "docs/guides/change-data-capture.md#after-a-failover-of-the-source";
     }
 
-    static String slot(Map<String, String> options) {
-        return options.getOrDefault("slot.name", DEFAULT_SLOT);
-    }
-
     /**
      * If the database refuses a snapshot, Debezium retries it forever while Connect reports the connector as RUNNING.
      */
     private static Health checkGrants(Connection connection, Map<String, String> options) throws SQLException {
         String[] tables =
                 patterns(options, options.containsKey(SNAPSHOT_TABLES) ? SNAPSHOT_TABLES : "table.include.list");
-        List<String> grants = Sql.texts(connection, MISSING_GRANTS, tables, slot(options));
+        List<String> grants = Sql.texts(connection, MISSING_GRANTS, tables, new DebeziumOptions(options).slot());
         return grants.isEmpty() || RawOptions.text(options, "snapshot.mode").matches("(?i)no_data|never")
                 ? RUNNING
                 : Health.stuck("its role may not read a table for the snapshot", "run " + String.join("; ", grants));

@@ -1,6 +1,6 @@
 package io.effectivelyonce.cli.status;
 
-import io.effectivelyonce.cli.connect.SnapshotMode;
+import io.effectivelyonce.cli.connect.DebeziumOptions;
 import io.effectivelyonce.cli.connect.WorkerConfig;
 import io.effectivelyonce.core.config.RawOptions;
 import java.time.Duration;
@@ -32,7 +32,7 @@ record Heartbeats(String topic, Duration period) {
         boolean moveOffset = interval > 0
                 && RawOptions.text(options, "plugin.name").equalsIgnoreCase("pgoutput")
                 && RawOptions.text(options, "heartbeat.action.query").matches(QUERY)
-                && SnapshotMode.of(options).matches(MODES_THAT_STREAM)
+                && new DebeziumOptions(options).snapshotMode().matches(MODES_THAT_STREAM)
                 && RawOptions.list(options, "transforms").stream()
                         .map(name -> RawOptions.text(options, "transforms." + name + ".type"))
                         .allMatch(type -> type.matches(HARMLESS_TRANSFORMS));
@@ -41,9 +41,7 @@ record Heartbeats(String topic, Duration period) {
         }
         long commit = Math.max(worker.commitInterval().toMillis(), millis(options, "transaction.boundary.interval.ms"));
         Duration period = MARGIN.plusMillis(interval + millis(options, "poll.interval.ms") + commit);
-        String topic = options.getOrDefault("topic.heartbeat.prefix", "__debezium-heartbeat") + "."
-                + RawOptions.text(options, "topic.prefix");
-        return Optional.of(new Heartbeats(options.getOrDefault("topic.heartbeat.name", topic), period));
+        return Optional.of(new Heartbeats(new DebeziumOptions(options).heartbeatTopic(), period));
     }
 
     /** A heartbeat's offset has the commit time of the heartbeat before it, so it can be two periods old. */

@@ -1,5 +1,6 @@
 package io.effectivelyonce.cli.status;
 
+import io.effectivelyonce.cli.connect.DebeziumOptions;
 import io.effectivelyonce.core.config.RawOptions;
 import io.effectivelyonce.database.Sql;
 import java.sql.Connection;
@@ -110,7 +111,7 @@ final class PublicationHealth {
         String sql = "CREATE PUBLICATION " + quotedName() + " FOR TABLE " + names(tables, table -> true)
                 + (needRoot(tables) ? " WITH " + VIA_ROOT : "");
         String remedy = "correct publication.name, or " + run(sql, tables);
-        String slot = DebeziumHealth.slot(options);
+        String slot = new DebeziumOptions(options).slot();
         if (has("SELECT 1 FROM pg_replication_slots WHERE slot_name = ?", slot)) {
             remedy += ". The slot can't send changes that are older than its publication, so then stop the connector,"
                     + " run SELECT pg_drop_replication_slot('" + slot + "'), and follow " + snapshotPage;

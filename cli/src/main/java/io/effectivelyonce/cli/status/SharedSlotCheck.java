@@ -2,6 +2,7 @@ package io.effectivelyonce.cli.status;
 
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.ConnectorKind;
+import io.effectivelyonce.cli.connect.DebeziumOptions;
 import io.effectivelyonce.cli.connect.WorkerConfig;
 import io.effectivelyonce.cli.output.CommandException;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.Optional;
 record SharedSlotCheck(WorkerConfig worker) {
     /** The options that identify a slot, with their defaults. Cloud SQL's socket ignores the host and the port. */
     private static final Map<String, String> ADDRESS = Map.of(
-            "slot.name", DebeziumHealth.DEFAULT_SLOT,
+            "slot.name", new DebeziumOptions(Map.of()).slot(),
             "database.hostname", "",
             "database.port", "5432",
             "database.cloudSqlInstance", "",

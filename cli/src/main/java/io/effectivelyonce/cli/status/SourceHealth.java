@@ -2,6 +2,7 @@ package io.effectivelyonce.cli.status;
 
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.ConnectorKind;
+import io.effectivelyonce.cli.connect.DebeziumOptions;
 import io.effectivelyonce.cli.connect.SourceDatabase;
 import io.effectivelyonce.cli.connect.WorkerConfig;
 import io.effectivelyonce.cli.output.CommandException;
@@ -113,7 +114,7 @@ final class SourceHealth {
         }
         try (Connection database = ConnectionFactory.connect(login.get().within(ServerCheck.STEP_SECONDS))) {
             return new DebeziumProgress(status.connector, cluster, heartbeats.get())
-                    .check(database, DebeziumHealth.slot(options));
+                    .check(database, new DebeziumOptions(options).slot());
         } catch (CommandException | KafkaException e) {
             status.add(Notice.Kind.STALLED, "no recent offset of the connector was found", true);
             String remedy = "repair that, and ask again; see also " + DebeziumProgress.PAGE;

@@ -3,6 +3,7 @@ package io.effectivelyonce.cli.verify;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.ConnectorKind;
+import io.effectivelyonce.cli.connect.DebeziumOptions;
 import io.effectivelyonce.cli.connect.Polling;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.sink.Sink;
@@ -128,7 +129,7 @@ record CatchUpWaiter(Verification run, Connector debezium, OnDemandConnection da
      * changes.
      */
     private Supplier<Progress> inPostgres() {
-        String slot = run.cluster.worker().resolve(debezium.config()).getOrDefault("slot.name", "debezium");
+        String slot = new DebeziumOptions(run.cluster.worker().resolve(debezium.config())).slot();
         String position = query(POSITION).orElseThrow();
         return () -> query(SLOT, position, position, slot)
                 .map(Progress::valueOf)

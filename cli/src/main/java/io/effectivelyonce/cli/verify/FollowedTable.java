@@ -2,7 +2,7 @@ package io.effectivelyonce.cli.verify;
 
 import io.effectivelyonce.cli.connect.ConfigFiles;
 import io.effectivelyonce.cli.connect.Connector;
-import io.effectivelyonce.cli.connect.SnapshotMode;
+import io.effectivelyonce.cli.connect.DebeziumOptions;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.core.config.RawOptions;
@@ -153,7 +153,7 @@ record FollowedTable(
     String snapshotAdvice() {
         String incremental = "let " + debezium + " take an incremental snapshot of " + source
                 + " (see docs/guides/change-data-capture.md#add-a-table)";
-        if (!SnapshotMode.of(debezium.config()).matches("initial|always|when_needed")
+        if (!new DebeziumOptions(debezium.config()).snapshotMode().matches("initial|always|when_needed")
                 || debezium.config().containsKey("snapshot.include.collection.list")) {
             return incremental + ". Deleting its offsets may send nothing, because of its options snapshot.*";
         }

@@ -4,7 +4,6 @@ import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.cli.verify.SqlTable.Column;
 import io.effectivelyonce.cli.verify.SqlTable.TableRow;
-import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.core.config.RawOptions;
 import io.effectivelyonce.database.ConnectionConfig;
@@ -37,8 +36,9 @@ final class TableCopyReader implements CopyReader {
                 ? sink.option("pk.mode").equalsIgnoreCase("record_key")
                 : fields.equals(sourceKey.stream().map(Column::name).collect(Collectors.toSet()));
         FollowedTable.refuseIf(!hasSourceKey, "pk.mode and pk.fields don't name the source's primary key");
-        ConnectionConfig login = login(sink);
+        // The inspector comes first, because it masks the secrets in the error for an invalid option.
         List<String> name = sink.inspector().targetOf(followed.routed()).orElseThrow();
+        ConnectionConfig login = login(sink);
         this.database = new OnDemandConnection(login);
         this.table = new SqlTable(database, new TableName(name, login.database().identifiers()));
         this.key = sourceKey.stream().map(this::keyColumn).toList();
@@ -47,10 +47,8 @@ final class TableCopyReader implements CopyReader {
 
     private static ConnectionConfig login(Sink sink) {
         Map<String, String> config = sink.worker().resolve(sink.connector().config());
-        ConfigDef options = new ConfigDef();
-        DatabaseOptions.define(new OptionGroup(options, "Connection"), "", "");
-        Map<String, String> driver = DatabaseOptions.driverProperties(
-                config, sink.connector().kind().options().names()::contains);
+        ConfigDef options = sink.connector().kind().options();
+        Map<String, String> driver = DatabaseOptions.driverProperties(config, options.names()::contains);
         return DatabaseOptions.connection(OptionValues.parse(options, config), driver, "effectively-once");
     }
 
