@@ -42,6 +42,7 @@ final class StartOffset {
      * Looks up the methods of the PostgreSQL connector that this class calls in every version. Java would miss one only
      * at its first call, which can be many restarts later.
      */
+    @SuppressWarnings("ReturnValueIgnored") // Each lookup throws if its method is missing.
     static void requireMethods() throws NoSuchMethodException {
         PostgresConnectorConfig.class.getMethod("getJdbcConfig");
         PostgresConnectorConfig.class.getMethod("slotName");
