@@ -212,6 +212,11 @@ public record RecordEvidence(
         return shows(Finding.APPLIED) && consumer().isPresent();
     }
 
+    /** Returns whether the delivery table has a request or mail for the event, but no result of it. */
+    public boolean hasAttemptWithoutResult() {
+        return shows(Finding.IN_DOUBT);
+    }
+
     /** Returns whether the record's event id has had its claim or its delivery since before this time. */
     public boolean isClaimedBefore(Instant time) {
         return isClaimed() && target.at().filter(time::isAfter).isPresent();

@@ -18,7 +18,6 @@ import io.effectivelyonce.cli.status.RemovedRecords;
 import io.effectivelyonce.cli.status.SharedConsumerCheck;
 import io.effectivelyonce.cli.verify.Tally.Example;
 import io.effectivelyonce.cli.verify.Tally.Grade;
-import io.effectivelyonce.sink.inspect.Finding;
 import io.effectivelyonce.sink.inspect.RequestsInDoubt;
 import java.time.Duration;
 import java.time.Instant;
@@ -282,7 +281,7 @@ final class SinkCheck {
      * isn't running leaves its requests without a result.
      */
     private boolean isBeingSent(RecordEvidence record) {
-        return record.target().finding() == Finding.IN_DOUBT
+        return record.hasAttemptWithoutResult()
                 && record.id().filter(idsInDoubt::contains).isEmpty()
                 && !sink.connector().is("STOPPED")
                 && sink.connector().taskStates().stream().allMatch("RUNNING"::equals);
