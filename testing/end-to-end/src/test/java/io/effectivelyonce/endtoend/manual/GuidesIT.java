@@ -39,6 +39,7 @@ class GuidesIT {
     private static final Checkout CHECKOUT = Checkout.find();
     private static final Path FOLDER = CHECKOUT.target().resolve("tests/guides");
     private static final String COPIES = "guides/change-data-capture.md";
+    private static final String INDICES = "guides/elasticsearch.md";
     private static final String MYSQL = "guides/mysql.md";
     private static final String EXISTING_EVENTS = "guides/existing-events.md";
     private static final String RECEIPT = "recipes/receipt.md";
@@ -99,6 +100,9 @@ class GuidesIT {
                 ChangesGuide.follow(shell, CHECKOUT, stack.pipeline().stack().postgres());
             } else if (page.equals(EXISTING_EVENTS)) {
                 followWithRefusedSink(shell);
+            } else if (page.equals(INDICES)) {
+                // This procedure is for an index of the reader's own, and RunbookCommandsIT runs it on such an index.
+                shell.follow(text.replace(PageConfig.text(INDICES + "#Move to a new index"), ""));
             } else {
                 shell.follow(page.equals(RECEIPT) ? ReceiptFormats.forThisJdk(text) : text);
             }
