@@ -193,8 +193,18 @@ final class ListenerSwitch {
         shell.pasteFailing(commands.get(1).replace("outbox_publication", "misspelt"), "does not exist");
         shell.paste(commands.get(1));
         assertThat(statusNeedingAttention()).contains("unless you are replacing this connector");
+        shell.paste(waitBlock());
         shell.paste(commands.get(2));
         shell.paste(commands.get(3));
+    }
+
+    /** The runbook's block that waits for Debezium and drops its slot, with the names of this guide. */
+    private static String waitBlock() throws IOException {
+        return PageConfig.blocks("runbook/failover.md#Wait until Debezium has published everything", "shell")
+                .get(0)
+                .replace("source-outbox", "order-outbox")
+                .replace("psql shop", "psql service")
+                .replace("outbox_slot", "order_outbox");
     }
 
     private void prepareReturn(Source source) throws IOException {
