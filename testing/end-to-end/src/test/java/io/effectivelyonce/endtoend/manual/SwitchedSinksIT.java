@@ -81,17 +81,16 @@ class SwitchedSinksIT {
         try (PageShell shell = new PageShell(shell())) {
             List<String> steps = PageConfig.blocks(STEPS, "sh");
             prepare(shell, steps, printed.get(1));
-            shell.paste(steps.get(2));
-            assertThat(shell.paste(steps.get(3)))
+            assertThat(shell.paste(steps.get(2)))
                     .containsSubsequence(PageConfig.blocks(STEPS, "text").get(0).split("…", -1));
+            shell.paste(steps.get(3));
             shell.paste(steps.get(4));
-            shell.paste(steps.get(5));
 
             prepare(shell, steps, printed.get(3));
-            shell.pasteFailing(steps.get(3), "refused: table accounts has no column");
+            shell.pasteFailing(steps.get(2), "refused: table accounts has no column");
             shop.run(PageConfig.blocks(EDITS, "sql").get(0));
+            shell.paste(steps.get(3));
             shell.paste(steps.get(4));
-            shell.paste(steps.get(5));
 
             send("ann", 4);
             send("ann", 5);
