@@ -3,6 +3,7 @@ package io.effectivelyonce.endtoend.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.endtoend.Checkout;
+import io.effectivelyonce.endtoend.support.PageConfig;
 import io.effectivelyonce.localstack.database.Database;
 import java.sql.SQLException;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 /** The samples that copy a table meet another topic of the same name, and the operator follows their advice. */
 abstract class AbstractOffsetVersionsIT {
     private static final String PROCEDURE = "Offsets as versions";
+    private static final String CLEARING = "guides/changes.md#Clear the versions of a table";
     private static final String ROWS = "select id, total from orders order by id";
 
     private final TwoClusters clusters;
@@ -104,11 +106,12 @@ abstract class AbstractOffsetVersionsIT {
     private void repair() throws Exception {
         move.follow(PROCEDURE, 1);
         int beforeSnapshot = move.newTopic(topic).records().size();
-        copy.run(ClusterMove.block(PROCEDURE, "sql", 0));
+        String clearing = PageConfig.blocks(CLEARING, "sql").get(0);
+        copy.run(clearing.replace("latest_orders", "orders").replace("set version", "set kafka_offset"));
         move.follow(PROCEDURE, 2);
         move.newTopic(topic).records(beforeSnapshot + source.rows(ROWS).size());
         sinks.forEach(move.newTopic(topic)::awaitReadBy);
-        copy.run(ClusterMove.block(PROCEDURE, "sql", 1));
+        copy.run(ClusterMove.block(PROCEDURE, "sql", 0));
         source.run("update orders set total = 60 where id = 3", "delete from orders where id = 4");
         assertCopied(name + "-v2");
     }

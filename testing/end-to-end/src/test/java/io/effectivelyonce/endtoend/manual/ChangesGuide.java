@@ -101,7 +101,10 @@ final class ChangesGuide {
     }
 
     private void changeVersions() throws IOException, SQLException {
-        List<String> blocks = PageConfig.blocks(PAGE + "#Change the version", "sh");
+        String section = PAGE + "#Change the version";
+        String clearing = PageConfig.blocks(section, "sql").get(0);
+        shell.paste("printf %s " + KafkaScripts.quoted(clearing) + " > clear-versions.sql");
+        List<String> blocks = PageConfig.blocks(section, "sh");
         paste(blocks.get(0));
         assertStops(blocks.get(1).replace("header.version", "misspelt.version"), "error_code");
         assertThat(shell.paste("connect GET /connectors/bakery-search/offsets")).contains("kafka_offset");
