@@ -43,7 +43,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class PollingOutboxIT {
     private static final String GUIDE = "guides/outbox-polling.md#Take over an existing outbox";
     private static final String TO_DEBEZIUM = "guides/outbox-debezium.md#Take over an existing outbox";
-    private static final String TO_POLLING = "guides/migrating.md#From Debezium to polling";
+    private static final String TO_POLLING = "guides/migrating.md#Between polling and Debezium";
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final String TRANSFORM = "transforms.outbox.";
     private static final String INSERT = """

@@ -166,7 +166,7 @@ final class ListenerSwitch {
 
     void restoreListeners(Source source) throws IOException {
         prepareReturn(source);
-        assertThat(shell.paste(commands(BACK).get(4)).lines())
+        assertThat(shell.paste(commands(BACK).get(3)).lines())
                 .filteredOn(line -> line.contains("stays stopped"))
                 .hasSameSizeAs(LISTENERS);
         startListeners();
@@ -175,7 +175,7 @@ final class ListenerSwitch {
     /** Goes back after the sink {@code statistics} has filtered every record. */
     void restoreListenersAfterMistake(Source source) throws IOException {
         prepareReturn(source);
-        shell.pasteFailing(commands(BACK).get(4), "filters every record");
+        shell.pasteFailing(commands(BACK).get(3), "filters every record");
         assertThat(stack.connect().rest().connectors()).contains("statistics", "invoice", "notification");
         shell.paste(commands(CORRECT).get(1));
         shell.paste("go_back invoice invoice; go_back notification notification");
@@ -187,15 +187,22 @@ final class ListenerSwitch {
         List<String> commands = commands(BACK);
         shell.paste(commands.get(0));
         if (source == Source.POLLING) {
-            shell.paste(commands.get(2));
+            shell.paste(commands.get(1));
             return;
         }
-        shell.pasteFailing(commands.get(1).replace("outbox_publication", "misspelt"), "does not exist");
-        shell.paste(commands.get(1));
+        shell.pasteFailing(markingBlock().replace("outbox_publication", "misspelt"), "does not exist");
+        shell.paste(markingBlock());
         assertThat(statusNeedingAttention()).contains("unless you are replacing this connector");
         shell.paste(waitBlock());
+        shell.paste(commands.get(1));
         shell.paste(commands.get(2));
-        shell.paste(commands.get(3));
+    }
+
+    /** The transaction that marks the outbox's rows and takes the table out of the publication. */
+    private static String markingBlock() throws IOException {
+        String sql = PageConfig.blocks("guides/migrating.md#Between polling and Debezium", "sql")
+                .get(0);
+        return "psql service -v ON_ERROR_STOP=1 <<'END'\n" + sql.strip() + "\nEND\n";
     }
 
     /** The runbook's block that waits for Debezium and drops its slot, with the names of this guide. */
