@@ -9,6 +9,9 @@ import java.util.stream.Collectors;
  * message is built only from parts that can't contain a value of a row.
  */
 public final class SqlStateClassifier {
+    /** Galera reports this general error at the commit of a transaction that exceeds {@code wsrep_max_ws_size}. */
+    private static final int WRITE_SET_TOO_LARGE = 1105;
+
     private SqlStateClassifier() {}
 
     /** Replaces a cause that would blame a record. No record can be at fault if none of its values were sent. */
@@ -28,12 +31,15 @@ public final class SqlStateClassifier {
     }
 
     /**
-     * Classifies a failure of {@code COMMIT}. MySQL and MariaDB defer no check until then, so an unknown error is their
-     * own, although the next records would succeed in a transaction that is rolled back.
+     * Classifies a failure of {@code COMMIT}. MySQL and MariaDB check only the transaction's size then, so any other
+     * unknown error is their own, although the next records would succeed in a transaction that is rolled back.
      */
     public static DatabaseException ofCommit(DatabaseKind kind, SQLException thrown) {
         DatabaseException plain = ofStatement(kind, "COMMIT", thrown);
-        return kind == DatabaseKind.MYSQL && plain.reason() == FailureCause.UNKNOWN
+        boolean isOutage = kind == DatabaseKind.MYSQL
+                && plain.reason() == FailureCause.UNKNOWN
+                && thrown.getErrorCode() != WRITE_SET_TOO_LARGE;
+        return isOutage
                 ? new DatabaseException(
                         FailureCause.UNAVAILABLE, kind.database().errorOf(thrown), plain.getMessage(), "")
                 : plain;

@@ -56,6 +56,14 @@ class MySqlErrorCodesTest {
     }
 
     @Test
+    void suspectsRecordAtWriteSetLimit() {
+        SQLException thrown = new SQLException("Maximum writeset size exceeded", "HY000", 1105);
+
+        assertThat(SqlStateClassifier.ofCommit(DatabaseKind.MYSQL, thrown).reason())
+                .isEqualTo(FailureCause.UNKNOWN);
+    }
+
+    @Test
     void thePageShowsTheClasses() throws IOException {
         CodesPage.assertHasTable(
                 "| class |",

@@ -77,6 +77,24 @@ class GaleraIT {
         assertThat(db.rows("SELECT n FROM t")).containsExactly("7");
     }
 
+    /** Galera checks the size of a transaction only at its commit. */
+    @Test
+    void rejectsRecordAboveWriteSetLimit() {
+        db.run("CREATE TABLE t (id serial, body longtext); SET GLOBAL wsrep_max_ws_size = 100000");
+        try (SinkTaskHarness task = JdbcSinkProperties.oneStatement(db)
+                .set("statements.one.sql", "INSERT INTO t (body) VALUES (repeat('x', :amount))")
+                .start()) {
+            task.write(
+                    SinkRecords.payment(0, SinkRecords.id(0), 1),
+                    SinkRecords.payment(1, SinkRecords.id(1), 200_000),
+                    SinkRecords.payment(2, SinkRecords.id(2), 2));
+            assertThat(task.deadLetters()).hasSize(1);
+        } finally {
+            db.run("SET GLOBAL wsrep_max_ws_size = DEFAULT");
+        }
+        assertThat(db.rows("SELECT body FROM t ORDER BY id")).containsExactly("x", "xx");
+    }
+
     /** outbox-source, the delivery table and the CLI get their sessions from the same factory as the reader here. */
     @Test
     void waitsForCommitsOfAnotherNode() throws Exception {
