@@ -37,12 +37,8 @@ final class RetryPolicy {
     private final OptionalInt maxAttempts;
     private final boolean resendsUnknown;
 
-    /**
-     * False in a re-drive and in the CLI's other writes, where a person waits for the result and can try again. Also
-     * false if the time for retries could end during the wait, which would fail the task instead of rejecting the
-     * record.
-     */
-    private final boolean waitsForRoute;
+    /** A re-drive and the CLI's other writes don't wait for a route, because a person waits and can try again. */
+    private final int refusalsOfRoute;
 
     /**
      * Whether there is a delivery table, which is also for receivers where even a second PUT or DELETE has a second
@@ -60,10 +56,25 @@ final class RetryPolicy {
         this.keyed = config.reliesOnKeys();
         this.maxAttempts = config.maxAttempts();
         this.resendsUnknown = config.onUnknown() == OnUnknown.RESEND;
-        Duration longestWait = retry.longest().multipliedBy(REFUSALS_OF_ROUTE);
-        this.waitsForRoute =
-                !config.redrives() && retry.timeout().stream().allMatch(timeout -> timeout.compareTo(longestWait) >= 0);
         this.recorded = config.deliveryTable().isPresent();
+        this.refusalsOfRoute = config.redrives()
+                ? REFUSALS_OF_ADDRESS
+                : retry.timeout().map(this::refusalsWithin).orElse(REFUSALS_OF_ROUTE);
+    }
+
+    /**
+     * Shortens the wait for a route, so that the record is rejected before this timeout fails the task. A third of the
+     * timeout is left for the requests themselves.
+     */
+    private int refusalsWithin(Duration timeout) {
+        Backoff pauses = newBackoff();
+        Duration left = timeout.minus(timeout.dividedBy(3));
+        int refusals = 0;
+        while (refusals < REFUSALS_OF_ROUTE && !left.isNegative()) {
+            refusals++;
+            left = left.minus(pauses.nextCeiling());
+        }
+        return Math.max(refusals, REFUSALS_OF_ADDRESS);
     }
 
     Backoff newBackoff() {
@@ -174,6 +185,6 @@ final class RetryPolicy {
         if (!statuses.mayBeNewAddress(refusal.cause())) {
             return REFUSALS;
         }
-        return waitsForRoute && !failures.othersSucceeded() ? REFUSALS_OF_ROUTE : REFUSALS_OF_ADDRESS;
+        return failures.othersSucceeded() ? REFUSALS_OF_ADDRESS : refusalsOfRoute;
     }
 }

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -77,13 +78,20 @@ class DeploymentTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"60000", "240000", "600000"})
-    void rejectsNotFoundBeforeRetryTimeout(String timeout) {
+    @CsvSource({"20000, 1", "60000, 1", "60000, 4", "240000, 1", "240000, 4", "600000, 1"})
+    void rejectsNotFoundBeforeRetryTimeout(String timeout, int records) {
         run.config.put("retry.timeout.ms", timeout);
         run.failingStatus = 404;
-        run.addFailing(1, FOREVER);
+        run.addFailing(records, FOREVER);
         run.run(() -> run.pass(Duration.ofMillis(Long.parseLong(timeout))));
-        assertThat(run.rejected).hasSize(1);
+        assertThat(run.rejected).hasSize(records);
+    }
+
+    @Test
+    void outlastsMissingRouteWithShortRetryTimeout() {
+        run.config.put("retry.timeout.ms", "300000");
+        run.config.put("http.api.url", "http://receiver.invalid/orders/${key}");
+        requireAllSentAfterOutage(404, Duration.ofMinutes(1));
     }
 
     @Test
