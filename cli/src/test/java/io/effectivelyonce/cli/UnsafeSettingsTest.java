@@ -70,8 +70,8 @@ class UnsafeSettingsTest {
             sink-smtp     | delivery.connection.url=jdbc:postgresql://db.invalid/a    | give delivery.connection.url | delivery.connection.url=jdbc:postgresql://db.invalid/a?sslmode=verify-full&sslrootcert=FILE
             source-outbox | database.hostname=db.invalid                              | set database.sslmode |
             sink-business | connection.url=postgres://db.invalid/a?sslmode=verify-full&sslfactory=org.postgresql.ssl.NonValidatingFactory | remove the sslfactory | connection.url=postgres://db.invalid/a?sslmode=verify-full&sslrootcert=FILE
-            sink-business | connection.url=postgres://db.invalid/a; connection.sslfactory=org.postgresql.ssl.NonValidatingFactory | then set connection.sslmode | connection.sslfactory; connection.sslmode=verify-full; connection.sslrootcert=FILE
-            sink-smtp     | delivery.connection.url=postgres://db.invalid/a?ssl=true&sslfactory=org.postgresql.ssl.NonValidatingFactory | then give delivery.connection.url | delivery.connection.url=postgres://db.invalid/a?ssl=true&sslmode=verify-full&sslrootcert=FILE
+            sink-business | connection.url=postgres://db.invalid/a; connection.sslfactory=org.postgresql.ssl.NonValidatingFactory | same change set connection.sslmode | connection.sslfactory; connection.sslmode=verify-full; connection.sslrootcert=FILE
+            sink-smtp     | delivery.connection.url=postgres://db.invalid/a?ssl=true&sslfactory=org.postgresql.ssl.NonValidatingFactory | same change give delivery.connection.url | delivery.connection.url=postgres://db.invalid/a?ssl=true&sslmode=verify-full&sslrootcert=FILE
             source-outbox | database.hostname=db.invalid; driver.sslfactory=org.postgresql.ssl.NonValidatingFactory | remove the sslfactory | driver.sslfactory; database.sslmode=verify-full; database.sslrootcert=FILE
             sink-smtp     | smtp.host=db.invalid                                      | clear text |
 
@@ -79,7 +79,7 @@ class UnsafeSettingsTest {
             source-outbox | snapshot.mode=always                | whole outbox |
             source-outbox | heartbeat.interval.ms=0             | __debezium-heartbeat.shop |
             source-tables | heartbeat.action.query; message.prefix.exclude.list=audit | list=audit,heartbeat |
-            source-tables | heartbeat.action.query              | select 1 if it reads a standby | heartbeat.action.query=select 1
+            source-tables | heartbeat.action.query              | on the primary every minute, and give the connector select 1 | heartbeat.action.query=select 1
             source-outbox | slot.failover; snapshot.mode        | #choose-how | snapshot.mode=custom; snapshot.mode.custom.name=resume_at_slot
             source-outbox | slot.failover; snapshot.mode=no_data | other than resume_at_slot | slot.failover=true
             source-outbox | worker.exactly.once.source.support  | twice | worker.exactly.once.source.support=enabled

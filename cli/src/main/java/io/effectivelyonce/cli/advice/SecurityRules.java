@@ -26,7 +26,8 @@ final class SecurityRules {
                     + " its host name and the workers have the authority's FILE, ";
 
     private static final String TRUSTS_ALL = "org.postgresql.ssl.NonValidatingFactory";
-    private static final String REMOVE_FACTORY = "remove the sslfactory, which accepts every certificate, then ";
+    private static final String REMOVE_FACTORY =
+            "remove the sslfactory, which accepts every certificate, and in the same change ";
 
     private SecurityRules() {}
 

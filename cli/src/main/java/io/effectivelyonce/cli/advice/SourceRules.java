@@ -14,8 +14,12 @@ final class SourceRules {
     private static final String INTERVAL = "heartbeat.interval.ms";
     private static final String QUERY = "heartbeat.action.query";
 
-    /** A standby can't write the heartbeat's message. With a query that writes nothing, status doesn't expect one. */
-    private static final String ON_STANDBY = ", replace the following query by select 1 if it reads a standby";
+    /**
+     * A standby can't write the heartbeat's message, and its slot advances only if the primary writes one. With a query
+     * that writes nothing, status doesn't expect the offset to move.
+     */
+    private static final String ON_STANDBY = " (if it reads a standby, let a job run the following query on the"
+            + " primary every minute, and give the connector select 1 instead)";
 
     /** Any other transform might fail at a heartbeat, or route it into a topic of events. */
     private static final String IGNORES_HEARTBEATS =
