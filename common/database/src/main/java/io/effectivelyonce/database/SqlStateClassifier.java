@@ -9,8 +9,7 @@ import java.util.stream.Collectors;
  * message is built only from parts that can't contain a value of a row.
  */
 public final class SqlStateClassifier {
-    /** Galera reports this general error at the commit of a transaction that exceeds {@code wsrep_max_ws_size}. */
-    private static final int WRITE_SET_TOO_LARGE = 1105;
+    private static final int MYSQL_GENERAL_ERROR = 1105;
 
     private SqlStateClassifier() {}
 
@@ -36,13 +35,16 @@ public final class SqlStateClassifier {
      */
     public static DatabaseException ofCommit(DatabaseKind kind, SQLException thrown) {
         DatabaseException plain = ofStatement(kind, "COMMIT", thrown);
-        boolean isOutage = kind == DatabaseKind.MYSQL
-                && plain.reason() == FailureCause.UNKNOWN
-                && thrown.getErrorCode() != WRITE_SET_TOO_LARGE;
-        return isOutage
+        return kind == DatabaseKind.MYSQL && plain.reason() == FailureCause.UNKNOWN && !exceedsWriteSetLimit(thrown)
                 ? new DatabaseException(
                         FailureCause.UNAVAILABLE, kind.database().errorOf(thrown), plain.getMessage(), "")
                 : plain;
+    }
+
+    /** Galera has no error number of its own for a transaction that exceeds {@code wsrep_max_ws_size}. */
+    private static boolean exceedsWriteSetLimit(SQLException thrown) {
+        String message = String.valueOf(thrown.getMessage());
+        return thrown.getErrorCode() == MYSQL_GENERAL_ERROR && message.contains("writeset size");
     }
 
     /** Classifies a failure of a statement inside a transaction. */

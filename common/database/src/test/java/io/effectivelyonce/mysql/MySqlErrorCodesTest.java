@@ -44,6 +44,7 @@ class MySqlErrorCodesTest {
     @CsvSource({
         "1004, UNAVAILABLE,      UNAVAILABLE",
         "1026, UNAVAILABLE,      UNAVAILABLE",
+        "1105, UNKNOWN,          UNAVAILABLE",
         "1598, UNKNOWN,          UNAVAILABLE",
         "3101, LASTING_CONFLICT, LASTING_CONFLICT"
     })
