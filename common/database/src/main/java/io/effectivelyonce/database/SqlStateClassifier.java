@@ -9,8 +9,6 @@ import java.util.stream.Collectors;
  * message is built only from parts that can't contain a value of a row.
  */
 public final class SqlStateClassifier {
-    private static final int MYSQL_GENERAL_ERROR = 1105;
-
     private SqlStateClassifier() {}
 
     /** Replaces a cause that would blame a record. No record can be at fault if none of its values were sent. */
@@ -29,22 +27,13 @@ public final class SqlStateClassifier {
         return kind.database().errorOf(thrown).cause();
     }
 
-    /**
-     * Classifies a failure of {@code COMMIT}. MySQL and MariaDB check only the transaction's size then, so any other
-     * unknown error is their own, although the next records would succeed in a transaction that is rolled back.
-     */
+    /** Classifies a failure of {@code COMMIT}. */
     public static DatabaseException ofCommit(DatabaseKind kind, SQLException thrown) {
+        DatabaseError error = kind.database().errorOf(thrown);
         DatabaseException plain = ofStatement(kind, "COMMIT", thrown);
-        return kind == DatabaseKind.MYSQL && plain.reason() == FailureCause.UNKNOWN && !exceedsWriteSetLimit(thrown)
-                ? new DatabaseException(
-                        FailureCause.UNAVAILABLE, kind.database().errorOf(thrown), plain.getMessage(), "")
-                : plain;
-    }
-
-    /** Galera has no error number of its own for a transaction that exceeds {@code wsrep_max_ws_size}. */
-    private static boolean exceedsWriteSetLimit(SQLException thrown) {
-        String message = String.valueOf(thrown.getMessage());
-        return thrown.getErrorCode() == MYSQL_GENERAL_ERROR && message.contains("writeset size");
+        return error.causeOfCommit(thrown)
+                .map(cause -> new DatabaseException(cause, error, plain.getMessage(), ""))
+                .orElse(plain);
     }
 
     /** Classifies a failure of a statement inside a transaction. */
