@@ -237,6 +237,8 @@ class StoppedOutboxIT {
         outbox.database.run("alter table outbox alter part set default 1");
         outbox.insert("parcel", 1, 0);
         outbox.database.run("alter table outbox alter part set default 0");
+        // Connect creates the topic when it reaches that row. Before then, status can report a slow first row as stuck.
+        patiently().until(() -> admin.listTopics().names().get().contains(outbox.name + ".parcel"));
         if (outbox.setup == SAMPLE) {
             awaitOldOffset();
         }
