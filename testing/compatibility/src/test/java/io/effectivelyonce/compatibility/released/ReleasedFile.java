@@ -46,7 +46,8 @@ record ReleasedFile(Path path) {
                         "d038ef7a/",
                         "d5c29f32/",
                         "ac7394e7/",
-                        "a1fbd8ca/")
+                        "a1fbd8ca/",
+                        "db3b186a/")
                 .map(folder -> of(folder + name))
                 .filter(file -> Files.exists(file.path()))
                 .toList();

@@ -35,7 +35,8 @@ class SampleConfigurationsIT {
                         ReleasedFile.in("cc7c8925/connect-configs"),
                         ReleasedFile.in("5646f170/connect-configs"),
                         ReleasedFile.in("786fdcd7/connect-configs"),
-                        ReleasedFile.in("a1fbd8ca/connect-configs"))
+                        ReleasedFile.in("a1fbd8ca/connect-configs"),
+                        ReleasedFile.in("db3b186a/connect-configs"))
                 .flatMap(files -> files)
                 .filter(file -> file.toString().endsWith(".json"));
     }

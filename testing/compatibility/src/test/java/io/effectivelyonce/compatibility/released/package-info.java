@@ -1,9 +1,9 @@
 /**
  * Tests that later versions stay compatible with the releases, commits 3afc7f6, 20a29de4, cc7c8925, 5646f170, 786fdcd7,
- * 8f8ffecf, b561a45f, 769836ce, d038ef7a, d5c29f32, ac7394e7 and a1fbd8ca: their options, sample configurations, names
- * of metrics and alerts, the layout of the archives, the events, rows, documents, requests and mails that they create,
- * the data that they stored, and the command's flags, exit codes and JSON. Additions don't fail these tests; removals
- * and changed meanings do.
+ * 8f8ffecf, b561a45f, 769836ce, d038ef7a, d5c29f32, ac7394e7, a1fbd8ca and db3b186a: their options, sample
+ * configurations, names of metrics and alerts, the layout of the archives, the events, rows, documents, requests and
+ * mails that they create, the data that they stored, and the command's flags, exit codes and JSON. Additions don't fail
+ * these tests; removals and changed meanings do.
  *
  * <p>The files in {@code src/test/resources/released} come from the first release, those in a folder with the name of a
  * commit are what that release added, and those in {@code types} name their release. The options are from

@@ -82,9 +82,14 @@ public enum Release {
             "0.10.0",
             "common/core common/sink common/http common/database common/delivery outbox-smt outbox-source dedupe-jdbc-sink"
                     + " es-versioned-sink idempotent-http-sink smtp-sink"),
-    LAST(
+    TWELFTH(
             "a1fbd8cada13934c587861b198a20912dc299ef9",
             "0.11.0",
+            "common/core common/sink common/http common/database common/delivery outbox-smt outbox-source dedupe-jdbc-sink"
+                    + " es-versioned-sink idempotent-http-sink smtp-sink"),
+    LAST(
+            "db3b186aef8378c017e6c5eb076151f4c6e9f9c8",
+            "0.12.0",
             "common/core common/sink common/http common/database common/delivery outbox-smt outbox-source dedupe-jdbc-sink"
                     + " es-versioned-sink idempotent-http-sink smtp-sink");
 
