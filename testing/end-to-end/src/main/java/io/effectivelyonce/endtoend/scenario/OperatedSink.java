@@ -136,7 +136,7 @@ final class OperatedSink {
     void redrive(String queue, boolean asDeadLetters) {
         String connector = topic + "-redrive";
         follow(
-                "Re-drive dead letters",
+                "Re-drive with a second connector",
                 block -> block.replace("dead-letters.business", topic + queue)
                         .replace("redrive-business", connector)
                         .replace("\"true\"", "\"" + asDeadLetters + "\""));

@@ -194,9 +194,9 @@ abstract class AbstractPipelineMoveIT {
         assertEachEffectOnce();
     }
 
-    /** These connectors log in as a superuser, so they take the runbook's step for MySQL instead of a lock-out. */
+    /** These connectors log in as a superuser, which can't be locked out. */
     private void stopConnectorsAndDeleteSourceOffsets() throws Exception {
-        move.paste(PageConfig.blocks("runbook/failover.md#A restore or a major upgrade", "sh")
+        move.paste(PageConfig.blocks("runbook/failover.md#Move by dump with stopped connectors", "sh")
                 .get(0));
     }
 

@@ -200,8 +200,7 @@ final class ListenerSwitch {
 
     /** The transaction that marks the outbox's rows and takes the table out of the publication. */
     private static String markingBlock() throws IOException {
-        String sql = PageConfig.blocks("guides/migrating.md#Between polling and Debezium", "sql")
-                .get(0);
+        String sql = PageConfig.blocks(PAGE + BACK, "sql").get(0);
         return "psql service -v ON_ERROR_STOP=1 <<'END'\n" + sql.strip() + "\nEND\n";
     }
 

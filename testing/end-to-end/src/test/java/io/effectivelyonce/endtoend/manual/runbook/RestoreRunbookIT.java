@@ -58,13 +58,8 @@ class RestoreRunbookIT {
             grant all on schema public to connect;
             grant all on all tables in schema public to connect""";
 
-    /** The blocks of the runbook's section, in their order. */
-    private enum Block {
-        STOP_FOR_RESTORE,
-        LOCK_OUT,
-        LET_IN,
-        RESUME_AFTER_UPGRADE
-    }
+    private static final String RESTORE = "Restore PostgreSQL";
+    private static final String UPGRADE = "Upgrade or move PostgreSQL";
 
     private final Checkout checkout = Checkout.find();
     private final Pipeline pipeline;
@@ -135,10 +130,11 @@ class RestoreRunbookIT {
         sendEvents(old);
 
         follow(waitBlock(), old);
-        lockOut();
+        List<String> steps = blocks(UPGRADE);
+        lockOut(steps.get(0));
         restoreWhileEventsArrive(old.dump(old.database("shop")));
-        follow(text(Block.LET_IN), next);
-        follow(text(Block.RESUME_AFTER_UPGRADE).replace("initial", mode), next);
+        follow(steps.get(1), next);
+        follow(steps.get(2).replace("initial", mode), next);
         // A new task must take no snapshot, although it has its former mode again.
         pipeline.rest().stop(debezium);
         pipeline.rest().resume(debezium);
@@ -157,10 +153,11 @@ class RestoreRunbookIT {
         sendEvents(old);
         assertEachEventOnce(old);
 
-        follow(text(Block.STOP_FOR_RESTORE), old);
-        lockOut();
+        List<String> steps = blocks(RESTORE);
+        follow(steps.get(0), old);
+        lockOut(steps.get(1));
         restoreWhileEventsArrive(backup);
-        follow(text(Block.LET_IN), next);
+        follow(steps.get(2), next);
         sendEvents(next);
         follow(snapshotBlocks().get(0), next);
         ProgramOutput mistyped = paste(snapshotBlocks().get(1).replace("psql shop", "psql mistyped"), next);
@@ -235,10 +232,10 @@ class RestoreRunbookIT {
         assertEachEventOnce(next);
     }
 
-    private void lockOut() throws Exception {
+    private void lockOut(String block) throws Exception {
         produce(produced);
-        follow(text(Block.LOCK_OUT), old);
-        follow(text(Block.LOCK_OUT), next);
+        follow(block, old);
+        follow(block, next);
     }
 
     /** The old server still takes writes, and the connectors try the new one while it has its rows but no triggers. */
@@ -341,8 +338,8 @@ class RestoreRunbookIT {
         return RunbookPage.named(checkout, "A restore or a major upgrade");
     }
 
-    private String text(Block block) throws IOException {
-        return page().blocks("shell").get(List.of(Block.values()).indexOf(block));
+    private List<String> blocks(String procedure) throws IOException {
+        return RunbookPage.named(checkout, procedure).blocks("shell");
     }
 
     private static String waitBlock() throws IOException {
