@@ -16,6 +16,9 @@ import java.util.Set;
  * Keeps Debezium from confirming an offset of the previous server to the slot. At each commit and at its stop, a task
  * reads the stored offset again and confirms it. If the task has published nothing since a failover, that would move
  * the slot past unpublished changes, and the next start would lose them.
+ *
+ * <p>The filter assumes that Connect stores at most one more offset of the earlier connection. Without exactly-once
+ * support, an outage of Kafka at that time could break that.
  */
 final class OffsetCommitFilter implements InvocationHandler {
     /**

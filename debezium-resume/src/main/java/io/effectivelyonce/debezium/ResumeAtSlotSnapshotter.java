@@ -14,6 +14,10 @@ import java.util.Map;
  *
  * <p>Debezium loads this class for every connector, whatever its mode. So this class uses only Debezium's interfaces
  * for extensions, and leaves the internal classes to others.
+ *
+ * <p>With {@code lsn.flush.mode=connector_and_driver} in place of a transactional heartbeat, the slot can stop
+ * advancing after a restart. An offset that was set by hand, or that lacks {@code lsn_commit}, isn't found in the log,
+ * so all events since the slot are repeated.
  */
 public final class ResumeAtSlotSnapshotter implements Snapshotter, BeanRegistryAware {
     private BeanRegistry beans;

@@ -18,7 +18,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Checks the configuration with requests to the server. */
+/**
+ * Checks the configuration with requests to the server.
+ *
+ * <p>The checks of the server's version and of the pipeline need the cluster privileges {@code monitor} and
+ * {@code read_pipeline}. Both privileges are optional, so these checks pass without them.
+ */
 final class ClusterValidator {
 
     private final ElasticsearchSinkConfig config;

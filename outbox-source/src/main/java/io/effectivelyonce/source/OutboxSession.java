@@ -31,6 +31,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The transactions of a task on one connection. None stays open while Kafka answers. After a failure the session must
  * be closed.
+ *
+ * <p>The outbox's definition is read again after a difference, after ten seconds, and on a new connection.
  */
 final class OutboxSession implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(OutboxSession.class);

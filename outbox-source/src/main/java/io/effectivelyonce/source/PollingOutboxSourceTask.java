@@ -22,7 +22,13 @@ import org.apache.kafka.connect.source.SourceTask;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Hands Connect one batch at a time, and polls again when all of it is confirmed. */
+/**
+ * Hands Connect one batch at a time, and polls again when all of it is confirmed.
+ *
+ * <p>The task relies on three things that Connect doesn't promise, and that {@code SourceOnWorkersIT} tests. Connect
+ * calls {@code sourceOffset()} in order, and only for records that it sends. With exactly-once support, it calls
+ * {@link #commit} after each batch. And {@link #stop} runs on the polling thread, after the last {@link #commit}.
+ */
 public final class PollingOutboxSourceTask extends SourceTask {
     private static final Logger LOG = LoggerFactory.getLogger(PollingOutboxSourceTask.class);
 

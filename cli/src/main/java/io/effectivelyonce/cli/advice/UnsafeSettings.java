@@ -6,7 +6,12 @@ import io.effectivelyonce.cli.output.CommandException;
 import java.util.List;
 import java.util.Optional;
 
-/** Lists the rules for each kind of connector, with those against lost or doubled events first. */
+/**
+ * Lists the rules for each kind of connector, with those against lost or doubled events first.
+ *
+ * <p>Advice that could harm a running connector is left out. The rules don't see a secret in a URL or a body, nor
+ * whether the servers keep a slot that has {@code slot.failover=true}.
+ */
 public final class UnsafeSettings {
     private UnsafeSettings() {}
 

@@ -8,6 +8,9 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 /**
  * Two hashes of a record's contents.
  *
+ * <p>Records that differ only in metadata, such as positions and times from {@code add.fields} or {@code InsertField},
+ * count as equal.
+ *
  * @param produced the hash of the bytes in Kafka
  * @param converted the hash of the data that the sink writes
  */

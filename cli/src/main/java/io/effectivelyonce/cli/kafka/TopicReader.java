@@ -42,6 +42,7 @@ public final class TopicReader implements AutoCloseable {
         Map<String, Object> all = new HashMap<>(settings.properties());
         all.put("allow.auto.create.topics", false);
         all.put("auto.offset.reset", "earliest");
+        // Brokers of Kafka 3.7 don't serve such short fetches from tiered storage (KAFKA-15776).
         all.put("fetch.max.wait.ms", 10);
         all.put("fetch.max.bytes", 8 << 20);
         all.put("receive.buffer.bytes", -1);

@@ -15,6 +15,9 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 /**
  * Moves the offsets of a stopped sink, and writes the time of the move into their commit metadata. That note tells
  * {@code status} that a replay is the reason for the lag, and the tasks' next commit replaces it.
+ *
+ * <p>Connect changes the JDBC sink's offsets table before Kafka's offsets, so that sink may read records again even if
+ * Kafka has refused the move.
  */
 public final class OffsetMover {
     private static final String NOTE = "eo1 MOVED ";

@@ -25,6 +25,10 @@ public record Rewind(Reason reason, long target, long origin, long stored, Scan 
         GAP("the task has begun above the stored offset"),
         LOST_COMMITS("the server has lost commits"),
         OTHER_TASK("another task has written, which could hide lost commits"),
+        /**
+         * This is the only rewind without evidence. It can pass an offset that an operator has set, because the table
+         * doesn't say which offset that is.
+         */
         NO_RECORDS("Kafka delivers nothing below the stored offset"),
         ANOTHER_LOG("the stored offset may belong to another log"),
         UNWRITTEN_RECORDS("the writer has left records to be read again"),

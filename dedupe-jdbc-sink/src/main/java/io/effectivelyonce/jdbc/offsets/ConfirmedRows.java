@@ -14,6 +14,9 @@ import java.util.TreeMap;
 /**
  * Knows what the database has confirmed to one assignment in the partition's row and in its counters. It plans the next
  * values of those rows, and compares the values that a transaction finds.
+ *
+ * <p>A task trusts only values that it has written itself, because a replaced task can raise a counter again after a
+ * failover.
  */
 final class ConfirmedRows {
     private static final String OWN_ROW = "";

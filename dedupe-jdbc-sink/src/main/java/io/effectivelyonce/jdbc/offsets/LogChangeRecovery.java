@@ -27,6 +27,9 @@ import org.slf4j.LoggerFactory;
  * sink with offsets as ids or versions, which stops instead, this class only preserves the mark.
  *
  * <p>{@link JdbcOffsetStore} calls this class under its lock.
+ *
+ * <p>The doubt can also arise in the same topic: if it is compacted and the database has lost commits, or if a
+ * transform that dropped records was removed and the timestamps are out of order.
  */
 final class LogChangeRecovery {
 

@@ -21,6 +21,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The database table that stores an offset for each consumer, topic and partition. All records below a row's
  * {@code next_offset} were applied, rejected or filtered.
+ *
+ * <p>Rows whose topic is like {@code '% (%'} are the sink's own notes, not offsets.
  */
 public abstract class OffsetsTable extends OwnTable {
     /** This regular expression matches the suffix that follows the topic's name in a counter row. */
@@ -126,6 +128,9 @@ public abstract class OffsetsTable extends OwnTable {
     /**
      * Stores the offsets that an operator has requested, which may be lower than before. A null value removes an
      * offset. All changes are made in one transaction, which the caller ends. Does nothing if the table doesn't exist.
+     *
+     * <p>It also clears the mark, so that a replay doesn't look like a move to another cluster. With offsets as ids or
+     * versions, the mark stays.
      */
     public void alter(Connection connection, Map<TopicPartition, Long> offsets, MarkPolicy policy) throws SQLException {
         if (!exists(connection)) {

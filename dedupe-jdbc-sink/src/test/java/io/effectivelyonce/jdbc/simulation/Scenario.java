@@ -14,6 +14,10 @@ import java.util.SplittableRandom;
 /**
  * All that determines a run. Its text can be read back.
  *
+ * <p>The runs leave out further unique columns, the two losses in a failover that no task can notice, and the loss of
+ * an established row of offsets. If they miss a planted mistake, make its circumstances more frequent in
+ * {@link #opening}.
+ *
  * @param schedule the seed for the order of threads and for the length of each step
  */
 record Scenario(long schedule, Setup setup, List<Event> events, List<Fault> faults) implements Simulated<Scenario> {

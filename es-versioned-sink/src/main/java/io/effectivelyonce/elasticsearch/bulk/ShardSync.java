@@ -30,6 +30,8 @@ import java.util.Set;
  *
  * <p>A document that is written once can't be overwritten. Its conflict waits for replicas that are behind, and counts
  * unconfirmed only if the server refuses these requests.
+ *
+ * <p>The operation of the first step deletes the id {@code effectively-once-sync}, which no document has.
  */
 final class ShardSync {
     private final IndexRegistry indices;

@@ -26,7 +26,10 @@ import org.slf4j.LoggerFactory;
 public final class HttpTransport implements ClusterClient {
     private static final Logger LOG = LoggerFactory.getLogger(HttpTransport.class);
 
-    /** Much larger than a normal response; a larger one isn't read into memory. */
+    /**
+     * Much larger than a normal response; a larger one isn't read into memory. So the CLI can't compare a document that
+     * is larger than this.
+     */
     private static final long MAX_RESPONSE_BYTES = 16L * 1024 * 1024;
 
     /** The statuses of a node that has lost its cluster, and of a proxy that has lost its node. */

@@ -8,7 +8,12 @@ import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
 
-/** The result of a request to a node. */
+/**
+ * The result of a request to a node.
+ *
+ * <p>A gateway's 404 or an expired certificate can be an outage or a wrong configuration. A task that has written since
+ * its start waits, and any other task fails.
+ */
 public sealed interface NodeResponse {
 
     /** The address of the node. It never contains credentials. */

@@ -10,7 +10,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 
-/** All that determines a run of the HTTP sink. */
+/**
+ * All that determines a run of the HTTP sink.
+ *
+ * <p>The runs have no access tokens and no retention. No worker freezes between handing a request to the client and
+ * sending it, because no code could stop that request.
+ */
 record Scenario(long schedule, Setup setup, List<Event> events, List<Fault> faults) implements Simulated<Scenario> {
     private static final int PARTITIONS = 2;
 

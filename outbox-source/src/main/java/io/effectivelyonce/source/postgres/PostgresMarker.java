@@ -15,6 +15,9 @@ import java.util.stream.Stream;
 /**
  * Finds rows by their primary keys. CASE and coalesce hide other conditions from the planner, which would scan the
  * index of the backlog.
+ *
+ * <p>An unchanged {@code xmin} saves computing a row's digest again. The rows have their {@code xmin} only if the
+ * server still has the stored batch, because transaction ids repeat after a failover.
  */
 final class PostgresMarker implements RowMarker {
     private static final String AS_READ =

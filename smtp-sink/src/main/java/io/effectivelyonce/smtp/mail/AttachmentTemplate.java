@@ -17,7 +17,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.connect.sink.SinkRecord;
 
-/** Gives one attachment its content, its name and its type for a record. */
+/**
+ * Gives one attachment its content, its name and its type for a record.
+ *
+ * <p>Every mail carries all constant inline images, even those that its template doesn't show.
+ */
 final class AttachmentTemplate {
     private static final String ANY_FILE = "application/octet-stream";
     private static final int MAX_FILE_NAME_LENGTH = 255;

@@ -14,7 +14,11 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.ConfigKey;
 import org.apache.kafka.common.config.types.Password;
 
-/** The options of a plugin in machine-readable form, for forms, validators and completion in editors. */
+/**
+ * The options of a plugin in machine-readable form, for forms, validators and completion in editors.
+ *
+ * <p>The field {@code repeatedBy} names the list option for each of whose names this option exists once.
+ */
 public final class OptionData extends OptionFile {
     private static final ObjectMapper JSON = new ObjectMapper();
     /** Part of the name of an option that exists once for each name in another option. */

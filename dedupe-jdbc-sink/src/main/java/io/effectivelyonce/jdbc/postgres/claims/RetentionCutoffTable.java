@@ -21,6 +21,9 @@ import java.util.Optional;
  *
  * <p>Daily partitions contain the claims of all consumers. With them the cutoff is stored under an empty consumer name,
  * and applies to all consumers.
+ *
+ * <p>Any other program that removes claims must first raise the cutoff here. The table on MySQL and MariaDB has the
+ * same purpose, but a row with an empty consumer has no effect there.
  */
 final class RetentionCutoffTable {
     private static final String ALL_CONSUMERS = "";

@@ -14,6 +14,9 @@ import java.util.Optional;
  * function could catch the timeout's error and skip its work. If a migration adds such code, the comparison of the
  * catalog before the commit rolls the batch back. Claims, single events and the commit loop have no such comparison, so
  * they keep the usual timeout, which is that of the role.
+ *
+ * <p>PostgreSQL applies no statement timeout to a COMMIT. If a deferred trigger waits there, the sink reconnects after
+ * its socket timeout, and the server still commits the event when it gets the lock.
  */
 public final class LockTimeout {
     /** Returns the current timeout, and lowers it for the rest of the transaction. A timeout of 0 means none. */

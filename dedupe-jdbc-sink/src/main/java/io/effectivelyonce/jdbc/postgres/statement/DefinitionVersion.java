@@ -10,6 +10,9 @@ import java.util.Set;
  * The part of a {@link CatalogVersion} on which a single event depends: the definitions of the named tables and
  * functions. It stays the same while partitions are added or indexes are rebuilt, because such maintenance can change
  * the catalog faster than a session reads it, and would hold up every event.
+ *
+ * <p>Batches compare the whole {@link CatalogVersion}, so REINDEX CONCURRENTLY of a table with many partitions can
+ * still nearly stop the sink, which catches up afterwards.
  */
 public record DefinitionVersion(Map<String, String> digests, List<String> functions) {
     /**

@@ -30,6 +30,9 @@ import java.util.stream.IntStream;
  *
  * <p>A summed execution has one more argument, which is the number of executions that it replaces. Constant amounts are
  * multiplied by that number.
+ *
+ * <p>An upsert isn't summed if a trigger stores the time, because two executions on a new row fire that trigger, and
+ * their sum wouldn't.
  */
 final class IncrementAggregator {
     private static final int ANY_SCALE = 1000;

@@ -23,7 +23,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Runs all candidates in turn for several rounds, and reports medians and ratios. */
+/**
+ * Runs all candidates in turn for several rounds, and reports medians and ratios.
+ *
+ * <p>The candidates {@code -any-order} aim at 0.6 of the commits of {@code -apart}, and at no deadlock with the sink.
+ */
 @Command(
         name = "bench jdbc",
         description =

@@ -25,6 +25,8 @@ import picocli.CommandLine.Mixin;
 /**
  * Gives each sink a backlog and servers that are too slow for its defaults, limit requests, or fail at some. All cases
  * run at once.
+ *
+ * <p>The aims are 0.8 of the server's capacity, and a recovery within a minute.
  */
 @Command(
         name = "bench overload",

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The assignor of docs/reference/deployment.md, with which a running task gives up only some of its partitions. */
+/** Kafka's cooperative assignor, with which a running task gives up only some of its partitions. */
 @ExtendWith(SharedPipeline.class)
 class CooperativeAssignorIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 
 /**
- * Rehearses the sinks that guides/from-listeners.md describes only in words.
+ * Rehearses kinds of sinks that guides/from-listeners.md doesn't print, and its steps for a table of sent mails.
  *
  * @param shell has followed the page up to its rehearsal
  * @param copy the rehearsal's database

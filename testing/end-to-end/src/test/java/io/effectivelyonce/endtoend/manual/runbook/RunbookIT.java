@@ -88,14 +88,18 @@ class RunbookIT extends Runbook {
         Map<String, String> applying = checkout.config(Connector.SINK_BUSINESS);
         applying.put("behavior.on.too.old", "apply");
         pipeline.rest().put("sink-business", applying);
-        for (String page : List.of("Replay a topic", "Set the offset of one partition", "Re-drive with a second connector")) {
+        for (String page :
+                List.of("Replay a topic", "Set the offset of one partition", "Re-drive with a second connector")) {
             assertStops(page, 0, "behavior.on.too.old is apply");
         }
         assertEachOrderIsAppliedOnceIncludingNewOnes("sink-business");
 
         pipeline.rest().delete("sink-business");
         for (String page : List.of(
-                "Replay a topic", "Set the offset of one partition", "Re-drive with a second connector", "Rename a connector")) {
+                "Replay a topic",
+                "Set the offset of one partition",
+                "Re-drive with a second connector",
+                "Rename a connector")) {
             assertStops(page, 0, " failed: ");
         }
         assertThat(pipeline.rest().connectors()).doesNotContain("sink-business", "redrive-business");
