@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds keys that differ from one of the plugin's by at most two letters. Connect ignores unknown keys, so a misspelt
@@ -59,9 +60,10 @@ public final class Misspellings {
         Map<String, String> problems = new TreeMap<>();
         for (String key : config.keySet()) {
             if (isUnknown(key)) {
-                nearest(key, families.contains(firstWord(key)) ? Integer.MAX_VALUE : NEAR)
-                        .ifPresent(
-                                meant -> problems.put(key, "unknown key '" + key + "'; did you mean '" + meant + "'?"));
+                Optional<String> intended =
+                        families.contains(firstWord(key)) ? Optional.of(mostSimilar(key)) : nearest(key, NEAR);
+                intended.ifPresent(
+                        meant -> problems.put(key, "unknown key '" + key + "'; did you mean '" + meant + "'?"));
             }
         }
         return problems;
@@ -73,12 +75,29 @@ public final class Misspellings {
                 .filter(this::isUnknown)
                 .sorted()
                 .map(key -> "The unknown option '" + key + "' is ignored; the most similar option is '"
-                        + nearest(key, Integer.MAX_VALUE).orElseThrow() + "'")
+                        + mostSimilar(key) + "'")
                 .toList();
     }
 
     private boolean isUnknown(String key) {
         return !ours.contains(key) && !othersKey.test(key);
+    }
+
+    /** Prefers a key with the same words in another order, which may also be one of Connect's. */
+    private String mostSimilar(String key) {
+        return Stream.concat(ours.stream(), CONNECT_KEYS.stream())
+                .filter(known -> !known.equals(key) && words(known).equals(words(key)))
+                .min(Comparator.naturalOrder())
+                .or(() -> nearest(key, Integer.MAX_VALUE))
+                .orElseThrow();
+    }
+
+    /** Returns the words of a key without their order and their plural, so that max.task equals tasks.max. */
+    private static List<String> words(String key) {
+        return Stream.of(key.split("\\.", -1))
+                .map(word -> word.replaceFirst("s$", ""))
+                .sorted()
+                .toList();
     }
 
     private Optional<String> nearest(String key, int maxDistance) {

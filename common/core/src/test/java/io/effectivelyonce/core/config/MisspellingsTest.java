@@ -68,6 +68,20 @@ class MisspellingsTest {
         assertThat(families.in(Map.of("index.name", "x")).get("index.name")).endsWith("'index.name.format'?");
     }
 
+    @Test
+    void prefersSameWordsInAnotherOrder() {
+        Misspellings families =
+                new Misspellings(Set.of("max.buffered.records", "retry.backoff.ms"), key -> false, Set.of("max"));
+
+        assertThat(families.in(Map.of("max.tasks", "2", "max.task", "2")).values())
+                .hasSize(2)
+                .allMatch(problem -> problem.endsWith("did you mean 'tasks.max'?"));
+        assertThat(misspellings.warnings(Set.of("max.tasks")))
+                .singleElement()
+                .asString()
+                .endsWith("'tasks.max'");
+    }
+
     @Property(tries = 1000, seed = "22")
     void oneWrongLetterIsRefusedWithTheIntendedKey(@ForAll("edited") Edited edited) {
         Assume.that(!OURS.contains(edited.key()));
