@@ -57,7 +57,7 @@ public final class IndexNameFormat {
                 .filter(part -> part instanceof Text text && text.text().startsWith("<"))
                 .isPresent()) {
             throw new IllegalArgumentException(
-                    "date math is not supported; write the record's time as in my-index-${timestamp.yyyy-MM-dd}");
+                    "date math is not supported; write the record's time as in my-index-${timestamp.yyyy.MM.dd}");
         }
         illegal(template.fill(IndexNameFormat::sample)).ifPresent(why -> {
             throw new IllegalArgumentException("the index name " + why);

@@ -39,6 +39,12 @@ public final class IndexNames {
         for (String pair :
                 Stream.of(pairs.split(",", -1)).filter(text -> !text.isBlank()).toList()) {
             String[] names = pair.trim().split("\\s*:\\s*", -1);
+            // The time zone or the format of date math can contain a colon.
+            if (names.length > 1 && names[1].startsWith("<")) {
+                throw new IllegalArgumentException("date math is not supported; leave topic '" + names[0]
+                        + "' out, and write the record's time in " + DocumentOptions.INDEX
+                        + ", as in my-index-${timestamp.yyyy.MM.dd}");
+            }
             if (names.length != 2 || byTopic.put(names[0], names[1]) != null) {
                 throw new IllegalArgumentException("write each topic once, as in orders:shop-orders,books:catalogue");
             }

@@ -225,6 +225,16 @@ class ConfigValidatorTest {
     }
 
     @Test
+    void explainsDateMathInTopicMap() {
+        for (String index : List.of("<logs-{now/d}>", "<logs-{now/d{yyyy.MM.dd|+12:00}}>")) {
+            assertThat(problems(with("topic.index.map", "products:" + index)).get("topic.index.map"))
+                    .singleElement()
+                    .asString()
+                    .contains("index.name.format", "${timestamp.yyyy.MM.dd}");
+        }
+    }
+
+    @Test
     void dateMathIsRefusedAndTheRecordsTimeSuggested() {
         assertThat(problems(with("index.name.format", "<my-index-{now/d{yyyy-MM-dd}}>"))
                         .get("index.name.format"))
