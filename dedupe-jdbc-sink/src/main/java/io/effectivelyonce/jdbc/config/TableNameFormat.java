@@ -73,6 +73,23 @@ public final class TableNameFormat {
                 : "";
     }
 
+    /** Returns a topic for which {@link #of} has returned this table. */
+    public synchronized Optional<String> topicOf(TableName table) {
+        return known.entrySet().stream()
+                .filter(entry -> entry.getValue().equals(table))
+                .map(Map.Entry::getKey)
+                .findFirst();
+    }
+
+    /** Returns the table that the topic would have with underscores for its dots, if that is a valid name. */
+    public Optional<TableName> withUnderscores(String topic) {
+        try {
+            return Optional.of(new TableNameFormat(format, quoted, database, syntax).of(topic.replace('.', '_')));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
     /** Returns the name of a field's column in the database. */
     public String column(String name) {
         return quoted ? name : name.toLowerCase(Locale.ROOT);
@@ -106,13 +123,7 @@ public final class TableNameFormat {
      * with the same name, whose rows must not overwrite each other.
      */
     private void requireOneTopic(String topic, TableName table, boolean isShortened) {
-        String other = isShortened
-                ? known.entrySet().stream()
-                        .filter(entry -> entry.getValue().equals(table))
-                        .map(Map.Entry::getKey)
-                        .findFirst()
-                        .orElse(null)
-                : shortened.get(table);
+        String other = isShortened ? topicOf(table).orElse(null) : shortened.get(table);
         if (other != null) {
             throw new IllegalArgumentException(
                     TableModeOptions.TABLE_NAME_FORMAT + " '" + format + "' gives table " + table

@@ -130,6 +130,10 @@ public final class TableDefinitions {
     private TableDefinition definition(TableName table) throws SQLException, DatabaseException {
         TableDefinition definition = known.get(table);
         if (definition == null) {
+            Optional<String> underscored = underscored(table);
+            if (underscored.isPresent()) {
+                throw DatabaseException.configuration(underscored.get());
+            }
             String remedy = LowerCaseNameHints.remedy(folded(table));
             throw DatabaseException.configuration(
                     config.create()
@@ -146,6 +150,10 @@ public final class TableDefinitions {
 
     private Optional<String> folded(TableName table) throws SQLException {
         return access.readAndRollBack(() -> LowerCaseNameHints.existingTable(access, table));
+    }
+
+    private Optional<String> underscored(TableName table) throws SQLException {
+        return access.readAndRollBack(() -> UnderscoredTableHints.problem(access, table));
     }
 
     private void read(TableName table) throws SQLException, DatabaseException {
@@ -193,15 +201,20 @@ public final class TableDefinitions {
             NewColumnValidator.validate(
                     access.columns(), example.get(), example.get().others());
             LowerCaseNameHints.warnOfSecond("table " + table, folded(table));
+            Optional<String> underscored = underscored(table);
             try {
                 evolver.create(table, example.get());
+                underscored.ifPresent(UnderscoredTableHints::warnOfSecond);
             } catch (SQLException e) {
                 DatabaseException failure =
                         SqlStateClassifier.beforeAnyRecord(access.kind(), "creating table " + table, e);
+                if (failure.reason() != FailureCause.MISCONFIGURED) {
+                    throw failure;
+                }
                 String dots = config.tables().remedyForDots(table);
-                throw failure.reason() == FailureCause.MISCONFIGURED && !dots.isEmpty()
-                        ? failure.withRemedy(dots + "create the schema")
-                        : failure;
+                throw underscored
+                        .map(failure::withRemedy)
+                        .orElse(dots.isEmpty() ? failure : failure.withRemedy(dots + "create the schema"));
             }
             read(table);
         }

@@ -82,23 +82,26 @@ public final class TableValidator {
     }
 
     private void missing(TableName table) throws SQLException {
+        Optional<String> underscored = UnderscoredTableHints.problem(access, table);
         if (!config.create()) {
             problems.put(
                     TableModeOptions.TABLE_NAME_FORMAT,
-                    "table " + table + " does not exist; "
+                    underscored.orElse("table " + table + " does not exist; "
                             + LowerCaseNameHints.remedy(LowerCaseNameHints.existingTable(access, table))
                             + "create it, correct " + TableModeOptions.TABLE_NAME_FORMAT
-                            + ", or set " + TableModeOptions.AUTO_CREATE + "=true");
+                            + ", or set " + TableModeOptions.AUTO_CREATE + "=true"));
             return;
         }
-        access.kind()
-                .database()
-                .reasonNotCreatable(access.connection(), table)
-                .ifPresent(reason -> problems.put(
-                        TableModeOptions.AUTO_CREATE,
-                        "table " + table + " does not exist and " + reason + "; "
-                                + config.tables().remedyForDots(table)
-                                + "create it, or create the schema and grant the role CREATE on it"));
+        Optional<String> reason = access.kind().database().reasonNotCreatable(access.connection(), table);
+        if (reason.isEmpty()) {
+            underscored.ifPresent(UnderscoredTableHints::warnOfSecond);
+            return;
+        }
+        problems.put(
+                TableModeOptions.AUTO_CREATE,
+                underscored.orElse("table " + table + " does not exist and " + reason.get() + "; "
+                        + config.tables().remedyForDots(table)
+                        + "create it, or create the schema and grant the role CREATE on it"));
     }
 
     /** Returns the key columns, or an empty list if they depend on the record. */

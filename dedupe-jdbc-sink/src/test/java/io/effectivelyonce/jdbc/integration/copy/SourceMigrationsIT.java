@@ -158,6 +158,42 @@ class SourceMigrationsIT {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void namesTableOfDebeziumsSink(String create) {
+        postgres.run("CREATE TABLE depot_stock_crate (id int PRIMARY KEY, kafka_offset bigint)");
+        SinkRecord crate = new SourceRows("depot.stock.crate").put(1, "id", 1);
+        JdbcSinkProperties setup =
+                SourceRows.sink(postgres, "depot.stock.box,depot.stock.crate").set("auto.create", create);
+        assertThat(setup.problems().toString())
+                .contains("RegexRouter with regex=(.*)[.](.*)[.](.*) and replacement=$1_$2_$3")
+                .doesNotContain("=depot_stock_crate");
+
+        String remedy = "set table.name.format=depot_stock_crate";
+        setup.set("topics", "depot.stock.crate");
+        assertThat(setup.problems().toString()).contains(remedy).doesNotContain("${topic");
+        try (SinkTaskHarness task = setup.start()) {
+            assertThatThrownBy(() -> task.write(crate)).hasMessageContaining(remedy);
+        }
+        try (SinkTaskHarness task =
+                setup.set("table.name.format", "depot_stock_crate").start()) {
+            task.write(crate);
+        }
+        assertThat(postgres.count("depot_stock_crate")).isOne();
+    }
+
+    @Test
+    void warnsOfTableBesideDebeziums() {
+        postgres.run("CREATE TABLE depot_crate (id int PRIMARY KEY)");
+        JdbcSinkProperties setup = SourceRows.sink(postgres, "depot.crate")
+                .set("auto.create", "true")
+                .set("table.name.format", "\"${topic}\"");
+
+        String log = LogCapture.during(() -> assertThat(setup.problems()).isEmpty());
+
+        assertThat(log).contains("creates a second table", "set table.name.format=depot_crate");
+    }
+
     @Test
     void aTopicWhoseDotsMakeAMissingSchemaIsToldToQuoteThem() {
         SourceRows people = new SourceRows("crm.eu.person-hist");

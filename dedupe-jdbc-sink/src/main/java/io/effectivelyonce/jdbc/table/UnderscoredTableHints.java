@@ -1,0 +1,49 @@
+package io.effectivelyonce.jdbc.table;
+
+import io.effectivelyonce.database.TableName;
+import io.effectivelyonce.jdbc.config.TableModeOptions;
+import java.sql.SQLException;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gives advice when a table is missing but exists under the name that Debezium's sink gives it, with underscores for
+ * the topic's dots. The usual remedies would then create a second table, and leave the rows of the first one behind.
+ */
+final class UnderscoredTableHints {
+    private static final Logger LOG = LoggerFactory.getLogger(UnderscoredTableHints.class);
+
+    private UnderscoredTableHints() {}
+
+    /** Returns the whole message for a missing table, or empty if there is no table with underscores either. */
+    static Optional<String> problem(TableModeContext access, TableName missing) throws SQLException {
+        Optional<String> topic = access.config().tables().topicOf(missing);
+        Optional<TableName> other =
+                topic.flatMap(access.config().tables()::withUnderscores).filter(name -> !name.equals(missing));
+        if (other.isEmpty() || !access.kind().database().exists(access.connection(), other.get())) {
+            return Optional.empty();
+        }
+        // A fixed name would send the records of all topics to this table.
+        String remedy = access.config().topics().size() == 1
+                ? "set " + TableModeOptions.TABLE_NAME_FORMAT + "=" + other.get()
+                : renaming(topic.get());
+        return Optional.of("table " + missing + " does not exist, but " + other.get()
+                + " does, as Debezium's sink names it; to write there, " + remedy);
+    }
+
+    /** The table is created all the same, because a second table may be what the user wants. */
+    static void warnOfSecond(String problem) {
+        LOG.warn("{} creates a second table: {}", TableModeOptions.AUTO_CREATE, problem);
+    }
+
+    private static String renaming(String topic) {
+        int parts = topic.split("\\.", -1).length;
+        return "add Kafka's transform RegexRouter with regex=" + String.join("[.]", Collections.nCopies(parts, "(.*)"))
+                + " and replacement="
+                + IntStream.rangeClosed(1, parts).mapToObj(part -> "$" + part).collect(Collectors.joining("_"));
+    }
+}
