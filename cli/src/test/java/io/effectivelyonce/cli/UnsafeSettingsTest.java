@@ -49,6 +49,7 @@ class UnsafeSettingsTest {
             sink-business | value.converter                                    | loses digits |
             sink-business | value.converter; event.id.from=value.eventId       | loses digits |
             sink-emails   | value.converter=JsonConverter; value.converter.schemas.enable=false | loses digits |
+            sink-emails   | delivery.table; idempotency.key.header             | repeats requests |
             sink-emails   | behavior.on.too.old                                | sent again |
             sink-smtp     | behavior.on.too.old=skip                           | even if it never was |
             sink-smtp     | record.retry.timeout.ms=-1                         | offset; set |
@@ -114,6 +115,11 @@ class UnsafeSettingsTest {
             sink-emails   | delivery.consumer; redrive.dead.letters=true
             sink-emails   | delivery.table; delivery.consumer; delivery.table.create; value.converter
             sink-emails   | delivery.table; request.method=PUT; behavior.on.too.old
+            sink-emails   | delivery.table; idempotency.key.header; request.method=put
+            sink-emails   | delivery.table; idempotency.key.header; idempotency.key.body.field=key
+            sink-emails   | delivery.table; idempotency.key.header; webhook.secrets=${env:SECRET}
+            sink-emails   | delivery.table; idempotency.key.header; credentials.file=absent.properties
+            sink-emails   | idempotency.key.header
             sink-smtp     | max.record.age.ms=60000; behavior.on.too.old=skip
             sink-smtp     | record.retry.timeout.ms=never; record.max.attempts=few
             sink-smtp     | record.retry.timeout.ms=${unknown:limit}

@@ -3,8 +3,9 @@ package io.effectivelyonce.cli.advice;
 import java.util.Optional;
 
 /**
- * Checks a setting without asking a server. The advice says what can happen and what to set. Following it must be safe
- * on a running connector and must end it, so a rule is silent where its remedy could change ids or publish old events.
+ * Checks a setting of a connector or of its topics. The advice says what can happen and what to set. Following it must
+ * be safe on a running connector and must end it, so a rule is silent where its remedy could change ids or publish old
+ * events.
  */
 interface Rule {
     Optional<String> check(Settings settings);

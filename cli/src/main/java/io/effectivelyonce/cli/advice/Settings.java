@@ -3,6 +3,8 @@ package io.effectivelyonce.cli.advice;
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.WorkerConfig;
 import io.effectivelyonce.cli.output.CommandException;
+import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.config.ConfigDef;
 
@@ -11,6 +13,14 @@ import org.apache.kafka.common.config.ConfigDef;
  * {@link CommandException}, which leaves out the rule that needs the value.
  */
 record Settings(Connector connector, WorkerConfig worker) {
+    /** Returns the advice of these rules, in their order. */
+    List<String> advice(List<Rule> rules) {
+        return rules.stream()
+                .map(rule -> CommandException.valueOr(() -> rule.check(this), Optional.<String>empty()))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
     /**
      * Returns the value with its references resolved, or the default if it is empty. It must not be printed, because a
      * reference can hide a secret; print what {@link Connector#written} returns.
@@ -37,6 +47,12 @@ record Settings(Connector connector, WorkerConfig worker) {
 
     String ofWorker(String option) {
         return visible(worker.option(option).orElseThrow(() -> new CommandException("--worker-config is missing")));
+    }
+
+    /** Returns whether the worker is known to accept this override of a Kafka client's setting. */
+    boolean mayOverride(String option) {
+        return has(option)
+                || ofWorker("connector.client.config.override.policy").matches("|All|.*AllConnector\\w+");
     }
 
     private static String visible(String value) {

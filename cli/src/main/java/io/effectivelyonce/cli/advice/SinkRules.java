@@ -1,10 +1,13 @@
 package io.effectivelyonce.cli.advice;
 
 import static io.effectivelyonce.cli.advice.Rule.adviseIf;
+import static io.effectivelyonce.cli.connect.ConnectorKind.HTTP_SINK;
 import static io.effectivelyonce.cli.connect.ConnectorKind.JDBC_SINK;
 
+import io.effectivelyonce.cli.connect.ConfigFiles;
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.sink.json.ExactJsonConverter;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -14,6 +17,7 @@ import java.util.stream.Stream;
 final class SinkRules {
     private static final String QUEUE = "errors.deadletterqueue.topic.name";
     private static final String DELIVERY_TABLE = "delivery.table";
+    private static final String WEBHOOK_SECRETS = "webhook.secrets";
     private static final String OUTSIDE_VALUE =
             "((header\\.[^,]+|key(\\.[^,]+)?|topic|partition|offset)\\s*(,\\s*|$))*";
 
@@ -22,9 +26,7 @@ final class SinkRules {
     static Optional<String> isolation(Settings sink) {
         String own = "consumer.override.isolation.level";
         String level = sink.has(own) ? sink.value(own) : sink.ofWorker("consumer.isolation.level");
-        boolean mayOverride = sink.has(own)
-                || sink.ofWorker("connector.client.config.override.policy").matches("|All|.*AllConnector\\w+");
-        String remedy = mayOverride ? "set " + own : "restart the workers with consumer.isolation.level";
+        String remedy = sink.mayOverride(own) ? "set " + own : "restart the workers with consumer.isolation.level";
         return adviseIf(
                 !level.equalsIgnoreCase("read_committed"),
                 "the sink applies the records of aborted Kafka transactions; " + remedy + "=read_committed");
@@ -89,6 +91,26 @@ final class SinkRules {
         return adviseIf(
                 sink.has(QUEUE) && !sink.is(option, "true"),
                 "the CLI can't re-drive dead letters that lack their context headers; set " + option + "=true");
+    }
+
+    /**
+     * The id of a signed webhook serves as a key. A delivery table makes the sink read event ids, which its records may
+     * lack; offsets are ids that every record has.
+     */
+    static Optional<String> unprotectedRequests(Settings sink) {
+        boolean isProtected = sink.connector().kind() != HTTP_SINK
+                || Stream.of(DELIVERY_TABLE, "idempotency.key.header", "idempotency.key.body.field", WEBHOOK_SECRETS)
+                        .anyMatch(sink::has)
+                || sink.is("request.method", "PUT|DELETE")
+                || (sink.has("credentials.file")
+                        && ConfigFiles.properties(Path.of(sink.value("credentials.file")))
+                                .containsKey(WEBHOOK_SECRETS));
+        return adviseIf(
+                !isProtected,
+                "without idempotency keys or a delivery table, a crash or a replay repeats requests"
+                        + " (docs/guides/http.md#choose-the-protection-for-your-service); give event.id.from an id that"
+                        + " every record has, such as topic,partition,offset, name a database in delivery.connection.url,"
+                        + " .user and .password, and set " + DELIVERY_TABLE + "=deliveries");
     }
 
     /** Whoever sets a maximum age and skips or rejects older records has chosen not to send them. */

@@ -2,9 +2,7 @@ package io.effectivelyonce.cli.advice;
 
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.WorkerConfig;
-import io.effectivelyonce.cli.output.CommandException;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Lists the rules for each kind of connector, with those against lost or doubled events first.
@@ -22,11 +20,7 @@ public final class UnsafeSettings {
 
     /** Returns the advice for a file that is to replace a deployed connector, whose consumer name it must keep. */
     public static List<String> of(Connector connector, Connector deployed, WorkerConfig worker) {
-        Settings settings = new Settings(connector, worker);
-        return rules(connector, deployed).stream()
-                .map(rule -> CommandException.valueOr(() -> rule.check(settings), Optional.<String>empty()))
-                .flatMap(Optional::stream)
-                .toList();
+        return new Settings(connector, worker).advice(rules(connector, deployed));
     }
 
     private static List<Rule> rules(Connector connector, Connector deployed) {
@@ -42,6 +36,7 @@ public final class UnsafeSettings {
                         SecurityRules::tlsOfUrl);
             case HTTP_SINK, SMTP_SINK ->
                 List.of(
+                        SinkRules::unprotectedRequests,
                         SinkRules::isolation,
                         sink -> SinkRules.consumer(sink, deployed),
                         SinkRules::ownTables,

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.effectivelyonce.cli.advice.CopiedSinkCheck;
 import io.effectivelyonce.cli.advice.RefusedOptions;
+import io.effectivelyonce.cli.advice.TopicAdvice;
 import io.effectivelyonce.cli.advice.UnsafeSettings;
 import io.effectivelyonce.cli.connect.ConfigFiles;
 import io.effectivelyonce.cli.connect.Connector;
@@ -93,7 +94,10 @@ final class PreviewCommand extends AbstractCommand {
                         "dropped", DroppedRecords.warning(chosen).stream().toList());
             }
             // The advice needs no record, and the topic of a new pipeline has none.
-            report.sentences("advice", UnsafeSettings.of(chosen, inUse, cluster.worker()));
+            List<String> advice = new ArrayList<>();
+            cluster.asSink(chosen).map(TopicAdvice::of).ifPresent(advice::addAll);
+            advice.addAll(UnsafeSettings.of(chosen, inUse, cluster.worker()));
+            report.sentences("advice", advice);
         }
     }
 

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -14,23 +15,27 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /**
  * Wraps Kafka's admin client for topics and consumer groups, and turns its failures into one-line messages with a
@@ -42,6 +47,9 @@ public final class KafkaAdmin implements AutoCloseable {
      * the client's timeout.
      */
     private static final int PATIENCE_MS = 3_000;
+
+    /** A preview of a file needs Kafka only for its advice, so it doesn't wait as long as other requests do. */
+    private static final int SETTINGS_TIMEOUT_MS = 15_000;
 
     private static final Pattern ADDRESS = Pattern.compile("([\\w.:%-]+)]?:(\\d{1,5})");
 
@@ -137,15 +145,51 @@ public final class KafkaAdmin implements AutoCloseable {
 
     /** Returns empty if this principal may not read the topic's configuration. */
     public Optional<TopicRetention> retention(String topic) {
-        ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
-        Future<Config> config =
-                client.describeConfigs(List.of(resource)).values().get(resource);
-        try {
-            return Optional.of(TopicRetention.of(result(config, "DescribeConfigs on topic " + topic)));
-        } catch (CommandException e) {
-            report.warn("the retention of " + topic + " is not checked: " + e.getMessage());
-            return Optional.empty();
+        return describe(List.of(topic), new DescribeConfigsOptions()).stream()
+                .map(TopicSettings::retention)
+                .findFirst();
+    }
+
+    /** Returns the settings of those topics that exist, and whose configuration this principal may read. */
+    public List<TopicSettings> settings(List<String> topics) {
+        return describe(topics, new DescribeConfigsOptions().timeoutMs(SETTINGS_TIMEOUT_MS));
+    }
+
+    /** Asks for all topics in one request. Failures give one warning for each login, and fail no command. */
+    private List<TopicSettings> describe(List<String> topics, DescribeConfigsOptions options) {
+        List<ConfigResource> resources = topics.stream()
+                .distinct()
+                .map(topic -> new ConfigResource(ConfigResource.Type.TOPIC, topic))
+                .toList();
+        Map<ConfigResource, KafkaFuture<Config>> requests =
+                client.describeConfigs(resources, options).values();
+        List<TopicSettings> found = new ArrayList<>();
+        for (ConfigResource resource : resources) {
+            KafkaFuture<Config> request = requests.get(resource);
+            try {
+                Config config = result(nullIfAbsent(request), "DescribeConfigs on topic " + resource.name());
+                if (config != null) {
+                    found.add(new TopicSettings(resource.name(), config));
+                }
+            } catch (CommandException e) {
+                report.warnOnce(
+                        "settings of topics for " + settings.origin(),
+                        "the retention and other settings of some topics are not checked: " + e.getMessage());
+                if (!request.isDone()) {
+                    // The brokers can't be reached, so the other topics would only wait as well.
+                    break;
+                }
+            }
         }
+        return found;
+    }
+
+    private static Future<Config> nullIfAbsent(KafkaFuture<Config> request) {
+        return request.toCompletionStage()
+                .exceptionallyCompose(failure -> failure instanceof UnknownTopicOrPartitionException
+                        ? CompletableFuture.completedFuture(null)
+                        : CompletableFuture.failedFuture(failure))
+                .toCompletableFuture();
     }
 
     /**

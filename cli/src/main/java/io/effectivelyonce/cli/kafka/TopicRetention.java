@@ -12,7 +12,9 @@ import org.apache.kafka.clients.admin.Config;
  */
 public record TopicRetention(Optional<Duration> time, boolean bySize, boolean compacts) {
     static TopicRetention of(Config topic) {
-        String policy = topic.get("cleanup.policy").value();
+        String policy = topic.get("cleanup.policy") == null
+                ? "delete"
+                : topic.get("cleanup.policy").value();
         boolean deletes = policy.contains("delete");
         long millis = deletes ? number(topic, "retention.ms") : -1;
         return new TopicRetention(

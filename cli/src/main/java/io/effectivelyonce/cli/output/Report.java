@@ -147,7 +147,12 @@ public final class Report implements AutoCloseable {
 
     /** Prints a warning to standard error, once however many checks run into its cause. */
     public void warn(String message) {
-        if (warnings.add(message)) {
+        warnOnce(message, message);
+    }
+
+    /** Prints only the first of the warnings that have this cause. */
+    public void warnOnce(String cause, String message) {
+        if (warnings.add(cause)) {
             err.println("effectively-once: warning: " + Texts.escaped(message));
         }
     }

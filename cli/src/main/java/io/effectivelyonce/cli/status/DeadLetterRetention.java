@@ -34,12 +34,7 @@ public final class DeadLetterRetention {
                     + " and message.timestamp.type=CreateTime";
             return notice(text, true);
         }
-        Optional<TopicRetention> retention = sink.admin().retention(queue);
-        if (retention.isEmpty()) {
-            return notice(
-                    "it isn't known whether " + queue + " keeps its dead letters; grant DESCRIBE_CONFIGS on it", false);
-        }
-        return removalWarning(retention.get(), queue, hasOpenDeadLetters);
+        return sink.admin().retention(queue).flatMap(retention -> removalWarning(retention, queue, hasOpenDeadLetters));
     }
 
     private static Optional<Notice> removalWarning(TopicRetention retention, String queue, boolean urgent) {

@@ -1,5 +1,6 @@
 package io.effectivelyonce.cli.status;
 
+import io.effectivelyonce.cli.advice.TopicAdvice;
 import io.effectivelyonce.cli.deadletters.DroppedRecords;
 import io.effectivelyonce.cli.kafka.KafkaTransactions;
 import io.effectivelyonce.cli.kafka.OffsetRange;
@@ -45,6 +46,7 @@ final class SinkStatus {
         SharedConsumerCheck.conflict(sink).ifPresent(conflict -> status.add(Notice.Kind.SHARED, conflict, true));
         DeadLetterRetention.of(sink, !open.areDeadLettersSettled && open.queued > 0)
                 .ifPresent(status::add);
+        status.advice.addAll(TopicAdvice.of(sink));
 
         if (sink.connector().is("STOPPED")) {
             return new Health(health.state(), health.why(), remedyOfStop(health));

@@ -1,23 +1,40 @@
 package io.effectivelyonce.cli.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
-import io.effectivelyonce.cli.AbstractCommandIT;
+import io.effectivelyonce.cli.AbstractOffsetsIT;
 import io.effectivelyonce.cli.Run;
+import io.effectivelyonce.cli.SecuredStack;
 import io.effectivelyonce.cli.Service;
 import java.net.URI;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Follows the CLI's advice on running connectors. {@code UnsafeSettingsTest} has the cases of each rule. */
-class AdviceIT extends AbstractCommandIT {
+class AdviceIT extends AbstractOffsetsIT {
     private static final String TAKES = "would take events from ";
+    private static final Pattern ALTER = Pattern.compile("--alter --topic (\\S+) --add-config (\\S+)");
 
     @Test
     void keepsClaimsAndSkipsAbortedRecord() throws Exception {
@@ -60,6 +77,118 @@ class AdviceIT extends AbstractCommandIT {
             awaitOffset(2);
             assertThat(service.received).containsExactly("{\"amount\":1}", "{\"amount\":2}");
             run("status NAME --verbose").hides("advice");
+        }
+    }
+
+    @Test
+    void protectsRequests() throws Exception {
+        try (Service service = new Service(200)) {
+            set("connector.class=IdempotentHttpSinkConnector", "http.api.url=" + service.url());
+            pay(1);
+            deploy();
+            awaitOffset(1);
+            run("preview NAME").exits(0).prints("repeats requests");
+            run("status NAME --verbose").exits(0).prints("repeats requests", "set delivery.table=deliveries");
+
+            useDatabase("delivery.connection.");
+            set("event.id.from=topic,partition,offset", "delivery.table=deliveries");
+            connect().stop(name);
+            deploy();
+            connect().resume(name);
+            pay(2);
+            awaitOffset(2);
+            connect().stop(name);
+            await().atMost(LIMIT).ignoreExceptions().untilAsserted(() -> commit(1));
+            connect().resume(name);
+            pay(3);
+
+            awaitOffset(3);
+            assertThat(service.received).containsExactly("{\"amount\":1}", "{\"amount\":2}", "{\"amount\":3}");
+            run("status NAME --verbose").hides("repeats requests");
+        }
+    }
+
+    @Test
+    void correctsTopicAndQueue() throws Exception {
+        String queue = "dead." + name;
+        stack.servers.kafka().createTopic(queue, 1, Map.of("message.timestamp.type", "LogAppendTime"));
+        configureTopic(name, "cleanup.policy=compact,unclean.leader.election.enable=true,max.message.bytes=2000000");
+        jdbcSink();
+        useQueue();
+        set("event.time.from=timestamp", "dedupe.retention.ms=86400000", "dedupe.table.name=claims_NAME");
+        pay(1);
+        deploy();
+        awaitOffset(1);
+        String[] findings = {
+            "compaction",
+            "unclean",
+            "forgets their ids",
+            "replaces the timestamps",
+            queue + " refuses",
+            "the producer of"
+        };
+        awaitStatus(findings);
+        String advice = run("preview NAME").exits(0).prints(findings).out();
+        run("status NAME").exits(0).hides(findings);
+
+        for (MatchResult command : ALTER.matcher(advice).results().toList()) {
+            configureTopic(command.group(1), command.group(2));
+        }
+        config.putAll(Run.advisedOptions(advice.substring(advice.indexOf("advice:"))));
+        connect().stop(name);
+        deploy();
+        connect().resume(name);
+        sendUnreadable(1_500_000);
+        pay(2);
+
+        awaitOffset(3);
+        assertThat(amounts()).containsExactly("1", "2");
+        run("status NAME --verbose").prints("open dead letters: 1").hides(findings);
+        run("preview NAME").exits(0).hides("advice:");
+    }
+
+    @Test
+    void acceptsCompactedStates() throws Exception {
+        String other = name + ".other";
+        stack.servers.kafka().createTopic(other, 1, Map.of("cleanup.policy", "compact,delete"));
+        configureTopic(name, "cleanup.policy=compact");
+        jdbcSink();
+        useQueue();
+        set("topics=NAME,NAME.absent," + other);
+        awaitCommand()
+                .untilAsserted(() -> preview()
+                        .prints("from 2 topics", name + " --add-config cleanup.policy=delete,retention.ms=-1")
+                        .prints(other + " --add-config cleanup.policy=delete,retention.bytes=-1")
+                        .hides("not checked"));
+
+        preview("statements.pay.sql=update NAME set amount = :amount").hides("compaction");
+    }
+
+    @Test
+    void warnsOnceOfRefusedSettings() throws Exception {
+        logInToKafka();
+        List<String> topics = List.of(name + "-closed-a", name + "-closed-b", name + "-closed-queue");
+        topics.forEach(topic -> stack.servers.kafka().createTopic(topic, 1));
+        configureTopic(name, "unclean.leader.election.enable=true");
+        jdbcSink();
+        useQueue();
+        set("topics=NAME,NAME-closed-a,NAME-closed-b", "errors.deadletterqueue.topic.name=NAME-closed-queue");
+        pay(1);
+        deploy();
+        awaitOffset(1);
+        awaitStatus("idle", "unclean");
+
+        AclBinding denial = new AclBinding(
+                new ResourcePattern(ResourceType.TOPIC, name + "-closed", PatternType.PREFIXED),
+                new AccessControlEntry(
+                        "User:" + SecuredStack.USER, "*", AclOperation.DESCRIBE_CONFIGS, AclPermissionType.DENY));
+        stack.admin.createAcls(List.of(denial)).all().get();
+        awaitStatus("not checked");
+
+        for (String command : List.of("status NAME --verbose", "preview NAME")) {
+            Run run = run(command).exits(0).prints("unclean");
+            assertThat(run.err()).hasLineCount(1).contains("refuses DescribeConfigs on topic " + name + "-closed");
+            assertThat(run.out()).doesNotContain("closed");
         }
     }
 
@@ -152,6 +281,36 @@ class AdviceIT extends AbstractCommandIT {
         String advice = run("status NAME --verbose").exits(0).prints(findings).out();
         config.putAll(Run.advisedOptions(advice.substring(advice.indexOf("advice:"))));
         deploy();
+    }
+
+    private void configureTopic(String topic, String settings) throws Exception {
+        List<AlterConfigOp> changes = Stream.of(settings.split(",", -1))
+                .map(setting -> setting.split("=", 2))
+                .map(parts -> new AlterConfigOp(new ConfigEntry(parts[0], parts[1]), AlterConfigOp.OpType.SET))
+                .toList();
+        ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+        stack.admin.incrementalAlterConfigs(Map.of(resource, changes)).all().get();
+        // The broker applies the change a moment after the controller has accepted it.
+        ConfigEntry changed = changes.get(0).configEntry();
+        await().atMost(LIMIT)
+                .until(() -> stack.admin
+                        .describeConfigs(List.of(resource))
+                        .all()
+                        .get()
+                        .get(resource)
+                        .get(changed.name())
+                        .value()
+                        .equals(changed.value()));
+    }
+
+    private void sendUnreadable(int bytes) throws Exception {
+        Map<String, Object> settings =
+                Map.of("bootstrap.servers", stack.servers.kafka().bootstrapServers(), "max.request.size", 2 * bytes);
+        try (KafkaProducer<String, String> producer =
+                new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+            producer.send(new ProducerRecord<>(name, "large", "}" + " ".repeat(bytes)))
+                    .get();
+        }
     }
 
     private void readAgain() {

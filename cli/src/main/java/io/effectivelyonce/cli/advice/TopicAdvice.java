@@ -1,0 +1,200 @@
+package io.effectivelyonce.cli.advice;
+
+import static io.effectivelyonce.cli.advice.Rule.adviseIf;
+import static io.effectivelyonce.cli.connect.ConnectorKind.JDBC_SINK;
+
+import io.effectivelyonce.cli.deadletters.DeadLetterQueue;
+import io.effectivelyonce.cli.kafka.TopicSettings;
+import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.output.ExitCodes;
+import io.effectivelyonce.cli.sink.Sink;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.PatternSyntaxException;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The {@link Rule rules} for the settings of a sink's topics and of its dead letter queue. No remedy lets Kafka remove
+ * a record earlier than it would have.
+ */
+public final class TopicAdvice {
+    /** This is the highest value of {@code dedupe.retention.ms}, which can be raised but not removed. */
+    private static final Duration LONGEST_CLAIMS = Duration.ofDays(36_500);
+
+    /** A dead letter is larger than its record by the context headers, which include a stack trace. */
+    private static final long HEADER_BYTES = 100_000;
+
+    private static final long DEFAULT_REQUEST_BYTES = 1_048_576;
+
+    /** By default, a topic's limit is higher than a producer's by this much, which a record can't use. */
+    private static final long LOG_OVERHEAD_BYTES = 12;
+
+    private final List<TopicSettings> topics;
+    private final List<TopicSettings> queues;
+
+    private TopicAdvice(List<TopicSettings> topics, List<TopicSettings> queues) {
+        this.topics = topics;
+        this.queues = queues;
+    }
+
+    /** Asks Kafka once. A topic that doesn't exist, or whose settings can't be read here, gets no advice. */
+    public static List<String> of(Sink sink) {
+        try {
+            return read(sink).check(new Settings(sink.connector(), sink.worker()));
+        } catch (CommandException e) {
+            // Whoever previews a file without Kafka's address expects no check of the topics.
+            if (e.exitCode() != ExitCodes.USAGE) {
+                sink.cluster().report().warn("the settings of the topics are not checked: " + e.getMessage());
+            }
+            return List.of();
+        } catch (PatternSyntaxException e) {
+            // Connect refuses such a topics.regex, and says why.
+            return List.of();
+        }
+    }
+
+    private static TopicAdvice read(Sink sink) {
+        List<String> queue = DeadLetterQueue.topic(sink).stream().toList();
+        List<TopicSettings> all = sink.admin()
+                .settings(Stream.concat(sink.topics().stream(), queue.stream()).toList());
+        Predicate<TopicSettings> isQueue = topic -> queue.contains(topic.name());
+        return new TopicAdvice(having(all, isQueue.negate()), having(all, isQueue));
+    }
+
+    private List<String> check(Settings sink) {
+        List<Rule> rules = List.of(
+                this::compaction,
+                any -> uncleanElections(),
+                this::retentionOfIds,
+                any -> queueTimestamps(),
+                any -> queueSize(),
+                this::requestSize);
+        return sink.advice(rules);
+    }
+
+    /**
+     * A topic that only compacts has a limit on age too, which would begin to act under the other policy. Without
+     * compaction, any topic would reach a limit on its size sooner.
+     */
+    private Optional<String> compaction(Settings sink) {
+        List<TopicSettings> compacted =
+                having(topics, topic -> topic.retention().compacts());
+        if (compacted.isEmpty() || !EventCoverage.needsEveryEvent(sink)) {
+            return Optional.empty();
+        }
+        Predicate<TopicSettings> onlyCompacts = topic -> topic.has("cleanup.policy", "compact");
+        List<String> commands = new ArrayList<>();
+        alter(having(compacted, onlyCompacts), "cleanup.policy=delete,retention.ms=-1,retention.bytes=-1")
+                .ifPresent(commands::add);
+        alter(having(compacted, onlyCompacts.negate()), "cleanup.policy=delete,retention.bytes=-1")
+                .ifPresent(commands::add);
+        return Optional.of("compaction can remove events from " + named(compacted) + " before the sink has read them;"
+                + " to keep them, which takes more disk space, run " + String.join("; ", commands));
+    }
+
+    private Optional<String> uncleanElections() {
+        String key = "unclean.leader.election.enable";
+        List<TopicSettings> unclean =
+                having(Stream.concat(topics.stream(), queues.stream()).toList(), topic -> topic.has(key, "true"));
+        return alter(unclean, key + "=false")
+                .map(command -> "an unclean leader election can lose records of " + named(unclean)
+                        + " without notice; run " + command);
+    }
+
+    /** A connector that re-drives dead letters reads a queue, which is meant to keep them forever. */
+    private Optional<String> retentionOfIds(Settings sink) {
+        boolean claims = sink.connector().kind() == JDBC_SINK;
+        String option = claims ? "dedupe.retention.ms" : "delivery.retention.ms";
+        Duration ids = Duration.ofMillis(sink.has(option) ? sink.number(option) : -1);
+        if (ids.toDays() < 1
+                || ids.compareTo(LONGEST_CLAIMS) >= 0
+                || (claims ? sink.is("dedupe.mode", "none") : !sink.has("delivery.table"))
+                || sink.is("redrive.dead.letters", "true")) {
+            return Optional.empty();
+        }
+        // Kafka removes whole segments, so a record outlives a retention that only equals that of the ids.
+        return topics.stream()
+                .filter(topic -> lifetime(topic).compareTo(ids) >= 0)
+                .max(Comparator.comparing(TopicAdvice::lifetime))
+                .map(topic -> {
+                    Duration records = lifetime(topic);
+                    boolean forever = records.equals(LONGEST_CLAIMS);
+                    long enough = Math.min(2 * records.toMillis(), LONGEST_CLAIMS.toMillis());
+                    return topic.name() + " keeps records "
+                            + (forever ? "of any age" : "for " + records.toDays() + " d")
+                            + ", but the sink forgets their ids after " + ids.toDays() + " d, so a replay meets events"
+                            + " that are too old to recognise; set " + option + "="
+                            + (forever && !claims ? -1 : enough);
+                });
+    }
+
+    private static Duration lifetime(TopicSettings topic) {
+        return topic.retention()
+                .time()
+                .filter(time -> time.compareTo(LONGEST_CLAIMS) < 0)
+                .orElse(LONGEST_CLAIMS);
+    }
+
+    private Optional<String> queueTimestamps() {
+        String key = "message.timestamp.type";
+        List<TopicSettings> replacing = having(queues, queue -> queue.has(key, "LogAppendTime"));
+        return alter(replacing, key + "=CreateTime")
+                .map(command -> named(replacing) + " replaces the timestamps of dead letters, which a re-drive may"
+                        + " need; run " + command);
+    }
+
+    private Optional<String> queueSize() {
+        List<TopicSettings> small =
+                having(queues, queue -> queue.maxMessageBytes() > 0 && queue.maxMessageBytes() < largestRecord());
+        return alter(small, "max.message.bytes=" + largestDeadLetter())
+                .map(command -> named(small) + " refuses large records that the sink's topics accept, and Connect"
+                        + " drops such a record if it is unreadable; run " + command);
+    }
+
+    /** A larger queue alone doesn't help, because the producer of the dead letters has a limit of its own. */
+    private Optional<String> requestSize(Settings sink) {
+        if (queues.isEmpty()) {
+            return Optional.empty();
+        }
+        String own = "producer.override.max.request.size";
+        String configured = sink.has(own) ? sink.value(own) : sink.ofWorker("producer.max.request.size");
+        long limit = configured.matches("\\d{1,10}") ? Long.parseLong(configured) : DEFAULT_REQUEST_BYTES;
+        String remedy = sink.mayOverride(own) ? "set " + own : "restart the workers with producer.max.request.size";
+        return adviseIf(
+                limit + LOG_OVERHEAD_BYTES < largestRecord(),
+                "the producer of dead letters refuses large records that the sink's topics accept, and Connect drops"
+                        + " such a record if it is unreadable; " + remedy + "=" + largestDeadLetter());
+    }
+
+    private long largestRecord() {
+        return topics.stream().mapToLong(TopicSettings::maxMessageBytes).max().orElse(0);
+    }
+
+    private long largestDeadLetter() {
+        return Math.min(largestRecord() + HEADER_BYTES, Integer.MAX_VALUE);
+    }
+
+    private static List<TopicSettings> having(List<TopicSettings> all, Predicate<TopicSettings> condition) {
+        return all.stream().filter(condition).toList();
+    }
+
+    private static String named(List<TopicSettings> some) {
+        return some.size() == 1 ? some.get(0).name() : some.size() + " topics";
+    }
+
+    /** Returns the command that changes these topics, if there are any. Kafka's script takes only one topic. */
+    private static Optional<String> alter(List<TopicSettings> some, String settings) {
+        String names = some.stream().map(TopicSettings::name).collect(Collectors.joining(" "));
+        String command = "kafka-configs.sh --bootstrap-server $KAFKA --alter --topic %s --add-config " + settings;
+        return adviseIf(
+                !some.isEmpty(),
+                some.size() == 1
+                        ? command.formatted(names)
+                        : "for topic in " + names + "; do " + command.formatted("$topic") + "; done");
+    }
+}
