@@ -62,13 +62,18 @@ public record RetryConfig(Duration first, Duration longest, Optional<Duration> t
         return new Backoff(first, longest);
     }
 
+    /** Returns whether the time for retries is over after this long without progress. */
+    public boolean isOver(Duration failing) {
+        return timeout.isPresent() && failing.compareTo(timeout.get()) >= 0;
+    }
+
     /**
      * Checks how long an activity, such as "Writing to the database", has made no progress.
      *
      * @throws ConnectException if the time for retries is over
      */
     public void checkTimeout(String activity, Duration failing, String reason) {
-        if (timeout.isPresent() && failing.compareTo(timeout.get()) >= 0) {
+        if (isOver(failing)) {
             throw new ConnectException(
                     activity + " has failed for " + failing.toMillis() + " ms, and " + TIMEOUT
                             + " is over; the last reason: " + reason

@@ -330,7 +330,8 @@ final class Deliveries<R extends Request> {
         if (delivery.wasAttempted()) {
             delivery.failures().countAttempt(result);
         }
-        Optional<RecordException> fault = policy.fault(delivery, result).or(() -> policy.noAttemptLeft(delivery, now));
+        Optional<RecordException> fault = policy.fault(delivery, result, failing.withoutProgress(now))
+                .or(() -> policy.noAttemptLeft(delivery, now));
         if (fault.isPresent()) {
             settleRejection(delivery, fault.get());
         } else if (!isStopped() && unknownRequests.endsAttempts() && !policy.isHarmlessToSend(delivery, now)) {

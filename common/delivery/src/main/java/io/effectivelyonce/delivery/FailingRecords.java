@@ -59,11 +59,13 @@ final class FailingRecords {
         }
         if (result.outcome() != AttemptOutcome.DELAYED) {
             withoutProgressSince = OptionalLong.of(withoutProgressSince.orElse(now));
-            retry.checkTimeout(
-                    "Sending requests",
-                    Duration.ofNanos(now - withoutProgressSince.getAsLong()),
-                    delivery + ": " + result.message());
+            retry.checkTimeout("Sending requests", withoutProgress(now), delivery + ": " + result.message());
         }
+    }
+
+    /** How long requests have been failing without any record getting its outcome. */
+    Duration withoutProgress(long now) {
+        return Duration.ofNanos(now - withoutProgressSince.orElse(now));
     }
 
     private String whoWaits(AttemptResult result, long now) {

@@ -57,24 +57,7 @@ final class RetryPolicy {
         this.maxAttempts = config.maxAttempts();
         this.resendsUnknown = config.onUnknown() == OnUnknown.RESEND;
         this.recorded = config.deliveryTable().isPresent();
-        this.refusalsOfRoute = config.redrives()
-                ? REFUSALS_OF_ADDRESS
-                : retry.timeout().map(this::refusalsWithin).orElse(REFUSALS_OF_ROUTE);
-    }
-
-    /**
-     * Shortens the wait for a route, so that the record is rejected before this timeout fails the task. A third of the
-     * timeout is left for the requests themselves.
-     */
-    private int refusalsWithin(Duration timeout) {
-        Backoff pauses = newBackoff();
-        Duration left = timeout.minus(timeout.dividedBy(3));
-        int refusals = 0;
-        while (refusals < REFUSALS_OF_ROUTE && !left.isNegative()) {
-            refusals++;
-            left = left.minus(pauses.nextCeiling());
-        }
-        return Math.max(refusals, REFUSALS_OF_ADDRESS);
+        this.refusalsOfRoute = config.redrives() ? REFUSALS_OF_ADDRESS : REFUSALS_OF_ROUTE;
     }
 
     Backoff newBackoff() {
@@ -111,9 +94,11 @@ final class RetryPolicy {
     /**
      * The error with which the record is rejected after this result, which its {@link Failures} include already; empty
      * if it is sent again.
+     *
+     * @param withoutProgress how long the task has been retrying without any record getting its outcome
      */
-    Optional<RecordException> fault(Delivery<?> delivery, AttemptResult result) {
-        return whyInvalid(delivery.failures(), result).map(why -> rejection(why, delivery, result));
+    Optional<RecordException> fault(Delivery<?> delivery, AttemptResult result, Duration withoutProgress) {
+        return whyInvalid(delivery.failures(), result, withoutProgress).map(why -> rejection(why, delivery, result));
     }
 
     /** Whether attempts are limited, so that each record keeps its own pauses, as in a listener with retry topics. */
@@ -156,11 +141,11 @@ final class RetryPolicy {
         return delivery.doubt().isPresent() ? why + "; " + RecordException.MAY_BE_PROCESSED : why;
     }
 
-    private Optional<String> whyInvalid(Failures failures, AttemptResult result) {
+    private Optional<String> whyInvalid(Failures failures, AttemptResult result, Duration withoutProgress) {
         if (result.outcome() == AttemptOutcome.INVALID) {
             return Optional.of(result.message());
         }
-        if (failures.lastWasRefusal() && failures.refusals() >= maxRefusals(failures, result)) {
+        if (failures.lastWasRefusal() && failures.refusals() >= maxRefusals(failures, result, withoutProgress)) {
             return Optional.of(statuses.repeatedRefusal(result.message()));
         }
         if (!failures.lastWasError()) {
@@ -178,12 +163,15 @@ final class RetryPolicy {
         return Optional.empty();
     }
 
-    private int maxRefusals(Failures failures, AttemptResult refusal) {
+    private int maxRefusals(Failures failures, AttemptResult refusal, Duration withoutProgress) {
         if (refusal.outcome() != AttemptOutcome.REFUSED) {
             return REFUSALS_OF_ADDRESS;
         }
         if (!statuses.mayBeNewAddress(refusal.cause())) {
             return REFUSALS;
+        }
+        if (retry.isOver(withoutProgress)) {
+            return 1; // a longer wait for the route would fail the task instead of rejecting the record
         }
         return failures.othersSucceeded() ? REFUSALS_OF_ADDRESS : refusalsOfRoute;
     }

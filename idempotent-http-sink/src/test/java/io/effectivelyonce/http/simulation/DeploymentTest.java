@@ -79,19 +79,40 @@ class DeploymentTest {
 
     @ParameterizedTest
     @CsvSource({"20000, 1", "60000, 1", "60000, 4", "240000, 1", "240000, 4", "600000, 1"})
-    void rejectsNotFoundBeforeRetryTimeout(String timeout, int records) {
+    void rejectsNotFoundInsteadOfFailingTask(String timeout, int records) {
         run.config.put("retry.timeout.ms", timeout);
         run.failingStatus = 404;
         run.addFailing(records, FOREVER);
-        run.run(() -> run.pass(Duration.ofMillis(Long.parseLong(timeout))));
+        run.run(() -> run.pass(Duration.ofMinutes(6)));
         assertThat(run.rejected).hasSize(records);
     }
 
     @Test
-    void outlastsMissingRouteWithShortRetryTimeout() {
-        run.config.put("retry.timeout.ms", "300000");
+    void rejectsNotFoundWhenRetryTimeoutIsDue() {
+        run.config.put("retry.timeout.ms", "60000");
+        run.failingStatus = 404;
+        run.addFailing(1, FOREVER);
+        run.run(() -> {
+            run.pass(Duration.ofSeconds(59));
+            assertThat(run.rejected).isEmpty();
+            run.pass(Duration.ofSeconds(35));
+            assertThat(run.rejected).hasSize(1);
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"60000, 30", "60000, 55", "300000, 60"})
+    void outlastsMissingRouteWithShortRetryTimeout(String timeout, int seconds) {
+        run.config.put("retry.timeout.ms", timeout);
         run.config.put("http.api.url", "http://receiver.invalid/orders/${key}");
-        requireAllSentAfterOutage(404, Duration.ofMinutes(1));
+        run.run(() -> {
+            run.status = () -> 404;
+            run.addGood(1);
+            run.pass(Duration.ofSeconds(seconds));
+            run.status = () -> 200;
+            run.requireGoodSentWithin(Duration.ofMinutes(1));
+        });
+        assertThat(run.rejected).isEmpty();
     }
 
     @Test
