@@ -43,14 +43,11 @@ public record DeadLetter(String connector, ConsumerRecord<byte[], byte[]> origin
                         header(queued, "exception.message")));
     }
 
-    /** A record that was itself a dead letter may have got its timestamp from the earlier queue. */
     private static ConsumerRecord<byte[], byte[]> original(
             RecordPosition position, ConsumerRecord<byte[], byte[]> queued) {
         ConsumerRecord<byte[], byte[]> original =
                 position.record(queued.timestamp(), queued.key(), queued.value(), originalHeaders(queued));
-        boolean restamped = queued.timestampType() == TimestampType.LOG_APPEND_TIME
-                || original.headers().lastHeader(PREFIX + "topic") != null;
-        return restamped ? RecordPosition.restamped(original) : original;
+        return queued.timestampType() == TimestampType.LOG_APPEND_TIME ? RecordPosition.restamped(original) : original;
     }
 
     /**

@@ -3,12 +3,17 @@ package io.effectivelyonce.cli.deadletters;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.cli.kafka.RecordPosition;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.ConnectException;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.errors.SerializationException;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.connect.errors.DataException;
 import org.junit.jupiter.api.Test;
 
@@ -25,6 +30,31 @@ class DeadLetterTest {
     void takesNoCauseFromMessage() {
         assertThat(reasonFor(new DataException("value\nCaused by: a.SecretException")))
                 .isEqualTo("value.converter fails with DataException");
+    }
+
+    @Test
+    void keepsTimestampThroughSecondQueue() {
+        ConsumerRecord<byte[], byte[]> queued = new ConsumerRecord<>(
+                "queue.again",
+                0,
+                0,
+                17,
+                TimestampType.CREATE_TIME,
+                0,
+                0,
+                null,
+                null,
+                new RecordHeaders(),
+                Optional.empty());
+        for (String topic : List.of("orders", "queue")) {
+            queued.headers().add("__connect.errors.topic", topic.getBytes(UTF_8));
+            queued.headers().add("__connect.errors.partition", "0".getBytes(UTF_8));
+            queued.headers().add("__connect.errors.offset", "0".getBytes(UTF_8));
+        }
+
+        assertThat(RecordPosition.isRestamped(
+                        DeadLetter.of(queued).orElseThrow().original()))
+                .isFalse();
     }
 
     private static String reasonFor(Exception failure) {

@@ -33,17 +33,12 @@ public final class DeadLetterConverter<E> implements RecordConverter<E> {
     }
 
     /**
-     * Returns whether a record is a dead letter whose timestamp may be a queue's. Connect copies the timestamp from one
-     * queue to the next, and nothing shows whether the earlier queue had made it.
+     * Returns whether a record is a dead letter whose queue has replaced its timestamp. Only the last queue counts,
+     * because a sink that needs the timestamp has stopped at an earlier such queue.
      */
     public static boolean isRestamped(SinkRecord record) {
-        int queues = 0;
-        for (Header header : record.headers()) {
-            queues += header.key().equals(PREFIX + "topic") ? 1 : 0;
-        }
-        boolean byLastQueue =
-                record instanceof RestampedRecord || record.timestampType() == TimestampType.LOG_APPEND_TIME;
-        return queues > 1 || (queues == 1 && byLastQueue);
+        return (record instanceof RestampedRecord || record.timestampType() == TimestampType.LOG_APPEND_TIME)
+                && record.headers().lastWithName(PREFIX + "topic") != null;
     }
 
     /**

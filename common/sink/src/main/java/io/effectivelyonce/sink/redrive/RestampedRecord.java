@@ -49,9 +49,10 @@ public final class RestampedRecord extends SinkRecord {
         String position = originalTopic() + ":" + originalKafkaPartition() + ":" + originalKafkaOffset();
         return new RecordException(
                         Reaction.FAIL,
-                        use + " needs the record's own timestamp, which a dead letter may have lost if its queue has"
-                                + " message.timestamp.type=LogAppendTime, or if it has passed through two queues. Write"
-                                + " the record from its topic instead: effectively-once reapply SINK --record "
+                        use
+                                + " needs the record's own timestamp, which this dead letter has lost, because its queue has"
+                                + " message.timestamp.type=LogAppendTime. Write the record from its topic instead:"
+                                + " effectively-once reapply SINK --record "
                                 + position
                                 + ". For later dead letters, give the queue message.timestamp.type=CreateTime")
                 .withReason(REASON);

@@ -88,7 +88,7 @@ class DeadLetterConverterTest {
         headers("first-queue", "0", "2").forEach(twice::add);
 
         assertRefuses(selecting, restamped());
-        assertRefuses(selecting, deadLetter("dead-letters", twice));
+        assertThat(selecting.convert(deadLetter("dead-letters", twice))).isInstanceOf(RecordConverter.Converted.class);
         assertThat(selecting.convert(deadLetter("dead-letters", headers("orders", "3", "4711"))))
                 .isInstanceOf(RecordConverter.Converted.class);
     }
