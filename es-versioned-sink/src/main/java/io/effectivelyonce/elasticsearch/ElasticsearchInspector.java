@@ -114,6 +114,15 @@ public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
                 note));
     }
 
+    /** Only the server knows whether a name is that of a data stream, whose documents get a timestamp. */
+    @Override
+    protected void refuseIfTargetNeedsTimestamp(ConvertedRecord<BulkOperation> restamped) {
+        if (indices.writesOnce()) {
+            storesAsSent.computeIfAbsent(restamped.event().key().index(), this::readMapping);
+            new DocumentAdapter(config, indices).newRequest().adapt(restamped.event(), restamped.record());
+        }
+    }
+
     @Override
     protected List<Evidence> examine(List<ConvertedRecord<BulkOperation>> events) {
         DocumentAdapter.Request request = new DocumentAdapter(config, indices).newRequest();

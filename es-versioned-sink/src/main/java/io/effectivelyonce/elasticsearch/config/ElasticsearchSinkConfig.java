@@ -165,7 +165,12 @@ public final class ElasticsearchSinkConfig {
         boolean ofOffsets = ignoresKey()
                 || hasOffsetsAsVersions()
                 || idFrom().stream().anyMatch(selector -> selector.root() == SelectorRoot.OFFSET);
-        return ofOffsets && !values.getBoolean(RedriveOptions.REDRIVE);
+        return ofOffsets && !redrives();
+    }
+
+    /** Whether the connector's topics are dead letter queues. */
+    public boolean redrives() {
+        return values.getBoolean(RedriveOptions.REDRIVE);
     }
 
     public TooOldBehavior onTooOld() {

@@ -4,6 +4,7 @@ import io.effectivelyonce.elasticsearch.config.ElasticsearchSinkConfig;
 import io.effectivelyonce.elasticsearch.index.IndexRegistry;
 import io.effectivelyonce.sink.json.JsonLineBuffer;
 import io.effectivelyonce.sink.json.ValueFormat;
+import io.effectivelyonce.sink.redrive.DeadLetterConverter;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -23,12 +24,14 @@ public final class DocumentAdapter {
     private final IndexRegistry indices;
     private final ValueFormat format;
     private final TimestampField timestamp;
+    private final boolean redrives;
     private final Map<String, FieldRules> rules = new ConcurrentHashMap<>();
 
     public DocumentAdapter(ElasticsearchSinkConfig config, IndexRegistry indices) {
         this.indices = indices;
         this.format = config.valueFormat();
         this.timestamp = new TimestampField(config.timestampFields());
+        this.redrives = config.redrives();
     }
 
     /** Begins a request to indices that are ready. */
@@ -45,13 +48,22 @@ public final class DocumentAdapter {
 
         private Request() {}
 
-        /** The operation to send. */
+        /**
+         * The operation to send.
+         *
+         * @throws io.effectivelyonce.sink.RecordException if a data stream would get the timestamp of a dead letter
+         *     queue
+         */
         public BulkOperation adapt(BulkOperation operation, SinkRecord record) {
             BulkOperation fitting = operation
                     .struct()
                     .map(struct -> withFittingFields(operation, struct))
                     .orElse(operation);
-            return indices.mayBeDataStream(operation.key().index()) ? timestamp.addTo(fitting, record) : fitting;
+            if (!indices.mayBeDataStream(operation.key().index())) {
+                return fitting;
+            }
+            boolean restamped = redrives && DeadLetterConverter.isRestamped(record);
+            return timestamp.addTo(fitting, restamped ? DeadLetterConverter.original(record) : record);
         }
 
         private BulkOperation withFittingFields(BulkOperation operation, Struct struct) {

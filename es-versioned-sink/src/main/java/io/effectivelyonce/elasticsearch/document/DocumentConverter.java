@@ -14,7 +14,6 @@ import io.effectivelyonce.sink.RecordException.Reaction;
 import io.effectivelyonce.sink.event.VersionExtractor;
 import io.effectivelyonce.sink.filter.TypeCondition;
 import io.effectivelyonce.sink.filter.TypeMatcher;
-import io.effectivelyonce.sink.redrive.RestampedRecord;
 import io.effectivelyonce.sink.selector.IdText;
 import io.effectivelyonce.sink.selector.LostBytes;
 import io.effectivelyonce.sink.selector.SelectedValue;
@@ -51,7 +50,6 @@ public final class DocumentConverter implements RecordConverter<BulkOperation> {
     private final Optional<OffsetSource> source;
 
     private final Optional<FirstRanges> firstRanges;
-    private final Optional<TimestampField> streamTimestamp;
     private boolean warned;
 
     public DocumentConverter(ElasticsearchSinkConfig config, IndexRegistry indices) {
@@ -73,9 +71,6 @@ public final class DocumentConverter implements RecordConverter<BulkOperation> {
                 ? Optional.of(new OffsetSource(config))
                 : Optional.empty();
         this.firstRanges = config.dependsOnOffsets() ? Optional.of(indices.offsets()) : Optional.empty();
-        this.streamTimestamp = config.target().writesOnce()
-                ? Optional.of(new TimestampField(config.timestampFields()))
-                : Optional.empty();
     }
 
     @Override
@@ -100,12 +95,7 @@ public final class DocumentConverter implements RecordConverter<BulkOperation> {
                 ? writer.delete(key, recordVersion)
                 : writer.index(key, recordVersion, record.valueSchema(), record.value());
         if (!delete) {
-
             warnIfEnvelope(record);
-            if (record instanceof RestampedRecord) {
-                // The writer adds the field later, when it knows the index, and can't refuse a single record then.
-                streamTimestamp.ifPresent(field -> field.addTo(operation, record));
-            }
         }
         // The document counts twice, because a request in flight has a copy of it.
         return new Converted<>(

@@ -20,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Date;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
@@ -298,22 +299,16 @@ class DocumentConverterTest {
 
     @Test
     void refusesTimestampOfAQueueForDataStream() {
-        Map<String, String> config = Map.of(
-                "connection.url",
-                "http://127.0.0.1:1",
-                "write.method",
-                "create",
-                "data.stream.type",
-                "logs",
-                "data.stream.dataset",
-                "shop",
-                "data.stream.timestamp.field",
-                "at");
-        DocumentConverter converter = new DocumentConverter(new ElasticsearchSinkConfig(config), TestConfigs.INDICES);
+        assertThatThrownBy(() -> withTimestamp(restamped("name"))).hasMessageContainingAll("@timestamp", "reapply");
+        assertThat(withTimestamp(restamped("at"))).contains("\"@timestamp\":\"2026-11-30\"");
+        assertThat(withTimestamp(restamped("@timestamp"))).contains("\"@timestamp\":\"2026-11-30\"");
+    }
 
-        assertThatThrownBy(() -> converter.convert(restamped("name"))).hasMessageContainingAll("@timestamp", "reapply");
-        assertThat(converter.convert(restamped("at"))).isInstanceOf(Converted.class);
-        assertThat(converter.convert(restamped("@timestamp"))).isInstanceOf(Converted.class);
+    private static String withTimestamp(SinkRecord record) {
+        Map<String, String> config = Map.of("connection.url", "http://127.0.0.1:1", "write.method", "create");
+        DocumentConverter converter = new DocumentConverter(new ElasticsearchSinkConfig(config), TestConfigs.INDICES);
+        BulkOperation operation = ((Converted<BulkOperation>) converter.convert(record)).event();
+        return new TimestampField(List.of("at")).addTo(operation, record).document();
     }
 
     private static SinkRecord restamped(String field) {

@@ -63,6 +63,12 @@ public abstract class SinkInspector<E> implements AutoCloseable {
 
     protected abstract DetachedTask newTask(Map<String, String> props);
 
+    /**
+     * Refuses a {@link RestampedRecord} if its timestamp is needed only after the conversion, because of what the
+     * target is. This may ask the server.
+     */
+    protected void refuseIfTargetNeedsTimestamp(ConvertedRecord<E> restamped) {}
+
     /** Returns the conditions by which the sink chooses records after the connector's own {@code when.in} has. */
     protected List<TypeCondition> conditions() {
         return List.of();
@@ -247,9 +253,14 @@ public abstract class SinkInspector<E> implements AutoCloseable {
     private Optional<ConvertedRecord<E>> read(SinkRecord delivered) {
         SinkRecord record = original(delivered);
         transformUsingTimestamp.ifPresent(option -> RestampedRecord.refuseIfRestamped(record, option));
-        return converter.convert(record) instanceof RecordConverter.Converted<E> converted
-                ? Optional.of(new ConvertedRecord<>(record, converted.event()))
-                : Optional.empty();
+        if (!(converter.convert(record) instanceof RecordConverter.Converted<E> converted)) {
+            return Optional.empty();
+        }
+        ConvertedRecord<E> read = new ConvertedRecord<>(record, converted.event());
+        if (record instanceof RestampedRecord) {
+            refuseIfTargetNeedsTimestamp(read);
+        }
+        return Optional.of(read);
     }
 
     private SinkRecord original(SinkRecord record) {

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.cli.AbstractCommandIT;
 import io.effectivelyonce.cli.Service;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -111,6 +115,31 @@ class QueueTimestampsIT extends AbstractCommandIT {
 
         run("dead-letters list NAME").exits(0);
         assertThat(get(name + "/_source/k")).isEqualTo("{\"amount\":2}");
+    }
+
+    @Test
+    void redrivesIntoIndexWithoutTimestamp() throws Exception {
+        put(name, "{\"mappings\": {\"dynamic\": \"strict\"}}");
+        searchSink();
+        config.keySet().removeAll(List.of("version.from", "behavior.on.null.values"));
+        set("write.method=create");
+        sendDaysAgo(3, "{\"amount\":1}");
+        deploy();
+        awaitOffset(1);
+        put(name + "/_mapping", "{\"properties\": {\"amount\": {\"type\": \"long\"}}}");
+
+        run("dead-letters redrive NAME --all --execute").exits(0);
+
+        assertThat(get(name + "/_source/k")).isEqualTo("{\"amount\":1}");
+    }
+
+    private void put(String path, String json) throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(stack.servers.elasticsearch().url() + "/" + path))
+                .header("Content-Type", "application/json")
+                .PUT(HttpRequest.BodyPublishers.ofString(json))
+                .build();
+        assertThat(HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString()).body())
+                .contains("\"acknowledged\":true");
     }
 
     @Test
