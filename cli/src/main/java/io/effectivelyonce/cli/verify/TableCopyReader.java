@@ -4,6 +4,7 @@ import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.cli.verify.SqlTable.Column;
 import io.effectivelyonce.cli.verify.SqlTable.TableRow;
+import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.core.config.RawOptions;
 import io.effectivelyonce.database.ConnectionConfig;
@@ -47,8 +48,11 @@ final class TableCopyReader implements CopyReader {
 
     private static ConnectionConfig login(Sink sink) {
         Map<String, String> config = sink.worker().resolve(sink.connector().config());
-        ConfigDef options = sink.connector().kind().options();
-        Map<String, String> driver = DatabaseOptions.driverProperties(config, options.names()::contains);
+        // Only these options are parsed, because the sink accepts spellings of the others that their parsers refuse.
+        ConfigDef options = new ConfigDef();
+        DatabaseOptions.define(new OptionGroup(options, "Connection"), "", "");
+        Map<String, String> driver = DatabaseOptions.driverProperties(
+                config, sink.connector().kind().options().names()::contains);
         return DatabaseOptions.connection(OptionValues.parse(options, config), driver, "effectively-once");
     }
 

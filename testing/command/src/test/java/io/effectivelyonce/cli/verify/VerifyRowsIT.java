@@ -330,6 +330,7 @@ class VerifyRowsIT extends AbstractVerifyIT {
                 "insert.mode=upsert",
                 "pk.mode=record_key");
         set("delete.enabled=true", "auto.create=true", "version.column=kafka_offset", "dedupe.mode=none");
+        set("event.id.from=topic,partition,offset,"); // the sink ignores a trailing comma, so the CLI must too
         deploy();
     }
 
