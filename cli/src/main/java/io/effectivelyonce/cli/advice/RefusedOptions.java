@@ -16,19 +16,19 @@ public final class RefusedOptions {
 
     private RefusedOptions() {}
 
-    /** Returns a sentence for each refused option. A server that this machine can't use only causes a warning. */
+    /** Returns a sentence for each refused option. A server that this machine can't use now only causes a warning. */
     public static List<String> of(Sink file) {
-        Map<String, String> problems = file.problems(false);
+        Map<String, Sink.Problem> problems = file.problems(false);
         if (mayAskServer(file)) {
             file.problems(true).forEach((option, problem) -> {
-                if (option.matches(ACCESS) && !problems.containsKey(option)) {
-                    file.cluster().report().warn("the server can't be checked from this machine: " + problem);
+                if ((problem.mayBeTemporary() || option.matches(ACCESS)) && !problems.containsKey(option)) {
+                    file.cluster().report().warn("the server can't be checked from this machine: " + problem.message());
                 } else {
                     problems.put(option, problem);
                 }
             });
         }
-        return List.copyOf(problems.values());
+        return problems.values().stream().map(Sink.Problem::message).toList();
     }
 
     /**

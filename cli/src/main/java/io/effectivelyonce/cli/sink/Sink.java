@@ -191,16 +191,24 @@ public final class Sink implements AutoCloseable {
                 .map(word -> word.strip().toLowerCase(Locale.ROOT));
     }
 
+    /**
+     * An error of the connector's own validation.
+     *
+     * @param mayBeTemporary whether the server may only be unavailable or slow for the moment, as behind a lock
+     */
+    public record Problem(String message, boolean mayBeTemporary) {}
+
     /** Returns the errors of the connector's own validation, by option. */
-    public Map<String, String> problems(boolean withServers) {
+    public Map<String, Problem> problems(boolean withServers) {
         Map<String, String> config = new HashMap<>(worker().resolve(connector.config()));
         config.put(ServerCheck.ENABLED, Boolean.toString(withServers));
-        Map<String, String> problems = new LinkedHashMap<>();
+        Map<String, Problem> problems = new LinkedHashMap<>();
         for (ConfigValue value : provider.connector().validate(config).configValues()) {
             value.errorMessages().stream()
                     .findFirst()
-                    .ifPresent(problem ->
-                            problems.put(value.name(), secrets().mask(problem.replace(ServerCheck.REMEDY, ""))));
+                    .map(text -> new Problem(
+                            secrets().mask(text.replace(ServerCheck.REMEDY, "")), text.contains(ServerCheck.REMEDY)))
+                    .ifPresent(problem -> problems.put(value.name(), problem));
         }
         return problems;
     }

@@ -196,7 +196,7 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unsettle
      */
     private Optional<String> serverProblem() {
         return CommandException.valueOr(
-                () -> sink.problems(true).values().stream().findFirst(), Optional.empty());
+                () -> sink.problems(true).values().stream().findFirst().map(Sink.Problem::message), Optional.empty());
     }
 
     private Optional<Health> missingTopic() {

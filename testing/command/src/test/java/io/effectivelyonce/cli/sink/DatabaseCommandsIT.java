@@ -9,6 +9,8 @@ import io.effectivelyonce.localstack.proxy.TcpProxy;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.Statement;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -203,6 +205,24 @@ class DatabaseCommandsIT extends AbstractOffsetsIT {
 
         sql("alter table NAME add primary key (id), add column kafka_offset bigint");
         run("preview " + configFile()).exits(0).prints("outcome: accepted").hides("refused");
+    }
+
+    @Test
+    void previewOnlyWarnsOfLockedTable() throws Exception {
+        jdbcSink();
+        set("when.from=key", "when.in=other"); // the preview of a statement would wait for the lock too
+        pay(1);
+
+        try (Connection other = stack.database.connection();
+                Statement lock = other.createStatement()) {
+            other.setAutoCommit(false);
+            lock.execute("lock table " + name);
+
+            run("preview " + configFile())
+                    .exits(0)
+                    .prints("can't be checked from this machine", "55P03")
+                    .hides("refused:");
+        }
     }
 
     @Test
