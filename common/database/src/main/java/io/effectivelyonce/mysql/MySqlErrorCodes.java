@@ -19,7 +19,6 @@ final class MySqlErrorCodes {
     static final int CHANGED_MEANWHILE = 1020;
     static final int DUPLICATE = 1062;
     static final int SYNTAX = 1064;
-    static final int GENERAL = 1105;
     static final int PACKET_TOO_LARGE = 1153;
     static final int LOCK_TIMEOUT = 1205;
     static final int DEADLOCK = 1213;
@@ -155,7 +154,7 @@ final class MySqlErrorCodes {
                     "too many connections or requests",
                     "close other sessions, or raise the limit of the server or the user"),
             new Row(
-                    List.of(3, 1004, 1021, 1026, 1030, 1037, 1041, 1114, 1180, 1197, 1206),
+                    List.of(3, 1004, 1021, 1026, 1030, 1037, 1041, 1114, 1180, 1197, 1206, 1598),
                     FailureCause.UNAVAILABLE,
                     "out of disk space or memory",
                     "look at the server's log and its disk"),
