@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.offsets;
 import io.effectivelyonce.jdbc.offsets.OffsetsTable.Start;
 import io.effectivelyonce.sink.PartitionAssignment;
 import io.effectivelyonce.sink.PendingRecord;
+import io.effectivelyonce.sink.redrive.RestampedRecord;
 import io.effectivelyonce.sink.replay.OffsetMark;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -154,13 +155,16 @@ public final class PartitionStarts {
 
     /**
      * Returns where and when the partition's claims begin if the record lies before that offset. A record that was
-     * created after the claims began belongs to a recreated topic, and gives no result.
+     * created after the claims began belongs to a recreated topic, and gives no result. The timestamp of a dead letter
+     * queue doesn't show when a record was created.
      */
     public Optional<Start> claimsBeginAfter(SinkRecord record) {
         Start begin = claimsBegin.get(new TopicPartition(record.originalTopic(), record.originalKafkaPartition()));
         boolean before = begin != null
                 && record.originalKafkaOffset() < begin.offset()
-                && (record.timestamp() == null || record.timestamp() <= begin.millis() + CLOCK_SKEW.toMillis());
+                && (record.timestamp() == null
+                        || record instanceof RestampedRecord
+                        || record.timestamp() <= begin.millis() + CLOCK_SKEW.toMillis());
         return before ? Optional.of(begin) : Optional.empty();
     }
 

@@ -142,6 +142,15 @@ public abstract class AbstractCommandIT {
         connect().put(name, config);
     }
 
+    /** Deploys the sink behind the records that another connector of this name has read, as in a switch. */
+    protected void deployAt(long offset) throws Exception {
+        stack.admin
+                .alterConsumerGroupOffsets(group(), Map.of(new TopicPartition(name, 0), new OffsetAndMetadata(offset)))
+                .all()
+                .get();
+        deploy();
+    }
+
     protected String configFile() {
         return stack.file(new ObjectMapper().valueToTree(config).toString());
     }

@@ -134,11 +134,14 @@ class QueueTimestampsIT extends AbstractCommandIT {
     }
 
     private void put(String path, String json) throws Exception {
-        HttpRequest request = HttpRequest.newBuilder(URI.create(stack.servers.elasticsearch().url() + "/" + path))
+        HttpRequest request = HttpRequest.newBuilder(
+                        URI.create(stack.servers.elasticsearch().url() + "/" + path))
                 .header("Content-Type", "application/json")
                 .PUT(HttpRequest.BodyPublishers.ofString(json))
                 .build();
-        assertThat(HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString()).body())
+        assertThat(HttpClient.newHttpClient()
+                        .send(request, HttpResponse.BodyHandlers.ofString())
+                        .body())
                 .contains("\"acknowledged\":true");
     }
 
@@ -187,6 +190,25 @@ class QueueTimestampsIT extends AbstractCommandIT {
         } finally {
             connect().delete(redrive);
         }
+    }
+
+    @Test
+    void takesNoRecreatedTopicFromQueue() throws Exception {
+        jdbcSink();
+        set("dedupe.consumer=NAME", "behavior.on.too.old=reject");
+        sendDaysAgo(3, "{\"amount\":1}");
+        sql("insert into NAME values (1)");
+        deployAt(1);
+        pay(2);
+        awaitOffset(2);
+        sql("update processed_offsets set updated_at = updated_at - interval '1 day' where consumer = 'NAME'"
+                + " and topic like '%(claims begin)'");
+        run("replay NAME --from beginning --execute").exits(0).prints("too old");
+        awaitCommand().untilAsserted(() -> run("dead-letters list NAME").prints("open: 1"));
+
+        run("dead-letters redrive NAME --all --execute").exits(1).prints("may have had its effect");
+
+        assertThat(amounts()).containsExactly("1", "2");
     }
 
     @Test
