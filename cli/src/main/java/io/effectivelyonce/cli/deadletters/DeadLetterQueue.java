@@ -4,7 +4,6 @@ import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.sink.Sink;
-import io.effectivelyonce.sink.RecordException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -78,9 +77,9 @@ public final class DeadLetterQueue {
             throw new CommandException(connector + " has more than " + MOST + " dead letters; begin at a later time");
         }
         if (wanted || rejections.size() < MOST_REJECTIONS || rejections.containsKey(identity)) {
-            boolean inDoubt = RecordException.saysProbablyDelivered(deadLetter.message());
+            Rejection.Doubt doubt = Rejection.Doubt.in(deadLetter.message());
             // Most dead letters have the same few reasons, which are kept in memory only once.
-            Rejection last = new Rejection(queuedAt, deadLetter.reason().intern(), deadLetter.eventId(), 1, inDoubt);
+            Rejection last = new Rejection(queuedAt, deadLetter.reason().intern(), deadLetter.eventId(), 1, doubt);
             rejections.merge(identity, last, Rejection::followedBy);
         } else {
             whole = false;

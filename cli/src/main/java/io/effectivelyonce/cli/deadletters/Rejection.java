@@ -1,6 +1,7 @@
 package io.effectivelyonce.cli.deadletters;
 
 import io.effectivelyonce.cli.kafka.RecordPosition;
+import io.effectivelyonce.sink.RecordException;
 import java.util.Optional;
 
 /**
@@ -9,15 +10,37 @@ import java.util.Optional;
  * @param queuedAt the position of the last dead letter in the queue. Only this shows its age, because its timestamp is
  *     the record's
  * @param eventId the event id that the sink read, if the error message names it
- * @param inDoubt whether one of the dead letters says that the service may have carried out the request
+ * @param doubt the strongest sign in any of the dead letters that the service has carried out the request
  */
-public record Rejection(RecordPosition queuedAt, String reason, Optional<String> eventId, int times, boolean inDoubt) {
+public record Rejection(RecordPosition queuedAt, String reason, Optional<String> eventId, int times, Doubt doubt) {
+
+    /** The constants go from the weakest sign to the strongest. */
+    public enum Doubt {
+        NONE,
+        /** An attempt got no clear response. */
+        UNCLEAR_RESPONSE,
+        /** The service refused the request because it seems to know the idempotency key. */
+        KNOWN_KEY;
+
+        static Doubt in(String message) {
+            if (RecordException.saysKeyIsKnown(message)) {
+                return KNOWN_KEY;
+            }
+            return RecordException.saysProbablyDelivered(message) ? UNCLEAR_RESPONSE : NONE;
+        }
+    }
+
+    /** Returns whether one of the dead letters says that the service may have carried out the request. */
+    public boolean inDoubt() {
+        return doubt != Doubt.NONE;
+    }
 
     public Rejection because(String newer) {
-        return new Rejection(queuedAt, newer, eventId, times, inDoubt);
+        return new Rejection(queuedAt, newer, eventId, times, doubt);
     }
 
     Rejection followedBy(Rejection next) {
-        return new Rejection(next.queuedAt, next.reason, next.eventId, times + next.times, inDoubt || next.inDoubt);
+        Doubt stronger = doubt.compareTo(next.doubt) < 0 ? next.doubt : doubt;
+        return new Rejection(next.queuedAt, next.reason, next.eventId, times + next.times, stronger);
     }
 }

@@ -380,10 +380,14 @@ public record RecordEvidence(
 
     /**
      * Returns whether a dead letter says that the service may have carried out the request, and the delivery table
-     * doesn't deny it.
+     * doesn't deny it. A rejected row doesn't deny that the service knows the key from a request that has left no row.
      */
     boolean mayBeDelivered() {
-        return rejection.filter(Rejection::inDoubt).isPresent() && !shows(Finding.ABSENT);
+        return switch (rejection.map(Rejection::doubt).orElse(Rejection.Doubt.NONE)) {
+            case NONE -> false;
+            case UNCLEAR_RESPONSE -> !shows(Finding.ABSENT);
+            case KNOWN_KEY -> !shows(Finding.ABSENT) || target.rejected();
+        };
     }
 
     /**

@@ -116,7 +116,7 @@ public enum ReplayEffect {
         }
         return switch (record.state()) {
             case REJECTED -> TRIED_AGAIN;
-            case UNKNOWN -> IN_DOUBT;
+            case UNKNOWN -> record.target().rejected() ? RESENT_WITH_KEY : IN_DOUBT;
             case NOT_READ_YET, FAILED, NOT_APPLIED, DISMISSED -> FIRST;
             case APPLIED -> REPEAT;
             default -> record.shows(Finding.ABSENT) ? FIRST : MAY_REPEAT;
@@ -148,6 +148,7 @@ public enum ReplayEffect {
                         ? "the sink's table or ids are newer than its dead letter"
                         : record.why();
             case IN_DOUBT -> record.why();
+            case RESENT_WITH_KEY -> record.target().rejected() ? record.why() : record.asRead().reason();
             default -> record.asRead().reason();
         };
     }

@@ -106,8 +106,16 @@ public final class RecordException extends ConnectException {
      * that is quoted in the message is not searched.
      */
     public static boolean saysProbablyDelivered(String message) {
+        return saysKeyIsKnown(message) || withoutDetail(message).contains(MAY_BE_PROCESSED);
+    }
+
+    /** Returns whether the message of a dead letter says that the receiver seems to know its idempotency key. */
+    public static boolean saysKeyIsKnown(String message) {
+        return withoutDetail(message).contains(PROBABLY_DELIVERED);
+    }
+
+    private static String withoutDetail(String message) {
         int detail = message.indexOf(BEFORE_DETAIL);
-        String own = detail < 0 ? message : message.substring(0, detail);
-        return own.contains(PROBABLY_DELIVERED) || own.contains(MAY_BE_PROCESSED);
+        return detail < 0 ? message : message.substring(0, detail);
     }
 }

@@ -16,6 +16,7 @@ public final class Service implements AutoCloseable {
 
     public final List<String> received = new CopyOnWriteArrayList<>();
     public volatile int status;
+    public volatile String body = "";
     private volatile CompletableFuture<Void> mayRespond = CompletableFuture.completedFuture(null);
     private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 
@@ -26,7 +27,11 @@ public final class Service implements AutoCloseable {
             received.add(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
             mayRespond.join();
             if (answer != NO_ANSWER) {
-                exchange.sendResponseHeaders(answer, -1);
+                byte[] bytes = body.getBytes(UTF_8);
+                exchange.sendResponseHeaders(answer, bytes.length == 0 ? -1 : bytes.length);
+                if (bytes.length > 0) {
+                    exchange.getResponseBody().write(bytes);
+                }
             }
             exchange.close();
         });

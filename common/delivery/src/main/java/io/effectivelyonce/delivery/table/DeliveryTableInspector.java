@@ -102,7 +102,8 @@ public final class DeliveryTableInspector implements DedupeTable, RequestsInDoub
 
     private Evidence evidence(ResultSet row) throws SQLException {
         String status = row.getString(2);
-        return new Evidence(finding(status), status + " in " + config.name(), DeliveryTableSql.time(row, 3));
+        Evidence found = new Evidence(finding(status), status + " in " + config.name(), DeliveryTableSql.time(row, 3));
+        return RequestStatus.of(status) == RequestStatus.REJECTED ? found.asRejected() : found;
     }
 
     private static Finding finding(String status) {

@@ -11,16 +11,18 @@ import java.util.Optional;
  *     first row
  * @param protectedUntil when the idempotency key that prevents a second effect may expire at the service
  * @param claimsBegan when the sink's claims began in the record's partition, if they begin at a later offset
+ * @param rejected whether the delivery table shows only that the last attempt was refused, and nothing of earlier ones
  */
 public record Evidence(
         Finding finding,
         String reason,
         Optional<Instant> at,
         Optional<Instant> protectedUntil,
-        Optional<Instant> claimsBegan) {
+        Optional<Instant> claimsBegan,
+        boolean rejected) {
 
     public Evidence(Finding finding, String reason, Optional<Instant> at, Optional<Instant> protectedUntil) {
-        this(finding, reason, at, protectedUntil, Optional.empty());
+        this(finding, reason, at, protectedUntil, Optional.empty(), false);
     }
 
     public Evidence(Finding finding, String reason, Optional<Instant> at) {
@@ -41,6 +43,10 @@ public record Evidence(
     }
 
     public Evidence withClaimsBegan(Instant time) {
-        return new Evidence(finding, reason, at, protectedUntil, Optional.of(time));
+        return new Evidence(finding, reason, at, protectedUntil, Optional.of(time), rejected);
+    }
+
+    public Evidence asRejected() {
+        return new Evidence(finding, reason, at, protectedUntil, claimsBegan, true);
     }
 }

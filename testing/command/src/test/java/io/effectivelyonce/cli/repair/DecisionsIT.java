@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.cli.AbstractCommandIT;
 import io.effectivelyonce.cli.SecuredStack;
+import io.effectivelyonce.cli.Service;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,6 +37,29 @@ class DecisionsIT extends AbstractCommandIT {
     private static final String APPLIED = "0197a3f0-7c1e-7d2a-9b44-3f5a6b7c8d01";
     private static final String DISMISSED = "0197a3f0-7c1e-7d2a-9b44-3f5a6b7c8d02";
     private static final String CORRECTED = "0197a3f0-7c1e-7d2a-9b44-3f5a6b7c8d03";
+
+    @Test
+    void namesRiskOfKnownKey() throws Exception {
+        try (Service service = new Service(422)) {
+            service.body = "Idempotency-Key is already used";
+            httpSink(service);
+            useQueue();
+            set("idempotency.key.header=Idempotency-Key");
+            pay(1);
+            deploy();
+            awaitOffset(1);
+            service.received.clear();
+            service.status = 200;
+
+            run("dead-letters redrive NAME --all --execute").exits(1).prints("as its dead letter says");
+            run("replay NAME --from beginning").exits(1).prints("cannot-know", "probably delivered");
+            assertThat(service.received).isEmpty();
+
+            run("dead-letters redrive NAME --all --force --execute").exits(0);
+            assertThat(service.received).hasSize(1);
+            run("dead-letters list NAME").exits(0);
+        }
+    }
 
     @Test
     void keepsDecisionsThroughRebuild() throws Exception {
