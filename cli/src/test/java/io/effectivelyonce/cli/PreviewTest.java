@@ -66,6 +66,7 @@ class PreviewTest {
 
         assertThat(preview.json().path("advice").asText()).contains("set record.max.attempts=-1");
         assertThat(preview.err()).contains("can't check whether this file would take");
+        assertThat(preview.json().has("changed")).isFalse();
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.effectivelyonce.cli.advice.UnsafeSettings;
 import io.effectivelyonce.cli.connect.ConfigFiles;
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.deadletters.DroppedRecords;
+import io.effectivelyonce.cli.edits.Replacement;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
@@ -36,7 +37,8 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "preview",
-        description = "Shows the SQL, document, request or mail that a record becomes. Writes and sends nothing.",
+        description =
+                "Shows the SQL, document, request or mail that a record becomes, and the harmful edits in a connector's file. Writes and sends nothing.",
         footer = {
             "  effectively-once preview sink-business --record outbox.event.order:2:41",
             "  effectively-once preview payments.json --value-file paid.json \\%n    --header eventType=OrderPaid"
@@ -74,21 +76,25 @@ final class PreviewCommand extends AbstractCommand {
         }
         Connector chosen = cluster.connectors(List.of(connector)).get(0);
         Connector inUse = chosen;
+        // This stays empty unless the file was compared, so that a script can't mistake an outage for no edits.
+        Optional<List<String>> changed = Optional.empty();
         try {
             Sink sink = cluster.requireSink(chosen);
             List<String> refused = List.of();
             if (chosen.status().isEmpty()) {
-                List<Connector> deployed = deployed(cluster, report);
-                warnOfTakenEvents(sink, deployed, report);
-                inUse = deployed.stream()
-                        .filter(each -> each.name().equals(chosen.name()))
-                        .findFirst()
-                        .orElse(chosen);
+                Optional<List<Connector>> deployed = deployed(cluster, report);
+                if (deployed.isPresent()) {
+                    warnOfTakenEvents(sink, deployed.get(), report);
+                    Optional<Replacement> replacement = Replacement.by(sink, deployed.get());
+                    inUse = replacement.map(Replacement::deployed).orElse(chosen);
+                    changed = Optional.of(replacement.map(this::harmfulEdits).orElse(List.of()));
+                }
                 refused = validate(sink, report);
             }
             int exitCode = preview(sink, report);
             return refused.isEmpty() ? exitCode : ExitCodes.ATTENTION;
         } finally {
+            changed.ifPresent(lines -> report.lines("changed", lines));
             if (chosen.kind().sink().isPresent()) {
                 report.sentences(
                         "dropped", DroppedRecords.warning(chosen).stream().toList());
@@ -99,6 +105,14 @@ final class PreviewCommand extends AbstractCommand {
             advice.addAll(UnsafeSettings.of(chosen, inUse, cluster.worker()));
             report.sentences("advice", advice);
         }
+    }
+
+    private List<String> harmfulEdits(Replacement replacement) {
+        // The preview itself reports a value that can't be read.
+        return replacement.harmfulEdits(CommandException.valueOr(
+                () -> valueFile.map(value -> fromFile(replacement.file(), value)).stream()
+                        .toList(),
+                List.of()));
     }
 
     /** Prints and returns the reasons for which Connect would refuse the file. */
@@ -113,13 +127,13 @@ final class PreviewCommand extends AbstractCommand {
     }
 
     /** A preview of a file works without Connect, but must not seem to have compared the file with other sinks. */
-    private static List<Connector> deployed(Cluster cluster, Report report) {
+    private static Optional<List<Connector>> deployed(Cluster cluster, Report report) {
         try {
-            return cluster.connect().connectors();
+            return Optional.of(cluster.connect().connectors());
         } catch (CommandException | KafkaException e) {
-            report.warn("can't check whether this file would take a running sink's events, because Connect wasn't"
-                    + " reached; check --connect and its login");
-            return List.of();
+            report.warn("can't check whether this file would take a running sink's events, or has harmful edits,"
+                    + " because Connect wasn't reached; check --connect and its login");
+            return Optional.empty();
         }
     }
 

@@ -61,6 +61,12 @@ public final class Report implements AutoCloseable {
         }
     }
 
+    /** Prints a line with this name for each sentence. The JSON output has them as an array, even if there are none. */
+    public void lines(String name, List<String> sentences) {
+        sentences(name, sentences);
+        members.put(name, sentences);
+    }
+
     /** Adds a member to the JSON output, and prints nothing in the text output. */
     public void json(String name, Object value) {
         members.put(name, value);

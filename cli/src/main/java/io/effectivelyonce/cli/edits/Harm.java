@@ -1,0 +1,56 @@
+package io.effectivelyonce.cli.edits;
+
+/** What an edit does to a sink that has already written, and the section of the manual that prevents it. */
+enum Harm {
+    OTHER_IDS(
+            "the sink no longer recognises earlier events, so each one that is read or published again has a second"
+                    + " effect",
+            Section.EVENT_ID),
+    OTHER_IDEMPOTENCY_KEYS(
+            "the service no longer recognises earlier requests, so each one that is sent again has a second effect",
+            Section.EVENT_ID),
+    OTHER_VERSIONS(
+            "the stored versions can't be compared with the new ones, so updates can be dropped as stale, or old ones"
+                    + " win",
+            Section.VERSION),
+    OTHER_WRITE_METHOD(
+            "the index has documents that were written by the other method, so their updates can be dropped, or old"
+                    + " events replace them",
+            Section.STORED),
+    OTHER_TABLE(
+            "unless you rename the table too, its rows stay behind, and updates and deletes miss them", Section.TABLE),
+    OTHER_PLACE_OF_VERSIONS(
+            "unless you rename it in the database too, the stored versions and deletes stay behind, so old events can"
+                    + " win",
+            Section.TABLE),
+    OTHER_INDEX("the documents stay behind in the old index, and updates and deletes miss them", Section.INDEX),
+    OTHER_KEY(
+            "what the sink has written stays under its old key, so updates write a second copy, and deletes miss it",
+            Section.STORED),
+    OTHER_DELETES(
+            "earlier deletes stay in their old form, so what they have deleted can show up again", Section.STORED),
+    OTHER_DATABASE(
+            "unless you move the whole database, what the sink has stored stays behind, so earlier events can have a"
+                    + " second effect",
+            Section.STORED),
+    OTHER_SERVER(
+            "the new address has none of the sink's latest events, so what the sink has stored stays behind, and"
+                    + " earlier events can have a second effect",
+            Section.STORED),
+    OTHER_QUEUE("the CLI no longer sees the old queue's dead letters, nor your decisions about them", Section.STORED),
+    OTHER_CONNECTOR(
+            "the new sink doesn't know what the deployed connector has written, so it can repeat or undo events",
+            Section.MIGRATION);
+
+    private final String consequence;
+    private final Section section;
+
+    Harm(String consequence, Section section) {
+        this.consequence = consequence;
+        this.section = section;
+    }
+
+    HarmfulEdit of(String edit) {
+        return new HarmfulEdit(edit, consequence, section);
+    }
+}

@@ -1,0 +1,104 @@
+package io.effectivelyonce.cli.edits;
+
+import io.effectivelyonce.cli.connect.Connector;
+import io.effectivelyonce.cli.deadletters.DeadLetterQueue;
+import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.output.Texts;
+import io.effectivelyonce.cli.sink.Sink;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.KafkaException;
+
+/** A connector's file, and the deployed connector that it would replace. */
+public record Replacement(Connector deployed, Sink file) {
+    private static final String QUEUE = "errors.deadletterqueue.topic.name";
+
+    /** Returns the replacement of the connector that has the file's name, or else of the sink that the file renames. */
+    public static Optional<Replacement> by(Sink file, List<Connector> connectors) {
+        return connectors.stream()
+                .filter(each -> each.name().equals(file.name()))
+                .findFirst()
+                .or(() -> RenamedSink.among(connectors, file))
+                .map(deployed -> new Replacement(deployed, file));
+    }
+
+    /**
+     * Returns a line for each harmful difference. A server is asked only about options that differ.
+     *
+     * @param given records that the operator has supplied, on which converters and transforms are tried too
+     */
+    public List<String> harmfulEdits(List<ConsumerRecord<byte[], byte[]>> given) {
+        List<HarmfulEdit> edits = deployed.kind() == file.connector().kind()
+                ? compare(new SinkOptions(file.cluster().requireSink(deployed)), new SinkOptions(file), given)
+                : List.of(Harm.OTHER_CONNECTOR.of("connector.class"));
+        return edits.stream().map(HarmfulEdit::toString).toList();
+    }
+
+    private List<HarmfulEdit> compare(
+            SinkOptions before, SinkOptions after, List<ConsumerRecord<byte[], byte[]>> given) {
+        List<HarmfulEdit> ofOptions = new OptionEdits(before, after).all();
+        PositionEdits positions = new PositionEdits(before, after);
+        RecordEdits records = new RecordEdits(before, after);
+        List<HarmfulEdit> edits = new ArrayList<>();
+        if (deployed.name().equals(file.name())) {
+            edits.addAll(ofOptions);
+            edits.addAll(ask(positions.optionsOfOffsets(), positions::ofOffsets));
+        } else {
+            edits.add(ofName(positions));
+            ofOptions.forEach(edit -> edits.add(isConsumerName(edit) ? edit.in(Section.NAME) : edit));
+        }
+        edits.addAll(ask(positions.optionsOfTopics(), positions::ofTopics));
+        // Records would only show again what an option has shown, and under the wrong option.
+        ask(records.optionsOfDecoding(), () -> records.ofDecoding(given)).stream()
+                .filter(edit -> ofOptions.stream().noneMatch(edit::hasConsequenceOf))
+                .forEach(edits::add);
+        // After a harmful edit of an option, the old server may not show the events either.
+        if (ofOptions.isEmpty()) {
+            edits.addAll(ask(records.optionsOfServer(), records::ofServer));
+        }
+        if (before.has(QUEUE) && !before.resolved(QUEUE).equals(after.resolved(QUEUE))) {
+            edits.addAll(ask(List.of(QUEUE), () -> ofQueue(before, after)));
+        }
+        return edits;
+    }
+
+    private static boolean isConsumerName(HarmfulEdit edit) {
+        return edit.edit().matches("(?s)(dedupe|delivery)\\.consumer .*");
+    }
+
+    private HarmfulEdit ofName(PositionEdits positions) {
+        String offsets = CommandException.valueOr(positions::movedOffsets, Optional.<String>empty())
+                .map(moved -> ", and " + moved)
+                .orElse("");
+        return new HarmfulEdit(
+                "name from '" + deployed.name() + "' to '" + file.name() + "'",
+                "Connect creates a second connector with the same effects" + offsets,
+                Section.NAME);
+    }
+
+    /** A queue that has never had a dead letter leaves nothing behind. */
+    private static List<HarmfulEdit> ofQueue(SinkOptions before, SinkOptions after) {
+        return DeadLetterQueue.ranges(before.sink()).stream().anyMatch(range -> range.until() > 0)
+                ? List.of(Harm.OTHER_QUEUE.of(OptionEdits.describe(QUEUE, before, after)))
+                : List.of();
+    }
+
+    /** A comparison that fails must neither end the preview nor pass for one that has found nothing. */
+    private static List<HarmfulEdit> ask(List<String> editedOptions, Supplier<List<HarmfulEdit>> comparison) {
+        try {
+            return editedOptions.isEmpty() ? List.of() : comparison.get();
+        } catch (CommandException e) {
+            return unchecked(editedOptions, e.getMessage());
+        } catch (KafkaException e) {
+            return unchecked(editedOptions, Texts.reasonOf(e));
+        }
+    }
+
+    private static List<HarmfulEdit> unchecked(List<String> options, String reason) {
+        return List.of(new HarmfulEdit(
+                String.join(" and ", options), "this edit can't be checked here (" + reason + ")", Section.CHECKS));
+    }
+}

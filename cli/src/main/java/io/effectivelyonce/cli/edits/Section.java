@@ -1,0 +1,22 @@
+package io.effectivelyonce.cli.edits;
+
+/** The sections of the manual that have the steps for an edit. */
+enum Section {
+    CHECKS("docs/reference/cli.md#preview"),
+    EVENT_ID("docs/guides/changes.md#change-the-event-id"),
+    VERSION("docs/guides/changes.md#change-the-version"),
+    TABLE("docs/guides/changes.md#rename-a-column-or-a-table"),
+    INDEX("docs/guides/changes.md#change-an-index"),
+    STORED("docs/guides/changes.md#change-the-key-the-server-or-the-queue"),
+    TOPICS("docs/guides/changes.md#add-or-remove-a-topic"),
+    GROUP("docs/reference/rest-api.md#change-the-consumer-group"),
+    NAME("docs/guides/changes.md#rename-a-connector"),
+    KAFKA_CLUSTER("docs/runbook/another-cluster.md"),
+    MIGRATION("docs/guides/migrating.md");
+
+    final String link;
+
+    Section(String link) {
+        this.link = link;
+    }
+}
