@@ -20,7 +20,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -110,13 +112,16 @@ final class ReplayCommand extends AbstractRepairCommand {
         ReplayRanges ranges =
                 ReplayRanges.of(evidence.offsets(), sink.ranges(), sink.reader().ranges(sink.topics(), position.from));
         List<OffsetRange> moved = ranges.moved();
+        LongSummaryStatistics timestamps = new LongSummaryStatistics();
         Consumer<RecordEvidence> noting = each -> {
+            timestamps.accept(each.raw().timestamp());
             if (each.isOutdatedByReplay()) {
                 replayed.add(repairs(evidence).replayed(each));
             }
         };
         ReplayPlan plan = evidence.planReading(sink.connector().isStandingStill() ? ranges.toTheEnd() : moved, noting);
         plan.print(report);
+        printEdits(evidence, timestamps.getMin());
         printOffsets(moved, evidence.offsets());
         if (!plan.isSafe() && !force) {
             throw CommandException.refused("nothing was changed; " + adviceIfUnsafe(moved));
@@ -135,6 +140,18 @@ final class ReplayCommand extends AbstractRepairCommand {
                         ? "Resumed. Follow it with: effectively-once status " + connector
                         : connector + " stays paused, and reads from there when you resume it.");
         return ExitCodes.OK;
+    }
+
+    /** Few people may read the config topic, so only a sink that has nothing but versions gets the warning. */
+    private void printEdits(SinkEvidence evidence, long oldestTimestamp) {
+        Optional<List<String>> edits = evidence.editsSince(oldestTimestamp);
+        edits.ifPresent(lines -> report.lines("changed", lines));
+        if (edits.isEmpty()
+                && sink.option("dedupe.mode").equalsIgnoreCase("none")
+                && !sink.option("version.from").isEmpty()) {
+            report.warn("the workers' config topic can't be read, so the verdict assumes that version.from hasn't"
+                    + " changed since --from; to check that, ask again with the worker's properties and login");
+        }
     }
 
     private String adviceIfUnsafe(List<OffsetRange> moved) {

@@ -3,6 +3,7 @@ package io.effectivelyonce.cli.evidence;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.cli.connect.ConfigFiles;
 import io.effectivelyonce.cli.connect.Connector;
+import io.effectivelyonce.cli.edits.OptionEdits;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.kafka.TopicReader;
 import io.effectivelyonce.cli.output.CommandException;
@@ -17,6 +18,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -41,6 +44,11 @@ final class ConfigHistory {
     /** The key is the time at which the configuration was replaced. */
     private final NavigableMap<Long, Sink> replaced = new TreeMap<>();
 
+    /** The differences of each of these configurations from today's, which are found at their first use. */
+    private final Map<Long, OptionEdits> edits = new HashMap<>();
+
+    private Sink present;
+    private boolean isReadable = true;
     private long deliveryTableSince = Long.MAX_VALUE;
 
     private Runnable warning = () -> {};
@@ -76,12 +84,14 @@ final class ConfigHistory {
         String text = "the workers' config topic can't be read (" + cause
                 + "), so it is unknown whether an earlier configuration of " + sink.name()
                 + " filtered a record; ask again with " + needed;
+        empty.isReadable = false;
         empty.warning = () -> sink.cluster().report().warn(text);
         return empty;
     }
 
     private static ConfigHistory of(List<ConsumerRecord<byte[], byte[]>> stored, Sink sink) throws IOException {
         ConfigHistory history = new ConfigHistory();
+        history.present = sink;
         Map<String, String> today =
                 ConfigFiles.under("delivery.", sink.connector().config());
         for (int i = 0; i < stored.size(); i++) {
@@ -108,6 +118,31 @@ final class ConfigHistory {
                 .filter(then -> !same.contains(then.getValue().connector().written(option)))
                 .map(then -> Instant.ofEpochMilli(then.getKey()))
                 .findFirst();
+    }
+
+    /**
+     * Returns a line for each harmful edit between today's configuration and one that can have read a record with this
+     * timestamp, or empty if the history is unknown.
+     */
+    Optional<List<String>> editsSince(long timestamp) {
+        Map<String, Instant> lastInForce = new LinkedHashMap<>();
+        for (long end : replaced.tailMap(timestamp).keySet()) {
+            editsAt(end).lines().forEach(line -> lastInForce.put(line, Instant.ofEpochMilli(end)));
+        }
+        List<String> lines = lastInForce.entrySet().stream()
+                .map(each -> "at " + each.getValue() + ", " + each.getKey())
+                .toList();
+        return isReadable ? Optional.of(lines) : Optional.empty();
+    }
+
+    /** Returns whether a record with this timestamp can have been read while the versions had another source. */
+    boolean hadOtherVersions(long timestamp) {
+        return replaced.tailMap(timestamp).keySet().stream()
+                .anyMatch(end -> editsAt(end).changeVersions());
+    }
+
+    private OptionEdits editsAt(long end) {
+        return edits.computeIfAbsent(end, first -> new OptionEdits(replaced.get(end), present));
     }
 
     /** Few people may read the config topic, so the warning waits for a passed record without an effect. */

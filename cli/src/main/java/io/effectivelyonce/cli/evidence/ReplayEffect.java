@@ -136,6 +136,21 @@ public enum ReplayEffect {
                         || !record.decisions().isEmpty());
     }
 
+    /**
+     * Returns whether this effect is safe only because versions keep the record from replacing a later one, although
+     * {@code version.from} has changed since the sink read it. A claim protects a record whatever the versions are.
+     */
+    boolean trustsOtherVersions(RecordEvidence record) {
+        boolean isWritten =
+                this == FIRST || this == TRIED_AGAIN || (this == DUPLICATE && record.shows(Finding.REPEATABLE));
+        return isWritten
+                && !record.isUnread()
+                && record.sink()
+                        .source()
+                        .configHistory()
+                        .hadOtherVersions(record.raw().timestamp());
+    }
+
     /** Returns the reason why the record would have this effect. */
     String why(RecordEvidence record) {
         return switch (this) {
@@ -149,6 +164,10 @@ public enum ReplayEffect {
                         : record.why();
             case IN_DOUBT -> record.why();
             case RESENT_WITH_KEY -> record.target().rejected() ? record.why() : record.asRead().reason();
+            case OVERWRITE ->
+                of(record).trustsOtherVersions(record)
+                        ? "version.from has changed since, so the stored versions don't protect against it"
+                        : record.asRead().reason();
             default -> record.asRead().reason();
         };
     }

@@ -18,6 +18,9 @@ public final class ReplayPlan {
 
     void add(RecordEvidence record) {
         ReplayEffect effect = ReplayEffect.of(record);
+        if (effect.trustsOtherVersions(record)) {
+            effect = ReplayEffect.OVERWRITE;
+        }
         states.merge(record.state(), 1L, Long::sum);
         effects.merge(effect, 1L, Long::sum);
         examples.putIfAbsent(effect, record);

@@ -76,6 +76,11 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
         return source.configHistory().lastReplaced(option, today);
     }
 
+    /** Returns a line for each harmful edit since this timestamp, or empty if the config topic can't be read. */
+    public Optional<List<String>> editsSince(long timestamp) {
+        return source.configHistory().editsSince(timestamp);
+    }
+
     /** Returns the evidence for each record, in the order of the records. */
     public List<RecordEvidence> assess(List<ConsumerRecord<byte[], byte[]>> records) {
         List<RecordEvidence> all = gather(records);

@@ -1,0 +1,245 @@
+package io.effectivelyonce.cli.sink;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.effectivelyonce.cli.AbstractCommandIT;
+import io.effectivelyonce.cli.Run;
+import io.effectivelyonce.cli.Service;
+import java.net.URI;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Test;
+
+/** Previews edits of sinks that run. {@code OptionEditsTest} has the cases of each option. */
+class EditsIT extends AbstractCommandIT {
+    private static final String TRANSFORMS = "org.apache.kafka.connect.transforms.";
+
+    @Test
+    void namesEditsOfDatabaseSink() throws Exception {
+        jdbcSink();
+        useQueue();
+        pay(1, 2);
+        deploy();
+        awaitOffset(2);
+
+        preview("event.id.from=key,header.id")
+                .exits(0)
+                .prints("changed: event.id.from from 'topic,partition,offset' to 'key,header.id'", "second effect");
+        assertHarmless(
+                "statements.pay.sql=insert into NAME values (:amount + 1)",
+                "when.in=Paid",
+                "tasks.max=3",
+                "dedupe.consumer=NAME",
+                "event.id.from=topic, partition, offset",
+                "consumer.override.group.id=connect-NAME",
+                "value.converter=io.effectivelyonce.sink.json.ExactJsonConverter",
+                "errors.deadletterqueue.topic.name=other.NAME",
+                "connection.url=" + stack.database.jdbcUrl().replace("127.0.0.1", "localhost"));
+        assertNamed(changed(router()), "transforms, by which " + name + ":0:0 gets another event id");
+        sql("create schema NAME_empty");
+        assertNamed(changed("connection.currentSchema=NAME_empty"), "has none of the sink's latest events");
+        assertNamed(changed("key.converter=no.such.Converter"), "key.converter: this edit can't be checked");
+
+        pay(701);
+        awaitOffset(3);
+        assertNamed(changed("errors.deadletterqueue.topic.name=other.NAME"), "the old queue's dead letters");
+    }
+
+    @Test
+    void tellsRenamedSinkFromSecondConsumer() throws Exception {
+        jdbcSink();
+        pay(1, 2);
+        deploy();
+        awaitOffset(2);
+
+        preview("name=renamed", "tasks.max=2")
+                .exits(0)
+                .prints("changed: name from '" + name + "' to 'renamed'", "reads up to 2 records of " + name + " again")
+                .prints("changed: dedupe.consumer", "#rename-a-connector", "set dedupe.consumer=" + name)
+                .hides("#change-the-event-id", "dedupe.consumer=renamed");
+        assertHarmless("name=second", "statements.pay.sql=insert into NAME values (-:amount)");
+    }
+
+    @Test
+    void namesEditsOfSearchSink() throws Exception {
+        searchSink();
+        set("version.from=offset");
+        send("a", "{\"v\":1}");
+        deploy();
+        awaitOffset(1);
+
+        assertNamed(changed("version.from=value.v"), "dropped as stale");
+        assertNamed(changed("topic.index.map=NAME:other"), "stay behind in the old index");
+        assertNamed(changed("topics=NAME.v2"), "topics, whose offsets are the versions");
+        assertNamed(
+                changed(
+                        "transforms=key",
+                        "transforms.key.type=" + TRANSFORMS + "ValueToKey",
+                        "transforms.key.fields=v"),
+                "gets another document id");
+        assertHarmless(
+                "index.name.format=${topic}",
+                "connection.url=" + config.get("connection.url").replace("127.0.0.1", "localhost"));
+        assertHarmless(router());
+    }
+
+    @Test
+    void endsLinesWhenOffsetsAreSet() throws Exception {
+        try (Service service = new Service(200)) {
+            httpSink(service);
+            set("idempotency.key.header=Idempotency-Key");
+            String added = name + ".added";
+            stack.servers.kafka().createTopic(added, 1);
+            sendInTransaction(added);
+            pay(1, 2);
+            deploy();
+            awaitOffset(2);
+            connect().stop(name);
+
+            assertNamed(changed("idempotency.key.prefix=shop-"), "the service no longer recognises");
+            assertNamed(changed("topics=NAME,NAME.added"), "past events their effect at once", added);
+            assertNamed(changed("topics=", "topics.regex=NAME(\\.added)?"), "topics.regex", added);
+            assertHarmless("topics=", "topics.regex=NAME");
+            // A sink that has read the record stays in front of the transaction's marker.
+            commit(group(), added, 1);
+            assertHarmless("topics=NAME,NAME.added");
+
+            String otherGroup = "consumer.override.group.id=NAME.group";
+            assertNamed(changed(otherGroup), "reads up to 2 records of " + name + " again");
+            commit(name + ".group", name, 2);
+            assertHarmless(otherGroup);
+
+            assertHarmless("topics=NAME.added");
+            pay(3);
+            assertNamed(changed("topics=NAME.added"), "never reads the events that still wait: 1 record of " + name);
+            assertNamed(
+                    changed("consumer.override.group.id=NAME.late", "consumer.override.auto.offset.reset=latest"),
+                    "skips 1 record of " + name);
+        }
+    }
+
+    @Test
+    void namesEditsOfMailSink() throws Exception {
+        try (Service unused = new Service(200)) {
+            httpSink(unused);
+            config.remove("http.api.url");
+            // The sink filters the record, so it never needs a mail server.
+            set(
+                    "connector.class=SmtpSinkConnector",
+                    "when.in=Shipped",
+                    "smtp.host=127.0.0.1",
+                    "smtp.port=" + URI.create(unused.url()).getPort(),
+                    "mail.from=shop@example.com",
+                    "mail.to=ann@example.com",
+                    "mail.subject=Shipped",
+                    "template.text=Thanks",
+                    "behavior.on.unknown=skip");
+            pay(1);
+            deploy();
+            awaitOffset(1);
+
+            assertNamed(changed("delivery.consumer=letters"), "delivery.consumer from '" + name + "' to 'letters'");
+            assertNamed(changed("name=renamed", "template.text=Thank you"), "#rename-a-connector");
+            assertHarmless("mail.subject=On its way", "delivery.table=public.deliveries", "delivery.consumer=");
+            assertHarmless("name=receipts", "delivery.consumer=receipts", "when.in=Paid");
+        }
+    }
+
+    @Test
+    void distrustsReplayAcrossOtherVersions() throws Exception {
+        useDatabase("connection.");
+        sql("create table NAME (id text primary key, amount int, version bigint)");
+        set("connector.class=DedupeJdbcSink", "dedupe.mode=none", "insert.mode=upsert");
+        set("pk.mode=record_key", "pk.fields=id", "version.from=offset", "version.column=version");
+        send("a", "{\"amount\":1}");
+        send("a", "{\"amount\":2}");
+        deploy();
+        awaitOffset(2);
+        set("version.from= offset ", "batch.size=7");
+        deploy();
+        run("replay NAME --from beginning").exits(0).prints("verdict: safe").hides("changed:");
+        assertNamed(changed("version.from=value.amount"), "#change-the-version");
+
+        connect().stop(name);
+        sql("update NAME set version = -1");
+        set("version.from=value.amount");
+        deploy();
+        connect().resume(name);
+        Instant afterEdit = Instant.now();
+        send("a", "{\"amount\":3}");
+        awaitOffset(3);
+
+        run("replay NAME --from beginning --execute")
+                .exits(1)
+                .prints("verdict: cannot-know", "bring back an old state", "version.from has changed since")
+                .prints("changed: at ", "version.from from 'offset' to 'value.amount'");
+        run("replay NAME --from " + afterEdit).exits(0).prints("verdict: safe").hides("changed:");
+        assertThat(amounts()).containsExactly("3");
+    }
+
+    private static String[] router() {
+        return new String[] {
+            "transforms=route",
+            "transforms.route.type=" + TRANSFORMS + "RegexRouter",
+            "transforms.route.regex=.*",
+            "transforms.route.replacement=routed"
+        };
+    }
+
+    private Run preview(String... edits) {
+        return run("preview " + fileWith(edits));
+    }
+
+    private List<String> changed(String... edits) {
+        JsonNode changed = run("preview --json " + fileWith(edits)).json().path("changed");
+        assertThat(changed.isArray()).isTrue();
+        return changed.valueStream().map(JsonNode::asText).toList();
+    }
+
+    private String fileWith(String... edits) {
+        Map<String, String> deployed = new HashMap<>(config);
+        set(edits);
+        String file = configFile();
+        config.clear();
+        config.putAll(deployed);
+        return file + WORKERS_JARS;
+    }
+
+    private void assertHarmless(String... edits) {
+        assertThat(changed(edits)).isEmpty();
+    }
+
+    private static void assertNamed(List<String> changed, String... texts) {
+        assertThat(changed).singleElement().asString().contains(texts);
+    }
+
+    private void commit(String group, String topic, long offset) throws Exception {
+        stack.admin
+                .alterConsumerGroupOffsets(group, Map.of(new TopicPartition(topic, 0), new OffsetAndMetadata(offset)))
+                .all()
+                .get();
+    }
+
+    private void sendInTransaction(String topic) throws Exception {
+        Map<String, Object> settings =
+                Map.of("bootstrap.servers", stack.servers.kafka().bootstrapServers(), "transactional.id", name);
+        try (KafkaProducer<String, String> producer =
+                new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+            ProducerRecord<String, String> record = new ProducerRecord<>(topic, "old", "{\"amount\":9}");
+            record.headers().add("id", topic.getBytes(UTF_8));
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(record).get();
+            producer.commitTransaction();
+        }
+    }
+}
