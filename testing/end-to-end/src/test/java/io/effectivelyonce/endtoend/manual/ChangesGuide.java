@@ -8,6 +8,9 @@ import io.effectivelyonce.endtoend.support.PageConfig;
 import io.effectivelyonce.endtoend.support.PageShell;
 import io.effectivelyonce.localstack.postgres.PostgresServer;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -23,6 +26,7 @@ import java.util.regex.Pattern;
 final class ChangesGuide {
     static final String PAGE = "guides/changes.md";
 
+    private static final String JOB = "operating/cli.md#Stop a deployment at harmful edits";
     private static final String ORDERS = " from outbox where aggregatetype = 'orders' and event_type = 'OrderPaid'";
     private static final String ORDER_IDS = "select payload->>'orderId'" + ORDERS;
     private static final String LATEST_ORDERS =
@@ -49,15 +53,17 @@ final class ChangesGuide {
             ChangesGuide guide = new ChangesGuide(shell, bakery);
             guide.changeTargetsAndOutbox();
             guide.changeFields();
+            guide.deployByJob();
             guide.addTopic();
             guide.changeVersions();
+            guide.changeGroupAndName();
             guide.retireSinkAndKeepTables(checkout.configs().resolve("tables/postgresql"));
             guide.assertEachEffectOnce();
             guide.sendMailAgain();
             guide.insertAboveAmount();
             guide.writeTablesWithDifferentKeys();
             guide.rebuildTable();
-            shell.paste("for name in search reviews keys; do connect DELETE /connectors/bakery-$name; done");
+            shell.paste("for name in finder reviews keys; do connect DELETE /connectors/bakery-$name; done");
             guide.skipWaitingEvents();
             assertThat(guide.pasted).isEqualTo(blocks.subList(1, blocks.size()));
         }
@@ -90,6 +96,45 @@ final class ChangesGuide {
         bakery.awaitRow("invoices where coupon is null");
         bakery.deploy("{\"currency\": \"CHF\"}");
         paste(removal.get(1));
+    }
+
+    private void deployByJob() throws IOException {
+        String job = "FILE=edited.json\n" + PageConfig.blocks(JOB, "shell").get(0);
+        editFile("bakery-invoices", "\"event.id.from\": \"value.orderId\"");
+        assertStops(job, "event.id.from from 'header.id' to 'value.orderId'");
+
+        editFile("bakery-invoices", "\"linger.ms\": \"5\"");
+        // This port is bound, so that nothing else can listen on it.
+        try (Socket unanswered = new Socket()) {
+            unanswered.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            String address = "--connect http://127.0.0.1:" + unanswered.getLocalPort();
+            assertStops(job.replace("--json", "--json " + address), "Connect wasn't reached");
+        }
+        shell.paste(job);
+        shell.awaitOutput("config_of bakery-invoices | jq -r '.\"linger.ms\"'", "5");
+    }
+
+    private void editFile(String sink, String options) throws IOException {
+        shell.paste("config_of %s | jq --argjson options %s '. + $options | {name, config: .}' > edited.json"
+                .formatted(sink, KafkaScripts.quoted("{" + options + "}")));
+    }
+
+    private void changeGroupAndName() throws IOException, SQLException {
+        String preview = "effectively-once preview edited.json";
+        editFile("bakery-mails", "\"consumer.override.group.id\": \"shop.business\"");
+        assertThat(shell.paste(preview)).contains("changed: ", "#change-the-consumer-group");
+        shell.paste(PageConfig.blocks("reference/rest-api.md#Change the consumer group", "sh")
+                .get(0)
+                .replace("sink-business", "bakery-mails"));
+        assertThat(shell.paste(preview)).doesNotContain("changed: ");
+
+        String renaming = PageConfig.blocks(PAGE + "#Rename a connector", "sh").get(0);
+        editFile("bakery-search", "\"name\": \"bakery-finder\"");
+        assertThat(shell.paste(preview)).contains("changed: ", "#rename-a-connector");
+        shell.paste(renaming.replace("sink-business", "bakery-search").replace("sink-orders", "bakery-finder"));
+        pasted.add(renaming);
+        assertThat(shell.paste(preview)).doesNotContain("changed: ");
+        awaitNextInvoice();
     }
 
     /** The topic's past is the preorder p-0, which must get no mail. */
