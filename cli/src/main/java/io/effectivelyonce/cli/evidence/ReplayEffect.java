@@ -163,7 +163,8 @@ public enum ReplayEffect {
                         ? "the sink's table or ids are newer than its dead letter"
                         : record.why();
             case IN_DOUBT -> record.why();
-            case RESENT_WITH_KEY -> record.target().rejected() ? record.why() : record.asRead().reason();
+            case RESENT_WITH_KEY ->
+                record.target().rejected() ? record.why() : record.asRead().reason();
             case OVERWRITE ->
                 of(record).trustsOtherVersions(record)
                         ? "version.from has changed since, so the stored versions don't protect against it"
