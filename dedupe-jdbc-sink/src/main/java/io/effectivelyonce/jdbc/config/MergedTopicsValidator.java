@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.config;
 
 import io.effectivelyonce.core.config.OptionRules;
 import io.effectivelyonce.core.config.OptionValues;
+import io.effectivelyonce.sink.config.TransformedTopicNames;
 import io.effectivelyonce.sink.event.CoordinateIdValidator;
 import io.effectivelyonce.sink.event.EventIdOptions;
 import java.util.List;

@@ -6,6 +6,7 @@ import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.database.DriverSettingsValidator;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.sharing.TransactionPerEvent;
+import io.effectivelyonce.sink.config.TransformedTopicNames;
 import io.effectivelyonce.sink.filter.TypeCondition;
 import io.effectivelyonce.sink.json.UnavailableValue;
 import io.effectivelyonce.sink.selector.Selector;

@@ -15,6 +15,7 @@ import static io.effectivelyonce.jdbc.config.TableModeOptions.VERSION_FROM;
 
 import io.effectivelyonce.core.config.OptionRules;
 import io.effectivelyonce.core.config.OptionValues;
+import io.effectivelyonce.sink.config.TransformedTopicNames;
 import java.util.List;
 
 /** Checks the rules between the options of table mode, and that a configuration has either table mode or statements. */

@@ -1,7 +1,6 @@
-package io.effectivelyonce.jdbc.config;
+package io.effectivelyonce.sink.config;
 
 import io.effectivelyonce.core.config.RawOptions;
-import io.effectivelyonce.sink.config.RedriveOptions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Finds the topic names with which records reach the sink, if the configuration determines them. */
-final class TransformedTopicNames {
+public final class TransformedTopicNames {
     private static final String KAFKA = "org.apache.kafka.connect.transforms.";
     private static final String UNWRAP = "io.debezium.transforms.ExtractNewRecordState";
 
@@ -20,7 +19,7 @@ final class TransformedTopicNames {
      * Returns the name of each topic after all transforms. Returns empty if that isn't certain, if topics are given as
      * a pattern, or if records are read from dead letter queues.
      */
-    static List<String> in(Map<String, String> config) {
+    public static List<String> in(Map<String, String> config) {
         if (RedriveOptions.isEnabled(config)) {
             return List.of();
         }
