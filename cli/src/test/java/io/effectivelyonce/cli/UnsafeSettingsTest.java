@@ -46,6 +46,7 @@ class UnsafeSettingsTest {
             sink-smtp     | worker.consumer.isolation.level=read_uncommitted   | aborted |
             sink-business | worker.consumer.isolation.level; worker.connector.client.config.override.policy=Allowlist | restart the workers | worker.consumer.isolation.level=read_committed
             sink-products | consumer.override.isolation.level=read_uncommitted | aborted |
+            sink-products | write.method=create; document.id.from; version.from; version.type; delete.when.from; delete.when.in; behavior.on.null.values | identify the event |
             sink-business | value.converter                                    | loses digits |
             sink-business | value.converter; event.id.from=value.eventId       | loses digits |
             sink-emails   | value.converter=JsonConverter; value.converter.schemas.enable=false | loses digits |
@@ -110,6 +111,8 @@ class UnsafeSettingsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             sink-business | dedupe.mode=none; dedupe.consumer; dedupe.table.create
+            sink-products | write.method=create; document.id.from; key.ignore=true
+            sink-products | document.id.from
             sink-business | offsets.mode=none; offsets.table.create
             sink-tables   | delete.mode=soft; guard.table.create
             sink-emails   | delivery.consumer; redrive.dead.letters=true

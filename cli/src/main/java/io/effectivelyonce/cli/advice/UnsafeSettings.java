@@ -48,7 +48,8 @@ public final class UnsafeSettings {
                         SecurityRules::secrets,
                         SecurityRules::tlsOfUrl,
                         SecurityRules::tlsOfMailServer);
-            case ELASTICSEARCH_SINK -> List.of(SinkRules::isolation, SinkRules::queueHeaders, SecurityRules::secrets);
+            case ELASTICSEARCH_SINK ->
+                List.of(new DocumentIdRule(), SinkRules::isolation, SinkRules::queueHeaders, SecurityRules::secrets);
             case POLLING_SOURCE -> List.of(SourceRules::exactlyOnce, SecurityRules::secrets, SecurityRules::tlsOfUrl);
             case DEBEZIUM_POSTGRES ->
                 List.of(

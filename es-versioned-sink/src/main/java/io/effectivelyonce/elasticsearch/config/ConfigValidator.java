@@ -81,9 +81,12 @@ final class ConfigValidator {
     static List<String> warnings(OptionValues values) {
         List<String> warnings = new ArrayList<>();
         boolean usesKey = !values.isSet(ID_FROM) && !values.getBoolean(KEY_IGNORE);
-        if (usesKey && WriteOnceOptions.target(values).writesOnce() && !values.is(EventIdOptions.FROM, "", "key")) {
-            warnings.add(EventIdOptions.FROM + " has no effect in this sink, so only the first event of each key is"
-                    + " written; if a key has several events, set " + ID_FROM + " to the selector of the event id");
+        if (usesKey && WriteOnceOptions.target(values).writesOnce()) {
+            String ignored =
+                    values.isSet(EventIdOptions.FROM) ? EventIdOptions.FROM + " has no effect in this sink, and " : "";
+            warnings.add(ignored + "the key is the document id, so only the first event of each key is written; the id"
+                    + " must identify the event, so set " + ID_FROM + " to the selector of the event id, or to key if"
+                    + " each event has its own key");
         }
         boolean deletes = values.is(DocumentOptions.ON_NULL, "delete") || values.isSet(DELETE_WHEN_IN);
         boolean idsOfOffsets =
