@@ -29,6 +29,7 @@ import io.effectivelyonce.sink.inspect.SinkInspector.ConvertedRecord;
 import io.effectivelyonce.sink.inspect.TestTarget;
 import io.effectivelyonce.sink.inspect.WriteSet;
 import io.effectivelyonce.sink.task.DetachedTask;
+import io.effectivelyonce.sink.task.SinkOptions;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Collections;
@@ -49,6 +50,11 @@ public final class JdbcInspector extends SinkInspector<JdbcEvent> {
         @Override
         public SinkConnector connector() {
             return new DedupeJdbcSinkConnector();
+        }
+
+        @Override
+        public SinkOptions options() {
+            return JdbcSinkOptions.INSTANCE;
         }
 
         @Override

@@ -24,6 +24,7 @@ import io.effectivelyonce.sink.inspect.TestTarget;
 import io.effectivelyonce.sink.inspect.WriteSet;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
 import io.effectivelyonce.sink.task.DetachedTask;
+import io.effectivelyonce.sink.task.SinkOptions;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,6 +47,11 @@ public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
         @Override
         public SinkConnector connector() {
             return new VersionedElasticsearchSinkConnector();
+        }
+
+        @Override
+        public SinkOptions options() {
+            return ElasticsearchSinkOptions.INSTANCE;
         }
 
         @Override

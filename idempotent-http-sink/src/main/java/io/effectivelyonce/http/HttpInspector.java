@@ -23,6 +23,7 @@ import io.effectivelyonce.sink.inspect.SinkInspector;
 import io.effectivelyonce.sink.inspect.TestTarget;
 import io.effectivelyonce.sink.inspect.WriteSet;
 import io.effectivelyonce.sink.task.DetachedTask;
+import io.effectivelyonce.sink.task.SinkOptions;
 import java.net.URI;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -53,6 +54,11 @@ public final class HttpInspector extends SinkInspector<DeliveryRequest> {
         @Override
         public SinkConnector connector() {
             return new IdempotentHttpSinkConnector();
+        }
+
+        @Override
+        public SinkOptions options() {
+            return HttpSinkOptions.INSTANCE;
         }
 
         @Override

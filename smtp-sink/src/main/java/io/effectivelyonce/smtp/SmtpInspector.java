@@ -13,6 +13,7 @@ import io.effectivelyonce.sink.inspect.SinkInspector.ConvertedRecord;
 import io.effectivelyonce.sink.inspect.TestTarget;
 import io.effectivelyonce.sink.inspect.WriteSet;
 import io.effectivelyonce.sink.task.DetachedTask;
+import io.effectivelyonce.sink.task.SinkOptions;
 import io.effectivelyonce.smtp.config.ServerOptions;
 import io.effectivelyonce.smtp.config.SmtpSinkConfig;
 import io.effectivelyonce.smtp.config.SmtpSinkOptions;
@@ -45,6 +46,11 @@ public final class SmtpInspector extends SinkInspector<Mail> {
         @Override
         public SinkConnector connector() {
             return new SmtpSinkConnector();
+        }
+
+        @Override
+        public SinkOptions options() {
+            return SmtpSinkOptions.INSTANCE;
         }
 
         @Override

@@ -18,6 +18,7 @@ import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Cluster;
+import io.effectivelyonce.cli.sink.CollidingTopics;
 import io.effectivelyonce.cli.sink.Preview;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.sink.RecordException;
@@ -91,8 +92,9 @@ final class PreviewCommand extends AbstractCommand {
                 }
                 refused = validate(sink, report);
             }
+            boolean collides = reportCollisions(sink, refused, report);
             int exitCode = preview(sink, report);
-            return refused.isEmpty() ? exitCode : ExitCodes.ATTENTION;
+            return refused.isEmpty() && !collides ? exitCode : ExitCodes.ATTENTION;
         } finally {
             changed.ifPresent(lines -> report.lines("changed", lines));
             if (chosen.kind().sink().isPresent()) {
@@ -124,6 +126,18 @@ final class PreviewCommand extends AbstractCommand {
                     + " 'refused' name, and preview again");
         }
         return refused;
+    }
+
+    /** Returns whether topics collide, and prints each finding that validation hasn't already printed. */
+    private static boolean reportCollisions(Sink sink, List<String> refused, Report report) {
+        CollidingTopics colliding = CollidingTopics.of(sink);
+        colliding.doubt().ifPresent(report::warn);
+        report.sentences(
+                "collision",
+                colliding.findings().stream()
+                        .filter(finding -> !refused.contains(finding))
+                        .toList());
+        return !colliding.findings().isEmpty();
     }
 
     /** A preview of a file works without Connect, but must not seem to have compared the file with other sinks. */

@@ -26,6 +26,7 @@ public record Notice(Kind kind, String text, boolean urgent) {
         SKIPPED,
         UNKNOWN,
         SHARED,
+        COLLISION,
         QUEUE,
         NOT_PENDING,
         NOT_CHECKED

@@ -4,6 +4,7 @@ import io.effectivelyonce.cli.advice.TopicAdvice;
 import io.effectivelyonce.cli.deadletters.DroppedRecords;
 import io.effectivelyonce.cli.kafka.KafkaTransactions;
 import io.effectivelyonce.cli.kafka.OffsetRange;
+import io.effectivelyonce.cli.sink.CollidingTopics;
 import io.effectivelyonce.cli.sink.Sink;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,6 +45,9 @@ final class SinkStatus {
         reportOffsets();
         DroppedRecords.warning(sink.connector()).ifPresent(warning -> status.add(Notice.Kind.DROPPED, warning, false));
         SharedConsumerCheck.conflict(sink).ifPresent(conflict -> status.add(Notice.Kind.SHARED, conflict, true));
+        CollidingTopics colliding = CollidingTopics.of(sink);
+        colliding.findings().forEach(finding -> status.add(Notice.Kind.COLLISION, finding, true));
+        colliding.doubt().ifPresent(doubt -> status.add(Notice.Kind.COLLISION, doubt, false));
         DeadLetterRetention.of(sink, !open.areDeadLettersSettled && open.queued > 0)
                 .ifPresent(status::add);
         status.advice.addAll(TopicAdvice.of(sink));

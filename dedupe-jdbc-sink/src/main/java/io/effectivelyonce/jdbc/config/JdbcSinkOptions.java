@@ -5,6 +5,7 @@ import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.core.config.OptionRules;
 import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.database.DatabaseOptions;
+import io.effectivelyonce.sink.collision.OffsetUse;
 import io.effectivelyonce.sink.event.EventIdOptions;
 import io.effectivelyonce.sink.task.SinkOptions;
 import java.util.List;
@@ -58,14 +59,13 @@ public final class JdbcSinkOptions extends SinkOptions {
     }
 
     @Override
-    protected void checkOnlyInValidation(OptionValues values, OptionRules rules) {
-        MergedTopicsValidator.check(values, rules);
+    protected List<OffsetUse> offsetUses(OptionValues values) {
+        return OffsetUses.in(values);
     }
 
     /** Other JDBC sinks need no event id, so a configuration that comes from one of them lacks that option too. */
     @Override
-    protected void checkIfRefused(OptionValues values, OptionRules rules) {
-        MergedTopicsValidator.check(values, rules);
+    protected void checkOwnIfRefused(OptionValues values, OptionRules rules) {
         ConfigWarnings.aboutDefaultId(values).ifPresent(warning -> rules.report(EventIdOptions.FROM, warning));
     }
 

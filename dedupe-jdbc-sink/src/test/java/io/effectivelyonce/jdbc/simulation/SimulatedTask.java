@@ -9,9 +9,11 @@ import io.effectivelyonce.jdbc.writer.JdbcEvent;
 import io.effectivelyonce.jdbc.writer.JdbcRecordConverter;
 import io.effectivelyonce.jdbc.writer.JdbcSinkWriter;
 import io.effectivelyonce.sink.ErrorTolerance;
+import io.effectivelyonce.sink.collision.OffsetUse;
 import io.effectivelyonce.sink.simulation.SimulatedScheduler;
 import io.effectivelyonce.sink.task.AbstractSinkTask;
 import io.effectivelyonce.sink.task.SinkOptions;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -24,6 +26,11 @@ import java.util.function.Supplier;
  */
 final class SimulatedTask extends AbstractSinkTask<JdbcEvent> {
     private static final SinkOptions OF_EVERY_SINK = new SinkOptions(own -> {}) {
+        @Override
+        protected List<OffsetUse> offsetUses(OptionValues values) {
+            return List.of();
+        }
+
         private final ForeignOptions none = new ForeignOptions(keys());
 
         @Override

@@ -6,6 +6,7 @@ import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.elasticsearch.client.AwsOptions;
 import io.effectivelyonce.elasticsearch.client.SecurityOptions;
 import io.effectivelyonce.elasticsearch.index.IndexOptions;
+import io.effectivelyonce.sink.collision.OffsetUse;
 import io.effectivelyonce.sink.selector.ForeignPlaceholders;
 import io.effectivelyonce.sink.task.SinkOptions;
 import java.util.ArrayList;
@@ -41,6 +42,11 @@ public final class ElasticsearchSinkOptions extends SinkOptions {
     @Override
     protected void checkOwn(OptionValues values, OptionRules rules) {
         ConfigValidator.check(values, rules);
+    }
+
+    @Override
+    protected List<OffsetUse> offsetUses(OptionValues values) {
+        return OffsetUses.in(values);
     }
 
     @Override

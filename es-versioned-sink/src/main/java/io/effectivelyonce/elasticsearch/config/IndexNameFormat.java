@@ -132,6 +132,24 @@ public final class IndexNameFormat {
         return Optional.of(name.toString());
     }
 
+    /** Whether records with the same timestamp get the same name, whatever their topics and contents are. */
+    boolean isSameForAllTopics() {
+        return template.placeholders().allMatch(each -> each.timeFormat().isPresent());
+    }
+
+    /** The name for a topic, with its placeholders for times unfilled; empty if it depends on a record's content. */
+    Optional<String> withoutTime(String topic) {
+        StringBuilder name = new StringBuilder();
+        for (Part part : template.parts()) {
+            if (part instanceof Placeholder time && time.timeFormat().isPresent()) {
+                name.append(time);
+            } else if (!appendForTopic(part, topic, name)) {
+                return Optional.empty();
+            }
+        }
+        return Optional.of(name.toString());
+    }
+
     /** Why the server would refuse the name; empty if it wouldn't. */
     static Optional<String> illegal(String name) {
         if (name.isEmpty()) {

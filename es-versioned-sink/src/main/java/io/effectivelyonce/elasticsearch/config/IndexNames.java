@@ -1,6 +1,7 @@
 package io.effectivelyonce.elasticsearch.config;
 
 import io.effectivelyonce.core.config.OptionValues;
+import io.effectivelyonce.sink.collision.OffsetScope;
 import io.effectivelyonce.sink.selector.Placeholder;
 import io.effectivelyonce.sink.selector.RecordTemplate;
 import io.effectivelyonce.sink.selector.SelectorRoot;
@@ -63,6 +64,14 @@ public final class IndexNames {
         String index = format.of(record);
         configured.forEach(each -> shadowed.check(each, each.select(record), record));
         return index;
+    }
+
+    /** Tells which topics share an index. */
+    OffsetScope scope() {
+        return byTopic.isEmpty() && format.isSameForAllTopics()
+                ? new OffsetScope.AllTopics()
+                : new OffsetScope.ByName(
+                        topic -> Optional.ofNullable(byTopic.get(topic)).or(() -> format.withoutTime(topic)));
     }
 
     /** The name for all records of a topic; empty if it depends on the record. */

@@ -3,6 +3,7 @@ package io.effectivelyonce.elasticsearch.document;
 import io.effectivelyonce.core.Surrogates;
 import io.effectivelyonce.elasticsearch.config.DocumentOptions;
 import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.collision.TopicCollisions;
 import io.effectivelyonce.sink.event.CoordinateIdValidator;
 import io.effectivelyonce.sink.selector.CompositeId;
 import io.effectivelyonce.sink.selector.IdText;
@@ -30,7 +31,8 @@ final class DocumentIdExtractor {
 
     private static final String REMEDY =
             "if a transform renames several topics to one name, remove it and set the index in " + DocumentOptions.INDEX
-                    + "; otherwise set " + DocumentOptions.ID_FROM + " to a field of the key or the value";
+                    + "; otherwise set " + DocumentOptions.ID_FROM + " to a field of the key or the value"
+                    + TopicCollisions.IF_WRITTEN;
 
     private final List<Selector> from;
     private final boolean ofPosition;

@@ -244,11 +244,12 @@ class ConfigValidatorTest {
     }
 
     @Test
-    void offsetsOfTwoTopicsAreAcceptedAsVersionsOfOneIndex() {
+    void refusesOffsetsOfTwoTopicsOnlyInValidation() {
         Map<String, String> config = with("version.from", "offset");
         config.put("topics", "a,b");
         config.put("index.name.format", "all");
-        assertThat(problems(config)).isEmpty();
+        assertThat(problems(config)).containsOnlyKeys("version.from");
+        assertThat(new ElasticsearchSinkConfig(config).comparesOffsets()).isTrue();
     }
 
     @Test
@@ -527,6 +528,15 @@ class ConfigValidatorTest {
         Map<String, String> config = new HashMap<>(GOOD);
         config.remove(key);
         return config;
+    }
+
+    @Test
+    void warnsOfKeyAsIdOfEvents() {
+        Map<String, String> config = changed(without("version.from"), "write.method", "create");
+        assertThat(LogCapture.during(() -> assertThat(problems(config)).isEmpty()))
+                .contains("only the first event", "must identify the event");
+        assertThat(LogCapture.during(() -> problems(changed(config, "document.id.from", "key"))))
+                .doesNotContain("only the first event");
     }
 
     @Test

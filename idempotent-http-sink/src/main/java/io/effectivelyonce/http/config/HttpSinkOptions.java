@@ -4,13 +4,16 @@ import io.effectivelyonce.core.config.ForeignOptions;
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.core.config.OptionRules;
 import io.effectivelyonce.core.config.OptionValues;
+import io.effectivelyonce.delivery.config.DeliveryOptions;
 import io.effectivelyonce.delivery.template.FormatOptions;
 import io.effectivelyonce.delivery.template.LocalizedOption;
 import io.effectivelyonce.delivery.template.Markup;
 import io.effectivelyonce.http.auth.CredentialOptions;
+import io.effectivelyonce.sink.collision.OffsetUse;
 import io.effectivelyonce.sink.task.SinkOptions;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigDef;
 
 /** All options with their defaults, validators and documentation. */
@@ -51,8 +54,20 @@ public final class HttpSinkOptions extends SinkOptions {
         ConfigValidator.check(values, rules);
     }
 
+    /** Without keys, signatures and a delivery table, nothing compares the ids of events. */
     @Override
-    protected void checkOnlyInValidation(OptionValues values, OptionRules rules) {
+    protected List<OffsetUse> offsetUses(OptionValues values) {
+        boolean comparesIds = Stream.of(
+                        IdempotencyOptions.HEADER,
+                        IdempotencyOptions.BODY_FIELD,
+                        CredentialOptions.WEBHOOK_SECRETS,
+                        DeliveryOptions.TABLE)
+                .anyMatch(values::isSet);
+        return comparesIds ? OffsetUse.asEventIds(values, "").stream().toList() : List.of();
+    }
+
+    @Override
+    protected void checkOwnOnlyInValidation(OptionValues values, OptionRules rules) {
         DeleteRequestValidator.check(values, rules);
         FormatOptions.requireCurrency(values, rules);
     }

@@ -12,6 +12,7 @@ import io.effectivelyonce.delivery.template.Markup;
 import io.effectivelyonce.delivery.template.MustacheTemplate;
 import io.effectivelyonce.delivery.template.TemplateEncoding;
 import io.effectivelyonce.httpcommon.TlsOptions;
+import io.effectivelyonce.sink.collision.OffsetUse;
 import io.effectivelyonce.sink.event.EventIdOptions;
 import io.effectivelyonce.sink.selector.ForeignPlaceholders;
 import io.effectivelyonce.sink.task.SinkOptions;
@@ -73,7 +74,12 @@ public final class SmtpSinkOptions extends SinkOptions {
     }
 
     @Override
-    protected void checkOnlyInValidation(OptionValues values, OptionRules rules) {
+    protected List<OffsetUse> offsetUses(OptionValues values) {
+        return OffsetUse.asEventIds(values, "").stream().toList();
+    }
+
+    @Override
+    protected void checkOwnOnlyInValidation(OptionValues values, OptionRules rules) {
         FormatOptions.requireCurrency(values, rules);
         AttachmentOptions.checkReferences(values, rules);
     }

@@ -115,6 +115,12 @@ public abstract class ConnectorOptions {
         return values;
     }
 
+    /** Reads a configuration without checking it, so some of the values may be invalid. */
+    protected final OptionValues unchecked(Map<String, String> configured) {
+        Map<String, String> props = normalize(configured);
+        return new ValidationResult(definitions(props).validate(props)).values(props);
+    }
+
     /**
      * Checks each option, then their combination, and then the servers, unless {@code connection.validate} is false.
      */

@@ -19,7 +19,8 @@ import org.apache.kafka.connect.sink.SinkRecord;
 public final class EventIdExtractor {
     private static final String REMEDY =
             "set event.id.from=topic,partition,offset, and if a transform gives several topics the same name, remove"
-                    + " it (table.name.format of the JDBC sink can name one table for all topics)";
+                    + " it (table.name.format of the JDBC sink can name one table for all topics). If the sink has already written,"
+                    + " follow docs/runbook/topics-and-indices.md#topics-that-collide";
 
     private final List<Selector> selectors;
     private final EventIdType type;

@@ -1,11 +1,14 @@
 package io.effectivelyonce.sink.inspect;
 
+import io.effectivelyonce.sink.task.SinkOptions;
 import java.util.Map;
 import org.apache.kafka.connect.sink.SinkConnector;
 
 /** Each sink implements this service, which the CLI finds with a {@code ServiceLoader}. */
 public interface InspectorProvider {
     SinkConnector connector();
+
+    SinkOptions options();
 
     /** Returns the inspector for a configuration whose config providers are resolved. This contacts no server. */
     SinkInspector<?> inspect(Map<String, String> configured);

@@ -6,6 +6,8 @@ import io.effectivelyonce.core.config.OptionRules;
 import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.core.connector.ConnectorOptions;
 import io.effectivelyonce.sink.ErrorTolerance;
+import io.effectivelyonce.sink.collision.OffsetUse;
+import io.effectivelyonce.sink.collision.TopicCollisions;
 import io.effectivelyonce.sink.config.RedriveOptions;
 import io.effectivelyonce.sink.filter.EventFilter;
 import io.effectivelyonce.sink.filter.TypeLists;
@@ -47,6 +49,24 @@ public abstract class SinkOptions extends ConnectorOptions {
     /** States the rules between the sink's own options. */
     protected abstract void checkOwn(OptionValues values, OptionRules rules);
 
+    /** States the sink's own part of {@link #checkOnlyInValidation}. */
+    protected void checkOwnOnlyInValidation(OptionValues values, OptionRules rules) {}
+
+    /** States the sink's own part of {@link #checkIfRefused}. */
+    protected void checkOwnIfRefused(OptionValues values, OptionRules rules) {}
+
+    /** Returns the options by which the sink makes ids or versions from offsets. Some of the values may be invalid. */
+    protected abstract List<OffsetUse> offsetUses(OptionValues values);
+
+    /** Returns the check for colliding topics. The configuration may be invalid, and its secrets may be unresolved. */
+    public final TopicCollisions collisions(Map<String, String> configured) {
+        return collisions(unchecked(configured));
+    }
+
+    private TopicCollisions collisions(OptionValues values) {
+        return new TopicCollisions(values.configured(), offsetUses(values));
+    }
+
     /** Returns the likely mistakes in the sink's own options, which are valid. */
     protected List<String> ownWarnings(OptionValues values) {
         return List.of();
@@ -61,6 +81,18 @@ public abstract class SinkOptions extends ConnectorOptions {
     protected final void check(OptionValues values, OptionRules rules) {
         checkOwn(values, rules);
         ErrorTolerance.check(values.configured(), rules);
+    }
+
+    @Override
+    protected final void checkOnlyInValidation(OptionValues values, OptionRules rules) {
+        collisions(values).refuse(rules);
+        checkOwnOnlyInValidation(values, rules);
+    }
+
+    @Override
+    protected final void checkIfRefused(OptionValues values, OptionRules rules) {
+        collisions(values).refuse(rules);
+        checkOwnIfRefused(values, rules);
     }
 
     @Override

@@ -1,0 +1,40 @@
+package io.effectivelyonce.cli.sink;
+
+import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.sink.collision.TopicCollisions;
+import io.effectivelyonce.sink.task.SinkOptions;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Tells whether a sink takes the offsets of one topic for those of another. Unlike validation, this check knows the
+ * topics that a pattern has in Kafka, and also sees connectors that an earlier release has accepted.
+ *
+ * @param findings a sentence with a remedy for each option by which topics collide
+ * @param doubt why further topics may collide; empty if all of them were checked
+ */
+public record CollidingTopics(List<String> findings, Optional<String> doubt) {
+
+    /** Needs none of the sink's secrets, and asks Kafka only for a pattern of a sink that uses offsets. */
+    public static CollidingTopics of(Sink sink) {
+        SinkOptions options = sink.connector().kind().sink().orElseThrow().options();
+        Map<String, String> config = new HashMap<>(sink.connector().config());
+        // A reference that has no value on this machine stays as it is written.
+        config.replaceAll((option, written) -> CommandException.valueOr(() -> sink.option(option), written));
+        TopicCollisions collisions = options.collisions(config);
+        if (!collisions.arePossible()) {
+            return new CollidingTopics(List.of(), Optional.empty());
+        }
+        return CommandException.valueOr(
+                () -> among(sink.topics(), collisions),
+                new CollidingTopics(
+                        List.of(),
+                        Optional.of("can't check whether the sink's topics collide, because they can't be listed")));
+    }
+
+    private static CollidingTopics among(List<String> topics, TopicCollisions collisions) {
+        return new CollidingTopics(collisions.among(topics), collisions.doubtAbout(topics));
+    }
+}

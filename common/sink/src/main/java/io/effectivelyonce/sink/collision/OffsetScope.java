@@ -1,0 +1,21 @@
+package io.effectivelyonce.sink.collision;
+
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Tells which topics have their offsets compared with each other, such as all topics that share a table. */
+public sealed interface OffsetScope {
+    /** The offsets of all topics are compared, whatever their names are. */
+    record AllTopics() implements OffsetScope {}
+
+    /**
+     * The offsets of two topics are compared if the function gives the same text for their names after the transforms.
+     * It gives none if the name doesn't determine the target.
+     */
+    record ByName(Function<String, Optional<String>> target) implements OffsetScope {}
+
+    /** Returns the scope of ids that contain the topic, which only a transform can make the same. */
+    static OffsetScope sameName() {
+        return new ByName(Optional::of);
+    }
+}

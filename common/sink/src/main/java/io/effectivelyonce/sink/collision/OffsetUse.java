@@ -1,0 +1,67 @@
+package io.effectivelyonce.sink.collision;
+
+import io.effectivelyonce.core.config.OptionValues;
+import io.effectivelyonce.sink.event.CoordinateIdValidator;
+import io.effectivelyonce.sink.event.EventIdOptions;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A sink's use of offsets as ids or as versions, which is right only while no two topics share its scope.
+ *
+ * @param option the option that chooses the offsets
+ * @param harm what happens to topics that collide; it continues a sentence whose subject is those topics
+ * @param remedy the edit that separates the topics
+ */
+public record OffsetUse(String option, OffsetScope scope, String harm, String remedy) {
+    private static final String DROPPED = ", so events of one topic are dropped as duplicates of another's";
+
+    /**
+     * Returns the use of offsets by {@code event.id.from}, in a sink that keeps the ids of all topics in one place.
+     *
+     * @param instead what replaces a transform that merges topics; it continues the words "remove the transform"
+     */
+    public static Optional<OffsetUse> asEventIds(OptionValues values, String instead) {
+        return asIds(EventIdOptions.FROM, values.getList(EventIdOptions.FROM), new OffsetScope.AllTopics(), instead);
+    }
+
+    /**
+     * Returns empty unless the ids consist only of topic, partition and offset.
+     *
+     * @param place tells which topics have their ids in the same place
+     * @param instead what replaces a transform that merges topics; it continues the words "remove the transform"
+     */
+    public static Optional<OffsetUse> asIds(String option, List<String> selectors, OffsetScope place, String instead) {
+        if (selectors.isEmpty() || !selectors.stream().allMatch(CoordinateIdValidator::isCoordinate)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                selectors.contains("topic")
+                        ? new OffsetUse(
+                                option,
+                                OffsetScope.sameName(),
+                                "get the same name from a transform, and with " + option + " the same ids" + DROPPED,
+                                "remove the transform" + instead)
+                        : new OffsetUse(
+                                option,
+                                place,
+                                "get the same ids, because " + option + " leaves out the topic" + DROPPED,
+                                "set " + option + "=topic,partition,offset"));
+    }
+
+    /** Returns this use with a further sentence in its remedy. */
+    public OffsetUse withAlternative(String sentence) {
+        return new OffsetUse(option, scope, harm, remedy + ". " + sentence);
+    }
+
+    /** @param target the word for what the sink writes to, such as "table" */
+    public static OffsetUse asVersions(String option, OffsetScope scope, String target) {
+        return new OffsetUse(
+                option,
+                scope,
+                "are written to one " + target + " while " + option
+                        + " is offset, and offsets of different topics don't show which event is newer",
+                "create a connector for each topic if their keys never overlap, or name a version that the producers"
+                        + " increment");
+    }
+}

@@ -1,0 +1,92 @@
+package io.effectivelyonce.sink.collision;
+
+import io.effectivelyonce.core.config.OptionRules;
+import io.effectivelyonce.core.config.RawOptions;
+import io.effectivelyonce.sink.config.RedriveOptions;
+import io.effectivelyonce.sink.config.TransformedTopicNames;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Finds topics that collide in a sink, because their offsets become the same ids, or versions of the same rows.
+ * Validation checks the topics that the options name, and the CLI those that Kafka has. No task stops for a finding,
+ * because a running connector is correct as long as the keys or offsets of its topics don't meet.
+ */
+public final class TopicCollisions {
+    /** Ends a remedy, because an edit that changes ids can repeat events. */
+    public static final String IF_WRITTEN =
+            ". If the sink has already written, follow docs/runbook/topics-and-indices.md#topics-that-collide";
+
+    private final Map<String, String> config;
+    private final List<OffsetUse> uses;
+    private final TransformedTopicNames names;
+
+    /** A connector that re-drives dead letters uses the offsets of the original topics, which no option names. */
+    public TopicCollisions(Map<String, String> config, List<OffsetUse> uses) {
+        this.config = config;
+        this.uses = RedriveOptions.isEnabled(config) ? List.of() : List.copyOf(uses);
+        this.names = new TransformedTopicNames(config);
+    }
+
+    /** Returns false if no topics can collide, because the sink makes neither ids nor versions from offsets. */
+    public boolean arePossible() {
+        return !uses.isEmpty();
+    }
+
+    /**
+     * Refuses topics that the options name and that collide, and a pattern whose topics all get one name. Any other
+     * pattern may have a single topic, or topics that stay apart.
+     */
+    public void refuse(OptionRules rules) {
+        TopicPattern pattern = new TopicPattern(RawOptions.text(config, "topics.regex"));
+        List<String> named = pattern.regex().isEmpty() ? RawOptions.list(config, "topics") : pattern.spelledOut();
+        for (OffsetUse use : uses) {
+            collision(use, named).ifPresent(problem -> rules.report(use.option(), problem));
+            if (pattern.hasWildcard() && names.mergesWholePattern() && followsFromName(use.scope())) {
+                rules.report(
+                        use.option(),
+                        "all topics of topics.regex " + use.harm() + "; if there is only one topic, name it in topics."
+                                + " Otherwise " + use.remedy() + IF_WRITTEN);
+            }
+        }
+    }
+
+    /** Returns false if the content of a record chooses its target, which can keep topics of one name apart. */
+    private static boolean followsFromName(OffsetScope scope) {
+        return !(scope instanceof OffsetScope.ByName byName)
+                || byName.target().apply("topic").isPresent();
+    }
+
+    /** Returns a sentence with a remedy for each option by which some of these topics collide. */
+    public List<String> among(List<String> topics) {
+        return uses.stream().flatMap(use -> collision(use, topics).stream()).toList();
+    }
+
+    /** Returns a sentence if a transform hides whether these topics collide. */
+    public Optional<String> doubtAbout(List<String> topics) {
+        boolean hidden = topics.size() > 1
+                && uses.stream().anyMatch(use -> use.scope() instanceof OffsetScope.ByName)
+                && topics.stream().map(names::of).anyMatch(Optional::isEmpty);
+        return hidden
+                ? Optional.of("the options don't show which names the transforms give the topics; make sure that no two"
+                        + " topics get the same name, because the sink makes ids or versions from offsets")
+                : Optional.empty();
+    }
+
+    private Optional<String> collision(OffsetUse use, List<String> topics) {
+        Map<String, String> topicOfTarget = new HashMap<>();
+        for (String topic : topics) {
+            Optional<String> target = use.scope() instanceof OffsetScope.ByName scope
+                    ? names.of(topic).flatMap(scope.target())
+                    : Optional.of("");
+            String other = target.isPresent() ? topicOfTarget.putIfAbsent(target.get(), topic) : null;
+            if (other != null && !other.equals(topic)) {
+                return Optional.of(
+                        "the topics " + other + " and " + topic + " " + use.harm() + "; " + use.remedy() + IF_WRITTEN);
+            }
+        }
+        return Optional.empty();
+    }
+}
