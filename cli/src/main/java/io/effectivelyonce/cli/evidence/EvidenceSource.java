@@ -4,6 +4,7 @@ import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.sink.DeliveryKind;
 import io.effectivelyonce.cli.sink.InspectedRecord;
 import io.effectivelyonce.sink.inspect.Evidence;
+import io.effectivelyonce.sink.inspect.RowVersion;
 import io.effectivelyonce.sink.inspect.WriteSet;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +30,9 @@ interface EvidenceSource {
     Optional<String> consumer();
 
     Optional<WriteSet> writeSet(ConsumerRecord<byte[], byte[]> record);
+
+    /** Returns what the version of its row shows about each of these valid records. */
+    List<RowVersion> rowVersions(List<ConsumerRecord<byte[], byte[]>> records);
 
     /** Returns the error with which a task has stopped at this record, if a task has. */
     Optional<String> failure(InspectedRecord record);

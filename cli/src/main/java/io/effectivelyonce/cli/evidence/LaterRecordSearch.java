@@ -34,6 +34,9 @@ final class LaterRecordSearch {
             if (record.id().isPresent() && record.id().equals(other.id())) {
                 return false;
             }
+            if (record.context().unversionedRow.stream().anyMatch(row -> !row.undoes(other, writes))) {
+                return false;
+            }
             return version.isPresent()
                     ? writes.version().orElse(Long.MIN_VALUE) > version.getAsLong()
                     : other.raw().offset() > record.raw().offset();
@@ -52,20 +55,23 @@ final class LaterRecordSearch {
 
     /** Includes the record in the next search if the record overwrites something, and returns whether it does. */
     boolean add(RecordEvidence record) {
-        Optional<WriteSet> writes = sink.source()
-                .writeSet(record.corrected())
-                .filter(known -> !known.overwrites().isEmpty())
-                .filter(known -> known.version().isEmpty() || record.shows(Finding.ABSENT_OR_DELETED));
-        if (writes.isEmpty()) {
+        Optional<WriteSet> writes = sink.source().writeSet(record.corrected());
+        boolean overwrites = writes.filter(known -> !known.overwrites().isEmpty())
+                .filter(known -> known.version().isEmpty() || record.shows(Finding.ABSENT_OR_DELETED))
+                .isPresent();
+        if (!overwrites && record.context().unversionedRow.isEmpty()) {
             return false;
         }
-        record.context().overwrites = true;
+        // An unversioned row gets a version from the record, so earlier records can't undo that record.
+        record.context().overwrites = overwrites;
+        Set<Object> overwritten =
+                overwrites ? writes.get().overwrites() : writes.orElseThrow().touches();
         record.context().later = Optional.empty();
         Candidate candidate = new Candidate(record.withoutValue(), writes.get().version());
         added.add(candidate.record());
         Map<Object, List<Candidate>> byName =
                 candidates.computeIfAbsent(record.position().partition(), absent -> new HashMap<>());
-        Stream.concat(writes.get().overwrites().stream(), Stream.of(keyOf(record.raw())))
+        Stream.concat(overwritten.stream(), Stream.of(keyOf(record.raw())))
                 .forEach(name -> byName.computeIfAbsent(name, absent -> new ArrayList<>(1))
                         .add(candidate));
         return true;

@@ -9,12 +9,15 @@ import io.effectivelyonce.cli.sink.InspectedRecord;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.sink.inspect.DedupeTable;
 import io.effectivelyonce.sink.inspect.Evidence;
+import io.effectivelyonce.sink.inspect.RowVersion;
 import io.effectivelyonce.sink.inspect.WriteSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.connect.errors.ConnectException;
 
 /**
  * Gets the evidence from a sink's real servers. It loads no plugin and contacts no target until a record is looked up.
@@ -25,6 +28,7 @@ final class LiveEvidenceSource implements EvidenceSource {
     private final boolean failedBeforeTheSink;
     private final boolean toleratesErrors;
     private ConfigHistory configHistory;
+    private boolean cannotReadVersions;
 
     LiveEvidenceSource(Sink sink) {
         this.sink = sink;
@@ -57,6 +61,28 @@ final class LiveEvidenceSource implements EvidenceSource {
     @Override
     public Optional<WriteSet> writeSet(ConsumerRecord<byte[], byte[]> record) {
         return sink.records().writeSet(record);
+    }
+
+    /** A version that can't be read counts as none, so that the operator can still decide with --force. */
+    @Override
+    public List<RowVersion> rowVersions(List<ConsumerRecord<byte[], byte[]>> records) {
+        if (sink.option("version.column").isEmpty()) {
+            return Collections.nCopies(records.size(), new RowVersion.NotHigher());
+        }
+        if (!cannotReadVersions) {
+            try {
+                return sink.inspector()
+                        .rowVersions(records.stream()
+                                .map(raw -> sink.records().decode(raw).orElseThrow())
+                                .toList());
+            } catch (ConnectException e) {
+                cannotReadVersions = true;
+                sink.cluster()
+                        .report()
+                        .warn("the versions of the rows can't be read, so none counts: " + e.getMessage());
+            }
+        }
+        return Collections.nCopies(records.size(), new RowVersion.Cleared());
     }
 
     /**

@@ -57,6 +57,9 @@ public record RecordEvidence(
         /** {@link SharedVersionComparison} sets this if an earlier change of the row has the same version. */
         Optional<Judgement> bySharedVersion = Optional.empty();
 
+        /** {@link UnversionedRow} sets this for a plan, if the sink has versions and the record's row has none. */
+        Optional<UnversionedRow> unversionedRow = Optional.empty();
+
         /** {@link LaterRecordSearch} sets this for a record whose order among the records of its key matters. */
         boolean overwrites;
 
@@ -248,6 +251,13 @@ public record RecordEvidence(
      */
     boolean mayBeDeletedLater() {
         return shows(Finding.ABSENT_OR_DELETED) && state() == RecordState.NOT_APPLIED;
+    }
+
+    /** Returns whether the record's row has no version, or was deleted by a later record that has left none. */
+    boolean lacksVersionInTarget() {
+        return context.unversionedRow
+                .filter(row -> row == UnversionedRow.OVERWRITTEN || context.later.isPresent())
+                .isPresent();
     }
 
     /**

@@ -94,7 +94,7 @@ public enum ReplayEffect {
         return switch (record.asRead().finding()) {
             case UNPROTECTED -> record.isPassed() ? REPEAT : UNCOMMITTED;
             // Nothing bounds how long the sink takes, so the key window may end before the request is sent.
-            case REPEATABLE -> record.asRead().protectedUntil().isPresent() ? RESENT_WITH_KEY : DUPLICATE;
+            case REPEATABLE -> record.asRead().protectedUntil().isPresent() ? RESENT_WITH_KEY : ofVersioned(record);
             case OVERWRITES, ABSENT_OR_DELETED -> record.isUnread() ? FIRST : OVERWRITE;
             default ->
                 record.context().later.filter(later -> !later.unread()).isPresent()
@@ -102,6 +102,10 @@ public enum ReplayEffect {
                         ? UNDO
                         : ofUnclaimed(record);
         };
+    }
+
+    private static ReplayEffect ofVersioned(RecordEvidence record) {
+        return record.lacksVersionInTarget() ? OVERWRITE : DUPLICATE;
     }
 
     /** Returns the effect of a record that the sink would record in its target, and that the target doesn't show. */
@@ -162,14 +166,20 @@ public enum ReplayEffect {
                 record.state() == RecordState.REJECTED
                         ? "the sink's table or ids are newer than its dead letter"
                         : record.why();
+            case OVERWRITE -> whyOverwrites(record);
             case IN_DOUBT -> record.why();
             case RESENT_WITH_KEY ->
                 record.target().rejected() ? record.why() : record.asRead().reason();
-            case OVERWRITE ->
-                of(record).trustsOtherVersions(record)
-                        ? "version.from has changed since, so the stored versions don't protect against it"
-                        : record.asRead().reason();
             default -> record.asRead().reason();
         };
+    }
+
+    private static String whyOverwrites(RecordEvidence record) {
+        if (record.lacksVersionInTarget()) {
+            return "no version protects its row, as after a switch from another sink";
+        }
+        return of(record).trustsOtherVersions(record)
+                ? "version.from has changed since, so the stored versions don't protect against it"
+                : record.asRead().reason();
     }
 }

@@ -100,6 +100,7 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
      * order.
      */
     public void prepareWriting(List<RecordEvidence> records) {
+        UnversionedRow.lookUp(records, source);
         LaterRecordSearch search = new LaterRecordSearch(this);
         records.forEach(search::add);
         search.finish(records.stream().map(RecordEvidence::position).collect(Collectors.toSet()));
@@ -192,7 +193,10 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
         ReplayPlan plan = new ReplayPlan();
         read(
                 ranges,
-                each -> each.mayBeDeletedLater() || ReplayEffect.mayUndoLater(each),
+                batch -> UnversionedRow.lookUp(batch, source),
+                each -> each.mayBeDeletedLater()
+                        || ReplayEffect.mayUndoLater(each)
+                        || each.context().unversionedRow.equals(Optional.of(UnversionedRow.INSERTED)),
                 record -> false,
                 action.andThen(plan::add));
         return plan;
@@ -201,6 +205,16 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
     /** @param postpone gets each record whose id is new to this read, and returns true if the caller judges it later */
     void read(
             List<OffsetRange> ranges,
+            Predicate<RecordEvidence> needsLater,
+            Predicate<RecordEvidence> postpone,
+            Consumer<RecordEvidence> action) {
+        read(ranges, batch -> {}, needsLater, postpone, action);
+    }
+
+    /** @param complete adds to the evidence of a batch of records, before any of them is judged */
+    private void read(
+            List<OffsetRange> ranges,
+            Consumer<List<RecordEvidence>> complete,
             Predicate<RecordEvidence> needsLater,
             Predicate<RecordEvidence> postpone,
             Consumer<RecordEvidence> action) {
@@ -225,7 +239,11 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
         for (OffsetRange range : ranges) {
             for (long from = range.from(); from < range.until(); from += SLICE) {
                 OffsetRange slice = range.notBefore(from).before(from + SLICE);
-                source.read(List.of(slice), batch -> gather(batch).forEach(step));
+                source.read(List.of(slice), batch -> {
+                    List<RecordEvidence> gathered = gather(batch);
+                    complete.accept(gathered);
+                    gathered.forEach(step);
+                });
                 if (search.size() >= SLICE / 2 || slice.until() == range.until()) {
                     search.finish(Set.of()).forEach(action);
                 }

@@ -16,11 +16,13 @@ import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.event.EventContent;
 import io.effectivelyonce.sink.inspect.Evidence;
 import io.effectivelyonce.sink.inspect.Finding;
+import io.effectivelyonce.sink.inspect.RowVersion;
 import io.effectivelyonce.sink.inspect.WriteSet;
 import io.effectivelyonce.sink.task.DetachedTask;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -366,6 +368,11 @@ final class SimulatedSink implements EvidenceSource, RepairSteps {
                                 ? new WriteSet(row, row, OptionalLong.of(value.event()))
                                 : WriteSet.of(row, kind.overwrites()))
                 .filter(reach -> value.content() != Content.UNREADABLE && record.key()[0] != filteredKey);
+    }
+
+    @Override
+    public List<RowVersion> rowVersions(List<ConsumerRecord<byte[], byte[]>> records) {
+        return Collections.nCopies(records.size(), new RowVersion.NotHigher());
     }
 
     @Override

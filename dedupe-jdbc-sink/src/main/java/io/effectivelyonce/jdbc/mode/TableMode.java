@@ -11,6 +11,7 @@ import io.effectivelyonce.jdbc.dialect.Dialect;
 import io.effectivelyonce.jdbc.row.ColumnValue;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.table.RowPreview;
+import io.effectivelyonce.jdbc.table.RowVersionReader;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.event.Fingerprint;
 import io.effectivelyonce.sink.event.MetadataFields;
@@ -20,6 +21,7 @@ import io.effectivelyonce.sink.inspect.RowVersion;
 import io.effectivelyonce.sink.inspect.WriteSet;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -83,8 +85,9 @@ final class TableMode implements WriteMode {
     @Override
     public WriteSet writeSet(SinkRecord record, Change change) {
         RowChange row = Change.Row.in(change);
-        return WriteSet.of(Set.of(row.rowId()), config.keyed() && config.guard().isEmpty())
-                .withVersion(row.version());
+        Set<Object> touches = Set.of(row.rowId());
+        boolean overwrites = config.keyed() && config.guard().isEmpty();
+        return new WriteSet(touches, overwrites ? touches : Set.of(), row.version(), row.deletion());
     }
 
     @Override
@@ -120,12 +123,11 @@ final class TableMode implements WriteMode {
     @Override
     public List<RowVersion> rowVersions(List<Change> changes, OnDemandConnection database) {
         List<RowChange> rows = changes.stream().map(Change.Row::in).toList();
-        return rows.isEmpty()
-                ? List.of()
+        return rows.isEmpty() || config.guard().isEmpty()
+                ? Collections.nCopies(rows.size(), new RowVersion.NotHigher())
                 : database.run(
                         "reading the versions of rows",
-                        connection -> new RowPreview(rows.get(0).table(), others -> dialect.tables(connection, others))
-                                .rowVersions(rows));
+                        connection -> new RowVersionReader(others -> dialect.tables(connection, others)).read(rows));
     }
 
     @Override

@@ -5,13 +5,10 @@ import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.row.RowChange;
-import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.inspect.Effect;
-import io.effectivelyonce.sink.inspect.RowVersion;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,29 +56,6 @@ public final class RowPreview {
                                 new CaseInsensitiveKeyWarning(access).warning(table, change))
                         .flatMap(Optional::stream)
                         .collect(Collectors.joining(" ")));
-    }
-
-    /** Returns what the version of its row shows about each change. */
-    public List<RowVersion> rowVersions(List<RowChange> changes) throws SQLException, DatabaseException {
-        List<RowVersion> versions = new ArrayList<>();
-        Map<TableName, TableDefinition> tables = new HashMap<>();
-        for (RowChange change : changes) {
-            if (!tables.containsKey(change.table())) {
-                tables.put(change.table(), definition(change));
-            }
-            EncodedChange key = EncodedChange.keyOf(change, tables.get(change.table()), config.encoder());
-            RowState row = access.states(List.of(key), false).get(0);
-            boolean isStale = WritePlanner.outcomeIfLate(key, row).equals(Optional.of(Outcome.STALE));
-            if (isStale) {
-                versions.add(new RowVersion.Higher(row.floor().orElseThrow()));
-            } else {
-                versions.add(
-                        row.exists() && row.version().orElse(-1) < 0
-                                ? new RowVersion.Cleared()
-                                : new RowVersion.NotHigher());
-            }
-        }
-        return versions;
     }
 
     private Effect planned(String action, TableDefinition table, RowChange change) throws SQLException {

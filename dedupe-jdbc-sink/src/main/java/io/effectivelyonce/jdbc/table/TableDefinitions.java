@@ -52,6 +52,18 @@ public final class TableDefinitions {
     }
 
     /**
+     * Reads the change's table as it is, to look up the change's key. Returns empty if the table doesn't exist. Must be
+     * called between transactions.
+     */
+    Optional<TableDefinition> existing(RowChange change) throws SQLException, DatabaseException {
+        read(change.table());
+        if (known.containsKey(change.table())) {
+            checkKeys(change.table(), List.of(change));
+        }
+        return Optional.ofNullable(known.get(change.table()));
+    }
+
+    /**
      * Returns whether the cached definitions fit these changes, so that no table has to be read, created or altered.
      */
     boolean isPrepared(List<RowChange> changes) {

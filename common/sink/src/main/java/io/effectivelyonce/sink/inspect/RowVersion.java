@@ -10,6 +10,12 @@ public sealed interface RowVersion {
      */
     record Cleared() implements RowVersion {}
 
+    /**
+     * The row doesn't exist, and no version of a delete is stored, so another sink may have deleted it after the
+     * record. Only a sink that deletes rows finds this, and only for a record that would insert the row.
+     */
+    record MayBeDeleted() implements RowVersion {}
+
     /** Nothing shows that the record is stale. */
     record NotHigher() implements RowVersion {}
 }

@@ -12,15 +12,20 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * @param touches everything that the record writes
  * @param overwrites the part in which the record would undo a later record if it were written after that one
  * @param version the version that orders the records of a key, or empty if their offsets order them
+ * @param deletes whether the record deletes a row in table mode
  */
-public record WriteSet(Set<Object> touches, Set<Object> overwrites, OptionalLong version) {
+public record WriteSet(Set<Object> touches, Set<Object> overwrites, OptionalLong version, boolean deletes) {
+
+    public WriteSet(Set<Object> touches, Set<Object> overwrites, OptionalLong version) {
+        this(touches, overwrites, version, false);
+    }
 
     public static WriteSet of(Set<Object> touches, boolean overwrites) {
         return new WriteSet(touches, overwrites ? touches : Set.of(), OptionalLong.empty());
     }
 
     public WriteSet withVersion(OptionalLong given) {
-        return new WriteSet(touches, overwrites, given);
+        return new WriteSet(touches, overwrites, given, deletes);
     }
 
     /** Returns the element that stands for everything written under the record's key. */

@@ -11,6 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
+import java.time.Instant;
+import java.util.List;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -111,6 +113,47 @@ class DatabaseCommandsIT extends AbstractOffsetsIT {
         awaitStatus("idle");
 
         assertThat(amounts()).containsExactly("1", "2", "2");
+    }
+
+    @Test
+    void trustsNoRowWithoutVersion() throws Exception {
+        sql("create table NAME (id int primary key, amount int constraint small check (amount < 100), version bigint)");
+        useDatabase("connection.");
+        useQueue();
+        set("connector.class=DedupeJdbcSink", "insert.mode=upsert", "pk.mode=record_key", "pk.fields=id");
+        set("dedupe.mode=none", "delete.enabled=true", "dedupe.consumer=NAME-old");
+        send("1", "{\"amount\":701}");
+        send("1", "{\"amount\":1}");
+        send("2", "{\"amount\":702}");
+        send("2", null);
+        send("3", "{\"amount\":703}");
+        send("no number", "{\"amount\":4}");
+        deploy();
+        awaitOffset(6);
+        connect().delete(name);
+        awaitCommand().until(() -> stack.admin.describeConsumerGroups(List.of(group())).all().get().get(group()).members().isEmpty());
+        Instant switched = Instant.now();
+        set("version.from=offset", "version.column=version", "dedupe.consumer=NAME");
+        deploy();
+        send("5", "{\"amount\":705}");
+        send("5", "{\"amount\":5}");
+        send("6", "{\"amount\":706}");
+        send("6", null);
+        awaitOffset(10);
+        sql("alter table NAME drop constraint small");
+
+        for (String undoing : List.of("NAME:0:0", "NAME:0:2")) {
+            run("dead-letters redrive NAME --execute --record " + undoing).exits(1).prints("may undo a later event");
+        }
+        assertThat(run("replay NAME --from beginning --json").exits(1).json().get("records"))
+                .filteredOn(row -> row.path("why").asText().startsWith("no version protects its row"))
+                .extracting(row -> row.get("records").asInt())
+                .containsExactly(3);
+
+        run("replay NAME --from " + switched).exits(0).prints("verdict: safe");
+        run("dead-letters redrive NAME --execute --record NAME:0:4 --record NAME:0:6 --record NAME:0:8")
+                .exits(0);
+        assertThat(amounts()).containsExactly("1", "5", "703");
     }
 
     @Test

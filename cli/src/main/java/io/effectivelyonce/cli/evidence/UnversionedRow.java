@@ -1,0 +1,46 @@
+package io.effectivelyonce.cli.evidence;
+
+import io.effectivelyonce.sink.inspect.Finding;
+import io.effectivelyonce.sink.inspect.RowVersion;
+import io.effectivelyonce.sink.inspect.WriteSet;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Says why no version protects a record's row, although its sink compares versions. That is so if the sink has replaced
+ * another one, or if the versions were cleared.
+ */
+enum UnversionedRow {
+    /** The row has no version, so the record overwrites whatever later records have written. */
+    OVERWRITTEN,
+    /** The row is absent and no delete is remembered, so the record brings it back if a later record has deleted it. */
+    INSERTED;
+
+    /**
+     * Adds the state of its row to the evidence of each record that the sink would write again. Only plans ask for
+     * that, because it costs a query of the target.
+     */
+    static void lookUp(List<RecordEvidence> records, EvidenceSource source) {
+        List<RecordEvidence> written = records.stream()
+                .filter(record -> record.shows(Finding.REPEATABLE) || record.shows(Finding.NOT_APPLIED))
+                .filter(record -> !record.isUnread())
+                .toList();
+        List<RowVersion> rows = source.rowVersions(
+                written.stream().map(RecordEvidence::corrected).toList());
+        for (int i = 0; i < written.size(); i++) {
+            written.get(i).context().unversionedRow = of(rows.get(i));
+        }
+    }
+
+    private static Optional<UnversionedRow> of(RowVersion row) {
+        if (row instanceof RowVersion.Cleared) {
+            return Optional.of(OVERWRITTEN);
+        }
+        return row instanceof RowVersion.MayBeDeleted ? Optional.of(INSERTED) : Optional.empty();
+    }
+
+    /** Returns whether the record would undo this later record of its row. An unread one will win by its version. */
+    boolean undoes(RecordEvidence later, WriteSet writes) {
+        return !later.isUnread() && (this == OVERWRITTEN || writes.deletes());
+    }
+}

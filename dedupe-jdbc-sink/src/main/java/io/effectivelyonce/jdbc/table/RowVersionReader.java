@@ -1,0 +1,101 @@
+package io.effectivelyonce.jdbc.table;
+
+import io.effectivelyonce.database.ConnectionFactory;
+import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.SqlStateClassifier;
+import io.effectivelyonce.database.TableName;
+import io.effectivelyonce.jdbc.row.RowChange;
+import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.inspect.RowVersion;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.apache.kafka.connect.errors.ConnectException;
+
+/** Tells the CLI what the version of its row shows about a change, without writing, locking or altering anything. */
+public final class RowVersionReader {
+    private static final int KEYS_PER_QUERY = 500;
+
+    private record Group(TableName table, List<String> keyNames) {}
+
+    private final TableModeContext access;
+    private final IdentityHashMap<RowChange, RowVersion> found = new IdentityHashMap<>();
+
+    public RowVersionReader(Function<ConnectionFactory, TableModeContext> access) {
+        this.access = access.apply(() -> {
+            throw new ConnectException("reading the versions of rows changes no table");
+        });
+    }
+
+    /**
+     * Returns a result for each change. A change without a table or with an invalid key has no row that it could harm.
+     */
+    public List<RowVersion> read(List<RowChange> changes) throws SQLException, DatabaseException {
+        Map<Group, List<RowChange>> groups =
+                changes.stream().collect(Collectors.groupingBy(each -> new Group(each.table(), each.keyNames())));
+        for (List<RowChange> group : groups.values()) {
+            access.connection().setAutoCommit(false);
+            Optional<TableDefinition> table = new TableDefinitions(access).existing(group.get(0));
+            access.connection().setAutoCommit(true);
+            for (int from = 0; table.isPresent() && from < group.size(); from += KEYS_PER_QUERY) {
+                readValid(table.get(), group.subList(from, Math.min(from + KEYS_PER_QUERY, group.size())));
+            }
+        }
+        return changes.stream()
+                .map(change -> found.getOrDefault(change, new RowVersion.NotHigher()))
+                .toList();
+    }
+
+    /** One invalid key fails the whole query, so the changes are then halved until that key is alone. */
+    private void readValid(TableDefinition table, List<RowChange> changes) throws SQLException {
+        if (!tryToRead(table, changes) && changes.size() > 1) {
+            readValid(table, changes.subList(0, changes.size() / 2));
+            readValid(table, changes.subList(changes.size() / 2, changes.size()));
+        }
+    }
+
+    private boolean tryToRead(TableDefinition table, List<RowChange> changes) throws SQLException {
+        try {
+            List<EncodedChange> keys = new ArrayList<>();
+            changes.forEach(change ->
+                    keys.add(EncodedChange.keyOf(change, table, access.config().encoder())));
+            List<RowState> rows = states(keys);
+            for (int i = 0; i < changes.size(); i++) {
+                found.put(changes.get(i), versionOf(keys.get(i), rows.get(i)));
+            }
+            return true;
+        } catch (RecordException invalidKey) {
+            return false;
+        } catch (SQLException e) {
+            if (SqlStateClassifier.causeOf(access.kind(), e).kind() != DatabaseException.Kind.RECORD) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    /** Before a task has first started, the guard table doesn't exist. */
+    private List<RowState> states(List<EncodedChange> keys) throws SQLException {
+        boolean remembersDeletes =
+                access.deletedRows().isPresent() && access.deletedRows().get().exists(access.connection());
+        return remembersDeletes ? access.states(keys, false) : access.rows().read(keys, false);
+    }
+
+    private RowVersion versionOf(EncodedChange key, RowState row) {
+        if (WritePlanner.outcomeIfLate(key, row).equals(Optional.of(Outcome.STALE))) {
+            return new RowVersion.Higher(row.floor().orElseThrow());
+        }
+        if (row.exists()) {
+            return row.version().orElse(-1) < 0 ? new RowVersion.Cleared() : new RowVersion.NotHigher();
+        }
+        return access.config().deletes().isPresent() && row.deleted().isEmpty() && !key.deletion()
+                ? new RowVersion.MayBeDeleted()
+                : new RowVersion.NotHigher();
+    }
+}
