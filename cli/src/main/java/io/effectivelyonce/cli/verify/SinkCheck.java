@@ -244,8 +244,9 @@ final class SinkCheck {
         return record.target()
                 .claimsBegan()
                 .map(time -> "records of " + record.raw().topic() + " from before its claims, which began at "
-                        + time.truncatedTo(ChronoUnit.MINUTES) + ". If that was its first write after a restore or a"
-                        + " failover, the database has lost these events; replay them as in"
+                        + time.truncatedTo(ChronoUnit.MINUTES) + ". That is normal if the sink has replaced another"
+                        + " one, whose records it must not apply again. If that was its first write after a restore or a"
+                        + " failover, the database has lost these events; see"
                         + " docs/runbook/failover.md#if-the-standby-was-older-than-the-sink")
                 .orElse("records from before the rows of its table, which began later or has lost its older rows");
     }

@@ -116,6 +116,19 @@ class DatabaseCommandsIT extends AbstractOffsetsIT {
     }
 
     @Test
+    void advisesNoReplayAfterSwitch() throws Exception {
+        jdbcSink();
+        pay(1, 2);
+        deployAt(1);
+        awaitOffset(2);
+
+        run("verify NAME --since beginning")
+                .exits(0)
+                .prints("before its claims", "must not apply again")
+                .hides("replay");
+    }
+
+    @Test
     void trustsNoRowWithoutVersion() throws Exception {
         sql("create table NAME (id int primary key, amount int constraint small check (amount < 100), version bigint)");
         useDatabase("connection.");
@@ -131,7 +144,14 @@ class DatabaseCommandsIT extends AbstractOffsetsIT {
         deploy();
         awaitOffset(6);
         connect().delete(name);
-        awaitCommand().until(() -> stack.admin.describeConsumerGroups(List.of(group())).all().get().get(group()).members().isEmpty());
+        awaitCommand()
+                .until(() -> stack.admin
+                        .describeConsumerGroups(List.of(group()))
+                        .all()
+                        .get()
+                        .get(group())
+                        .members()
+                        .isEmpty());
         Instant switched = Instant.now();
         set("version.from=offset", "version.column=version", "dedupe.consumer=NAME");
         deploy();
@@ -143,7 +163,9 @@ class DatabaseCommandsIT extends AbstractOffsetsIT {
         sql("alter table NAME drop constraint small");
 
         for (String undoing : List.of("NAME:0:0", "NAME:0:2")) {
-            run("dead-letters redrive NAME --execute --record " + undoing).exits(1).prints("may undo a later event");
+            run("dead-letters redrive NAME --execute --record " + undoing)
+                    .exits(1)
+                    .prints("may undo a later event");
         }
         assertThat(run("replay NAME --from beginning --json").exits(1).json().get("records"))
                 .filteredOn(row -> row.path("why").asText().startsWith("no version protects its row"))
