@@ -2,12 +2,15 @@ package io.effectivelyonce.elasticsearch.integration.indices;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.elasticsearch.ElasticsearchInspector;
 import io.effectivelyonce.elasticsearch.VersionedElasticsearchSinkTask;
 import io.effectivelyonce.elasticsearch.integration.ElasticsearchExtension;
 import io.effectivelyonce.elasticsearch.integration.TestConfigs;
 import io.effectivelyonce.elasticsearch.integration.crashes.AnswerInterceptor;
 import io.effectivelyonce.elasticsearch.integration.servers.AbstractServerVersionIT;
 import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.sink.inspect.SinkInspector;
+import io.effectivelyonce.sink.redrive.RestampedRecord;
 import io.effectivelyonce.sink.task.DetachedTask;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
@@ -88,6 +91,26 @@ class FailureStoreIT {
                     .singleElement()
                     .satisfies(letter -> assertThat(letter.reason()).contains("failure store"));
         }
+    }
+
+    /** Only the server knows that this name is a data stream, which would get the queue's time as its timestamp. */
+    @Test
+    void takesNoTimestampFromQueue() {
+        try (SinkTaskHarness task = TestConfigs.start(server.url(), options)) {
+            task.write(event("first", "level"));
+        }
+        SinkRecord late = event("late", "level");
+        try (SinkInspector<?> inspector =
+                new ElasticsearchInspector.Provider().inspect(TestConfigs.products(server.url(), options))) {
+            assertThat(inspector.refusesTimestampOf(new RestampedRecord(late))).isTrue();
+        }
+
+        options.put("redrive.dead.letters", "true");
+        try (SinkTaskHarness task = TestConfigs.start(server.url(), options)) {
+            assertThat(task.awaitFailureAt(SinkRecords.restampedDeadLetter(0, late)))
+                    .hasMessageContaining("reapply SINK --record " + stream);
+        }
+        assertThat(server.count(stream)).isEqualTo(1);
     }
 
     /** The server runs the pipeline before it notices that a data stream takes no versions. */
