@@ -1,0 +1,76 @@
+package io.effectivelyonce.cli.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.effectivelyonce.cli.AbstractCommandIT;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A pattern gets a second topic, which validation can't foresee. {@code OffsetUsesTest} has each sink's cases. */
+class CollidingTopicsIT extends AbstractCommandIT {
+    private static final String COLLISION = "collision: ";
+
+    @BeforeEach
+    void mergeTopicsOfPattern() {
+        config.remove("topics");
+        set(
+                "topics.regex=NAME(-.*)?",
+                "transforms=merge",
+                "transforms.merge.type=org.apache.kafka.connect.transforms.RegexRouter",
+                "transforms.merge.regex=([^-]*)-.*",
+                "transforms.merge.replacement=$1");
+    }
+
+    @Test
+    void separatesIdsWithoutDoublingRows() throws Exception {
+        jdbcSink();
+        pay(1, 2);
+        deploy();
+        awaitOffset(2);
+        connect().stop(name);
+        run("status NAME --verbose").hides(COLLISION);
+
+        addTopic("{\"amount\":11}", "{\"amount\":12}", "{\"amount\":13}");
+        connect().resume(name);
+        awaitStatus("idle");
+        assertThat(amounts()).containsExactly("1", "2", "13");
+        run("status NAME").exits(1).prints(COLLISION + "the topics " + name + " and " + name + "-eu");
+        run("preview NAME" + WORKERS_JARS).exits(1).prints(COLLISION, "outcome: accepted");
+
+        connect().stop(name);
+        config.remove("transforms");
+        set("dedupe.consumer=NAME-v2");
+        deploy();
+        connect().resume(name);
+        // The second topic has claimed the id that this record has under the first consumer name.
+        pay(3);
+
+        awaitOffset(3);
+        assertThat(amounts()).containsExactly("1", "2", "3", "13");
+        run("status NAME --verbose").exits(0).hides(COLLISION);
+    }
+
+    @Test
+    void reportsVersionsOnlyInSharedIndex() throws Exception {
+        searchSink();
+        set("version.from=offset", "index.name.format=${topic}");
+        addTopic("{}");
+
+        run("preview " + configFile() + WORKERS_JARS).exits(1).prints(COLLISION, "one index");
+        run("status " + configFile()).exits(1).prints(COLLISION);
+
+        set("transforms.merge.replacement=$0-copy");
+        run("preview " + configFile() + WORKERS_JARS).exits(0).hides("collision", "collide");
+        set("transforms.merge.type=com.example.Router");
+        run("status --verbose " + configFile()).prints(COLLISION + "the options don't show");
+        run("status " + configFile()).hides("one index");
+    }
+
+    private void addTopic(String... values) throws Exception {
+        stack.servers.kafka().createTopic(name + "-eu", 1);
+        for (String value : values) {
+            stack.producer.send(new ProducerRecord<>(name + "-eu", "k", value)).get();
+        }
+    }
+}
