@@ -46,7 +46,8 @@ final class BulkItemClassifier {
             return conflict(operation, item);
         }
         String error = item + ", index " + operation.key().index();
-        if (status >= 500) {
+        // A shard that has just failed, as on a full disk, has the status of a missing index.
+        if (status >= 500 || (status == 404 && item.errorType().contains("shard"))) {
             return serverError(item, error);
         }
         if (status == 409 || status == 429 || status == 408) {

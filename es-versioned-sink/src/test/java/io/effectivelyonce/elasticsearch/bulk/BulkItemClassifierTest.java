@@ -53,6 +53,8 @@ class BulkItemClassifierTest {
         "429, cluster_block_exception",
         "503, unavailable_shards_exception",
         "500, already_closed_exception",
+        "404, shard_not_found_exception",
+        "404, illegal_index_shard_state_exception",
         "403, cluster_block_exception",
         "403, index_create_block_exception",
         "400, index_closed_exception"
