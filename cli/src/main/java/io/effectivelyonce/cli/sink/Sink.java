@@ -3,6 +3,7 @@ package io.effectivelyonce.cli.sink;
 import io.effectivelyonce.cli.connect.ConnectClient;
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.ConnectorKind;
+import io.effectivelyonce.cli.connect.PluginVersions;
 import io.effectivelyonce.cli.connect.WorkerConfig;
 import io.effectivelyonce.cli.kafka.ClientSettings;
 import io.effectivelyonce.cli.kafka.KafkaAdmin;
@@ -238,9 +239,10 @@ public final class Sink implements AutoCloseable {
         if (connector.status().isPresent()) {
             SinkConnector own = provider.connector();
             List<String> installed = connect().versions(own.getClass().getName());
-            if (!installed.contains(own.version())) {
-                throw CommandException.refused("the workers have the sink in version " + installed
-                        + ", and this CLI in " + own.version() + "; use the CLI of their version");
+            Optional<String> running = PluginVersions.choose(installed, option("connector.plugin.version"));
+            if (!running.equals(Optional.of(own.version()))) {
+                throw CommandException.refused("the workers run the sink in version " + running.orElse("none")
+                        + ", and this CLI is of version " + own.version() + "; use the CLI of their version");
             }
         }
     }
