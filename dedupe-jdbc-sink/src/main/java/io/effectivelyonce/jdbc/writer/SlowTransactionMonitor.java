@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc.writer;
 
 import io.effectivelyonce.core.RepeatedWarning;
+import io.effectivelyonce.core.metrics.WaitingMetrics;
 import io.effectivelyonce.sink.Coordinates;
 import io.effectivelyonce.sink.PendingRecord;
 import java.time.Duration;
@@ -17,7 +18,7 @@ import org.slf4j.LoggerFactory;
 final class SlowTransactionMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(SlowTransactionMonitor.class);
 
-    static final Duration SLOW = Duration.ofSeconds(30);
+    static final Duration SLOW = WaitingMetrics.SLOW_TRANSACTION;
 
     private record InProgress(long since, Optional<PendingRecord<JdbcEvent>> first) {}
 

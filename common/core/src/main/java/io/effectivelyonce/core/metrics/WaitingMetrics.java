@@ -1,5 +1,6 @@
 package io.effectivelyonce.core.metrics;
 
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +17,9 @@ public final class WaitingMetrics {
     public static final Metric SINCE = Metric.of(
             "waiting-since-ms",
             "When the first of those records began to wait, in milliseconds since 1970; 0 if none waits.");
+
+    /** Records count as waiting once their transaction has taken this long. */
+    public static final Duration SLOW_TRANSACTION = Duration.ofSeconds(30);
 
     /** A wait, and when it began in milliseconds since 1970. */
     public record Wait(long since, WaitCause cause) {}

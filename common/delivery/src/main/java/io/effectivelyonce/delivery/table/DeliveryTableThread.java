@@ -10,6 +10,7 @@ import io.effectivelyonce.database.SqlStateHints;
 import io.effectivelyonce.delivery.config.DeliveryConfig;
 import io.effectivelyonce.delivery.config.DeliveryOptions;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -37,7 +38,11 @@ public final class DeliveryTableThread implements RequestLog {
     private final Executor caller;
     private final TableQueue queue;
     private final Scheduler.Started thread;
+    private final InstantSource clock;
     private boolean worked;
+
+    /** When the present transaction began, in milliseconds since 1970; 0 if there is none. */
+    private volatile long transactionSince;
 
     /**
      * Starts the thread; it connects when there is something to write.
@@ -57,7 +62,9 @@ public final class DeliveryTableThread implements RequestLog {
         this.queue = new TableQueue(scheduler);
         this.outage = new Outage("Writing to the delivery table", config.retry(), scheduler);
         this.caller = caller;
+        this.clock = scheduler;
         waiting.add(outage::since, () -> waitCause);
+        waiting.add(this::slowSince, () -> WaitCause.LOCK);
         this.thread = scheduler.start(
                 config.name() + "-delivery-table",
                 this::run,
@@ -91,10 +98,27 @@ public final class DeliveryTableThread implements RequestLog {
                 if (work.size() > 0) {
                     writeUntilDone(work);
                 }
+                transactionSince = clock.millis();
                 connection.forgetIfDue();
+                transactionSince = 0;
             }
         } finally {
             connection.close();
+        }
+    }
+
+    /** A commit can hang without an error, as it does on MySQL while the binary log's disk is full. */
+    private long slowSince() {
+        long since = transactionSince;
+        return since == 0 || clock.millis() - since < WaitingMetrics.SLOW_TRANSACTION.toMillis() ? 0 : since;
+    }
+
+    private Runnable write(TableWork work) throws DatabaseException {
+        transactionSince = clock.millis();
+        try {
+            return transaction.write(work);
+        } finally {
+            transactionSince = 0;
         }
     }
 
@@ -105,7 +129,7 @@ public final class DeliveryTableThread implements RequestLog {
             BooleanSupplier staleCredentials = connection.staleCredentialsCheck();
             try {
                 long start = System.nanoTime();
-                Runnable callbacks = transaction.write(part);
+                Runnable callbacks = write(part);
                 if (LOG.isDebugEnabled()) {
                     LOG.debug(
                             "Transaction with {} committed in {} ms",
@@ -137,7 +161,8 @@ public final class DeliveryTableThread implements RequestLog {
         if ((failure.kind() == Kind.CONFIGURATION && !mayBeTemporary) || queue.isClosed()) {
             throw new ConnectException(reason);
         }
-        waitCause = failure.waitCause();
+        // In the task's note, UNAVAILABLE stands for the receiver, so that the CLI can name the right server.
+        waitCause = failure.waitCause() == WaitCause.UNAVAILABLE ? WaitCause.TARGET : failure.waitCause();
         queue.pause(outage.failed(failure.sqlState(), reason));
     }
 
