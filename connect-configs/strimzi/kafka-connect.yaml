@@ -46,7 +46,7 @@ spec:
     producer.transaction.timeout.ms: 300000
     worker.sync.timeout.ms: 45000
     session.timeout.ms: 20000
-    scheduled.rebalance.max.delay.ms: 60000
+    scheduled.rebalance.max.delay.ms: 0
     offset.flush.interval.ms: 5000
     config.providers: env
     config.providers.env.class: org.apache.kafka.common.config.provider.EnvVarConfigProvider

@@ -9,6 +9,7 @@ import io.effectivelyonce.endtoend.Folder;
 import io.effectivelyonce.endtoend.environment.CommandRun;
 import io.effectivelyonce.localstack.LocalStack;
 import io.effectivelyonce.localstack.connect.ConnectRest;
+import io.effectivelyonce.localstack.connect.WorkerSettings;
 import io.effectivelyonce.localstack.database.Database;
 import io.effectivelyonce.localstack.kafka.KafkaBroker;
 import io.effectivelyonce.localstack.server.ManagedServer;
@@ -37,7 +38,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs the sample worker, both kinds of source and a sink on three brokers, which are restarted and fail while events
+ * Runs two sample workers, both kinds of source and a sink on three brokers, which are restarted and fail while events
  * are written. No timeout of the samples is changed, and nobody restarts a task.
  */
 @Tag("slow")
@@ -70,9 +71,8 @@ class BrokerMaintenanceIT {
         stack = LocalStack.in(Folder.emptied(checkout.target().resolve("tests/broker-maintenance")))
                 .postgres()
                 .threeBrokers()
-                .connect(worker -> worker.unchangedProperties(checkout.configs().resolve("worker.properties"))
-                        .plugin("debezium-postgres")
-                        .plugin(checkout.bundle()))
+                .connect(this::equip)
+                .connect(this::equip)
                 .start();
         admin = stack.kafka().admin();
         stack.kafka().createTopic(TOPIC, 4);
@@ -87,6 +87,12 @@ class BrokerMaintenanceIT {
         rest().put(DEBEZIUM, checkout.config(DEBEZIUM));
         rest().put(SINK, checkout.config(SINK));
         CONNECTORS.forEach(connector -> rest().awaitRunning(connector, LIMIT));
+    }
+
+    private void equip(WorkerSettings worker) {
+        worker.unchangedProperties(checkout.configs().resolve("worker.properties"))
+                .plugin("debezium-postgres")
+                .plugin(checkout.bundle());
     }
 
     private Database createShop(String name) throws SQLException {
@@ -134,7 +140,7 @@ class BrokerMaintenanceIT {
         }
     }
 
-    /** The silent broker also coordinates the worker's group, so the worker's heartbeats hang too. */
+    /** The silent broker also coordinates the workers' group, so the workers' heartbeats hang too. */
     private void silenceLeader() throws Exception {
         patiently().ignoreException(ExecutionException.class).until(() -> {
             admin.electLeaders(ElectionType.PREFERRED, null).partitions().get();
