@@ -173,6 +173,11 @@ public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
     }
 
     @Override
+    protected Optional<String> indexOf(ConvertedRecord<BulkOperation> read) {
+        return Optional.of(read.event().key().index());
+    }
+
+    @Override
     protected DetachedTask newTask(Map<String, String> props) {
         // An index can't be made to take a version that it refuses, so this sink lacks the choice "apply".
         Map<String, String> own = new LinkedHashMap<>(props);

@@ -1,5 +1,6 @@
 package io.effectivelyonce.cli.command;
 
+import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
@@ -7,6 +8,7 @@ import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.status.ConnectorStatus;
 import io.effectivelyonce.cli.status.PrometheusText;
+import io.effectivelyonce.cli.status.StatusQuery;
 import java.io.Console;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -130,9 +132,10 @@ final class StatusCommand extends AbstractCommand {
     private List<ConnectorStatus> query(Cluster cluster, Consumer<RuntimeException> onFailure) {
         ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE);
         try {
-            List<CompletableFuture<ConnectorStatus>> results = cluster.connectors(connectors).stream()
-                    .map(each ->
-                            CompletableFuture.supplyAsync(() -> new ConnectorStatus(cluster, each, onFailure), threads))
+            List<Connector> chosen = cluster.connectors(connectors);
+            StatusQuery query = new StatusQuery(cluster, onFailure);
+            List<CompletableFuture<ConnectorStatus>> results = chosen.stream()
+                    .map(each -> CompletableFuture.supplyAsync(() -> query.of(each), threads))
                     .toList();
             return results.stream().map(CompletableFuture::join).toList();
         } catch (CompletionException e) {

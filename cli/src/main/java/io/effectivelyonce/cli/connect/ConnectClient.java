@@ -33,7 +33,17 @@ public final class ConnectClient {
         this.http = http;
     }
 
+    /** A starting worker lists no connectors, so an empty list counts only once the worker has started. */
     public List<Connector> connectors() {
+        List<Connector> listed = list();
+        if (!listed.isEmpty()) {
+            return listed;
+        }
+        http.requireStarted();
+        return list();
+    }
+
+    private List<Connector> list() {
         return http.get("/connectors?expand=info&expand=status")
                 .valueStream()
                 // Connect lists a connector that is being deleted without its configuration.

@@ -22,6 +22,12 @@ import javax.net.ssl.SSLException;
 
 /** Sends requests to Connect's REST API, and repeats them while the workers rebalance. */
 public final class ConnectHttp {
+    /** Connect's text for a request that a worker could not pass on to the leader. It doesn't name the address. */
+    public static final String LEADER_UNREACHABLE = "IO Error trying to forward REST request";
+
+    public static final String LEADER_REMEDY =
+            "give each worker a rest.advertised.host.name and a rest.advertised.port that the other workers can reach";
+
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /**
@@ -33,6 +39,10 @@ public final class ConnectHttp {
     private static final Duration READING = Duration.ofSeconds(30);
     private static final Duration CHANGING = Duration.ofMinutes(2);
     private static final Pattern TRANSIENT_ERROR = Pattern.compile("(?i)rebalanc|timed out|haven't stopped completely");
+    private static final String SILENT = "doesn't respond in time; check the brokers, because a worker waits for them."
+            + " If they are healthy, check --connect, and see the worker's log";
+    private static final String STARTING = "is still starting, and runs no connector yet; if that lasts, check the"
+            + " brokers, and see docs/reference/deployment.md#when-a-worker-is-killed";
 
     private final String address;
     private final Optional<String> authorization;
@@ -61,17 +71,37 @@ public final class ConnectHttp {
     JsonNode send(String method, String path, Object body) {
         Duration limit = method.equals("GET") ? READING : CHANGING;
         String json = body == null ? "" : JSON.valueToTree(body).toString();
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address + path))
-                .timeout(limit)
-                .header("Accept", "application/json")
+        HttpRequest request = request(path, limit)
                 .header("Content-Type", "application/json")
-                .method(method, HttpRequest.BodyPublishers.ofString(json));
-        authorization.ifPresent(value -> request.header("Authorization", value));
-        return Polling.until(limit, () -> bodyUnlessBusy(exchange(request.build())))
+                .method(method, HttpRequest.BodyPublishers.ofString(json))
+                .build();
+        return Polling.until(limit, () -> bodyUnlessBusy(exchange(request, SILENT)))
                 .orElseThrow(() -> failure("is still busy with a rebalance or a stop; run the command again"));
     }
 
-    private HttpResponse<String> exchange(HttpRequest request) {
+    /**
+     * Fails if the worker hasn't read its topics yet. A worker before Kafka 3.9 has no {@code /health}, but leaves a
+     * request for a single connector unanswered until then, whether that connector exists or not.
+     */
+    void requireStarted() {
+        int health = exchange(request("/health", READING).build(), SILENT).statusCode();
+        if (health == 503) {
+            throw failure(STARTING);
+        }
+        if (health == 404) {
+            exchange(request("/connectors/any", READING).build(), STARTING);
+        }
+    }
+
+    private HttpRequest.Builder request(String path, Duration limit) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address + path))
+                .timeout(limit)
+                .header("Accept", "application/json");
+        authorization.ifPresent(value -> request.header("Authorization", value));
+        return request;
+    }
+
+    private HttpResponse<String> exchange(HttpRequest request, String meaningOfSilence) {
         try {
             return client.send(request, HttpResponse.BodyHandlers.ofString());
         } catch (SSLException e) {
@@ -79,8 +109,7 @@ public final class ConnectHttp {
                     "has no trusted certificate for this name; check the address, or give its authority with --ca-file");
         } catch (IOException e) {
             if (e instanceof HttpTimeoutException && !(e instanceof HttpConnectTimeoutException)) {
-                throw failure("doesn't respond in time; check the brokers, because a worker waits for them. If they"
-                        + " are healthy, check --connect, and see the worker's log");
+                throw failure(meaningOfSilence);
             }
             throw failure(
                     "doesn't respond; check --connect, or give a configuration file in place of the connector's name");
@@ -103,6 +132,10 @@ public final class ConnectHttp {
         String message = body.path("message").asText("check --connect");
         if (status == 409 || (status == 500 && TRANSIENT_ERROR.matcher(message).find())) {
             return Optional.empty();
+        }
+        if (message.contains(LEADER_UNREACHABLE)) {
+            throw failure("can't reach another worker, such as the leader; run the command again, and if that doesn't"
+                    + " help, " + LEADER_REMEDY);
         }
         if (status >= 300) {
             throw failure("responds with status " + status + ": " + Texts.withoutInvalidValue(message));

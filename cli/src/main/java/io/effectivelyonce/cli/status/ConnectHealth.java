@@ -1,5 +1,6 @@
 package io.effectivelyonce.cli.status;
 
+import io.effectivelyonce.cli.connect.ConnectHttp;
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.ConnectorKind;
 import io.effectivelyonce.cli.connect.ReusedOffsets;
@@ -11,12 +12,19 @@ import java.util.Optional;
 
 /** Diagnoses a connector from the state that Connect's REST API reports for it and its tasks. */
 final class ConnectHealth {
+    /** Connect waits for the whole delay even if the lost worker returns earlier. */
+    private static final String WAIT_FOR_REBALANCE = "wait for the rebalance. After a worker has left, that takes the"
+            + " workers' scheduled.rebalance.max.delay.ms, five minutes by default, even if that worker starts again";
+
     private ConnectHealth() {}
 
     /** Returns empty if the connector and its tasks are running, or if the connector was read from a file. */
     static Optional<Health> of(Connector connector) {
         if (!connector.failures().isEmpty()) {
             String why = connector.failures().get(0);
+            if (connector.failedWith(ConnectHttp.LEADER_UNREACHABLE)) {
+                why = "its worker can't reach the leader of the workers: " + why;
+            }
             return Optional.of(new Health(Health.State.FAILED, why, withPrecaution(connector, remedy(connector, why))));
         }
         if (connector.is("PAUSED") || connector.is("STOPPED")) {
@@ -33,16 +41,25 @@ final class ConnectHealth {
         if (connector.is("RUNNING") && tasks.isEmpty()) {
             // A mirror has no task as long as it finds no topic, and no rebalance changes that.
             String remedy = "ask again in a moment. If it still has none, check that it has something to read, such as"
-                    + " a mirror's topics, and see the worker's log";
+                    + " a mirror's topics, and that its worker reaches the leader's rest.advertised.host.name; see the"
+                    + " worker's log";
             return Optional.of(new Health(Health.State.UNASSIGNED, "the connector has no task", remedy));
         }
         if (connector.status().isPresent() && (tasks.isEmpty() || tasks.contains("UNASSIGNED"))) {
-            // Connect waits for the whole delay even if the lost worker returns earlier.
-            String remedy = "wait for the rebalance. After a worker has left, that takes the workers'"
-                    + " scheduled.rebalance.max.delay.ms, five minutes by default, even if that worker starts again";
-            return Optional.of(new Health(Health.State.UNASSIGNED, "a task runs on no worker", remedy));
+            return Optional.of(new Health(Health.State.UNASSIGNED, "a task runs on no worker", WAIT_FOR_REBALANCE));
         }
         return Optional.empty();
+    }
+
+    /**
+     * Connect goes on reporting the tasks of a killed worker as running, and often those of a stopped one, until
+     * another worker starts them.
+     */
+    static Health ofAbsentTasks(String evidence) {
+        return new Health(
+                Health.State.UNASSIGNED,
+                "Connect reports its tasks as running, but " + evidence,
+                WAIT_FOR_REBALANCE + ". If no worker has left, see the worker's log");
     }
 
     /** A mirror that runs after a move appends old records to new ones, and can form a loop with the mirror back. */
@@ -71,6 +88,9 @@ final class ConnectHealth {
                 || RecordPosition.namedIn(failure).isPresent();
         String path = "/connectors/" + connector + "/";
         String restart = "POST " + path + String.join(" and " + path, connector.restarts());
+        if (connector.failedWith(ConnectHttp.LEADER_UNREACHABLE)) {
+            return "unless the leader was just restarting, " + ConnectHttp.LEADER_REMEDY + ". Then " + restart;
+        }
         if (connector.isRefusedByKafka()) {
             return "check its Kafka login and its grants (" + ClientSettings.GRANTS_PAGE + "), and " + restart;
         }

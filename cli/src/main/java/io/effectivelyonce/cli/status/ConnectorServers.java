@@ -51,6 +51,28 @@ final class ConnectorServers {
                 .orElse("");
     }
 
+    /** Returns the names of all servers that {@link #URL_OPTIONS} lists, as alternatives. */
+    String names() {
+        return Stream.of(URL_OPTIONS)
+                .filter(option -> !RawOptions.text(config, option).isEmpty())
+                .map(this::name)
+                .collect(Collectors.joining(" or "));
+    }
+
+    /** Returns the name of the server with a sink's tables or indices, which for requests is the delivery table's. */
+    String storeName() {
+        return name(storeOption());
+    }
+
+    /** Returns that name if the server accepts no connection from this machine. */
+    Optional<String> unreachableStore() {
+        return unreachable(storeOption());
+    }
+
+    private String storeOption() {
+        return config.containsKey("delivery.connection.url") ? "delivery.connection.url" : "connection.url";
+    }
+
     /** Returns the name of the first server that accepts no connection from this machine. */
     Optional<String> unreachable() {
         return unreachable(URL_OPTIONS);

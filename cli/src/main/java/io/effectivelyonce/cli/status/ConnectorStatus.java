@@ -6,6 +6,7 @@ import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Cluster;
+import io.effectivelyonce.cli.sink.Sink;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -36,11 +37,8 @@ public final class ConnectorStatus {
     final Health health;
     Optional<Long> lag = Optional.empty();
 
-    /**
-     * Queries the connector's servers. A failure goes to the handler, so that it doesn't hide the status of other
-     * connectors.
-     */
-    public ConnectorStatus(Cluster cluster, Connector connector, Consumer<RuntimeException> onFailure) {
+    /** Queries the connector's servers once. */
+    ConnectorStatus(Cluster cluster, Connector connector, Consumer<RuntimeException> onFailure) {
         this.connector = connector;
         this.health = diagnose(cluster, onFailure);
         advice.addAll(UnsafeSettings.of(connector, cluster.worker()));
@@ -48,14 +46,36 @@ public final class ConnectorStatus {
 
     private Health diagnose(Cluster cluster, Consumer<RuntimeException> onFailure) {
         try {
-            return cluster.asSink(connector)
-                    .map(sink -> new SinkStatus(sink, this).check())
-                    .orElseGet(() -> SourceHealth.of(this, cluster));
+            return cluster.asSink(connector).map(this::check).orElseGet(() -> SourceHealth.of(this, cluster));
         } catch (CommandException | KafkaException e) {
             onFailure.accept(e);
             return ConnectHealth.of(connector)
                     .orElse(new Health(Health.State.CANNOT_KNOW, Texts.messageOf(e), "repair that, and ask again"));
         }
+    }
+
+    /** Closes the sink's connections at once, because a query can check the same sink many times. */
+    private Health check(Sink sink) {
+        try (sink) {
+            return new SinkStatus(sink, this).check();
+        }
+    }
+
+    /** Returns whether the connector should run, and has a task that runs on no worker. */
+    boolean lacksWorker() {
+        List<String> tasks = connector.taskStates();
+        // The polling source is called stuck if rows wait for such a task.
+        return isStalled()
+                && (tasks.contains("UNASSIGNED") || (health.state() == Health.State.UNASSIGNED && !tasks.isEmpty()));
+    }
+
+    /**
+     * Returns whether the connector delivers nothing, although it hasn't failed and nobody has paused or stopped it.
+     */
+    boolean isStalled() {
+        return (health.state() == Health.State.STUCK || health.state() == Health.State.UNASSIGNED)
+                && !connector.is("PAUSED")
+                && !connector.is("STOPPED");
     }
 
     void add(Notice.Kind kind, String text, boolean urgent) {

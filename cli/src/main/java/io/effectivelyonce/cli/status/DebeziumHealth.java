@@ -16,6 +16,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Diagnoses a Debezium connector by logging in to its database with its credentials. On PostgreSQL it also checks the
@@ -55,7 +56,28 @@ final class DebeziumHealth {
             FROM listed, unnest(ARRAY(SELECT privilege FROM lacking WHERE name ~* regex)) AS privilege
             ORDER BY 1""";
 
+    /** Debezium doesn't use its slot during a snapshot, but has a session with an open transaction then. */
+    private static final String UNREAD_SLOT = """
+            SELECT 1 FROM pg_replication_slots WHERE slot_name = ? AND NOT active AND NOT pg_is_in_recovery()
+                AND NOT EXISTS (SELECT FROM pg_stat_activity WHERE datname = current_database()
+                    AND backend_type = 'client backend' AND application_name LIKE 'Debezium%' AND backend_xmin IS NOT NULL)""";
+
     private DebeziumHealth() {}
+
+    /** Returns empty unless the connector reads PostgreSQL, and the database shows that its task doesn't run. */
+    static Optional<Health> absentTask(Connector connector, WorkerConfig worker) throws SQLException {
+        Optional<ConnectionConfig> login = SourceDatabase.login(connector, worker);
+        boolean waitsAtStart = Stream.of("snapshot.delay.ms", "streaming.delay.ms")
+                .anyMatch(option -> !connector.written(option).matches("0*"));
+        if (login.isEmpty() || !SharedSlotCheck.usesSlot(connector) || waitsAtStart) {
+            return Optional.empty();
+        }
+        String slot = new DebeziumOptions(worker.resolve(connector.config())).slot();
+        try (Connection connection = ConnectionFactory.connect(login.get().within(ServerCheck.STEP_SECONDS))) {
+            return Sql.text(connection, UNREAD_SLOT, slot)
+                    .map(found -> ConnectHealth.ofAbsentTasks("nothing reads the replication slot " + slot));
+        }
+    }
 
     /**
      * Returns the state RUNNING if nothing is wrong, and for a connector whose database the CLI doesn't support.

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Writes the results of {@code status} in Prometheus' text format. They include figures that only Kafka knows and no
@@ -26,8 +27,9 @@ public final class PrometheusText {
         add("state", label + ",state=\"" + Texts.word(status.health.state()) + "\"}", 1);
         status.lag.ifPresent(lag -> add("lag", label + "}", lag));
         status.gauges.forEach((gauge, value) -> add(gauge.name().toLowerCase(Locale.ROOT), label + "}", value));
-        status.notices.keySet().stream()
-                .filter(status::isUrgent)
+        // Alerts follow this metric and not the state, and a task that runs nowhere has no metrics of its own.
+        Stream.of(Notice.Kind.values())
+                .filter(kind -> status.isUrgent(kind) || (kind == Notice.Kind.STALLED && status.isStalled()))
                 .forEach(kind -> add("needs_attention", label + ",kind=\"" + Texts.word(kind) + "\"}", 1));
     }
 

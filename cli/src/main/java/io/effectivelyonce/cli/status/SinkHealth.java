@@ -3,6 +3,7 @@ package io.effectivelyonce.cli.status;
 import io.effectivelyonce.cli.connect.ConnectorKind;
 import io.effectivelyonce.cli.deadletters.DeadLetterQueue;
 import io.effectivelyonce.cli.deadletters.DroppedRecords;
+import io.effectivelyonce.cli.kafka.ConsumerGroup;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.sink.OffsetMover;
@@ -31,6 +32,7 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unsettle
     Health diagnose() {
         return ConnectHealth.of(sink.connector())
                 .or(this::lostState)
+                .or(this::absentTasks)
                 .or(this::notedWait)
                 .or(this::hangingTransaction)
                 .or(this::overdueWithoutNote)
@@ -55,19 +57,27 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unsettle
                         .withSince(note.since()));
     }
 
+    /** One member is enough, because it gets the partitions of all others. */
+    private Optional<Health> absentTasks() {
+        ConsumerGroup group = new ConsumerGroup(sink.admin(), sink.group());
+        return sink.connector().status().isPresent() && group.members().isEmpty()
+                ? Optional.of(ConnectHealth.ofAbsentTasks("its consumer group has no member"))
+                : Optional.empty();
+    }
+
     private Optional<Health> notedWait() {
         for (ConsumerRecord<byte[], byte[]> record : backlog.waiting) {
             Optional<TaskNote> note =
                     backlog.recentNote(RecordPosition.of(record).partition());
             if (note.isPresent() && note.get().state() == TaskNote.State.WAITING) {
-                return note.map(
-                        wait -> explain(wait.cause(), RecordPosition.of(record)).withSince(wait.since()));
+                return note.map(wait -> explain(wait.cause(), record).withSince(wait.since()));
             }
         }
         return Optional.empty();
     }
 
-    private Health explain(WaitCause cause, RecordPosition first) {
+    private Health explain(WaitCause cause, ConsumerRecord<byte[], byte[]> record) {
+        RecordPosition first = RecordPosition.of(record);
         return switch (cause) {
             case UNAVAILABLE -> unavailable();
             case SERVER_ERROR ->
@@ -76,7 +86,7 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unsettle
                         "see its log, and the worker's; the task tries again on its own");
             case CREDENTIALS ->
                 Health.stuck(
-                        "the server refuses the credentials: " + serverProblem().orElse(servers.targetName()),
+                        "the server refuses the credentials: " + serverProblem().orElse(servers.names()),
                         "correct the secret, the certificate or the user's rights, as the worker's log says; the task"
                                 + " tries again on its own");
             case RELAY ->
@@ -86,8 +96,10 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unsettle
                         "check mail.from and the login, or have the server allow them; the task tries again on its own");
             case LOCK ->
                 Health.stuck(
-                        "a lock or a slow statement holds up the transaction",
-                        "find the blocking session in pg_stat_activity (on MySQL: SHOW PROCESSLIST), and end it");
+                        "a lock, a slow statement or a hanging commit holds up the transaction on "
+                                + servers.storeName(),
+                        "look in pg_stat_activity (on MySQL: SHOW PROCESSLIST), and end the session that blocks it. If"
+                                + " none does, check the server's disks, such as that of MySQL's binary log");
             case THROTTLED ->
                 new Health(
                         Health.State.BEHIND,
@@ -100,11 +112,7 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unsettle
                                 + " is refused, and the task tries it again; the cause can be the record, a missing row"
                                 + " that it refers to, or a server that is being deployed",
                         "see the worker's log, and: effectively-once preview " + sink.name() + " --record " + first);
-            case TARGET ->
-                Health.stuck(
-                        "a table or index takes no writes"
-                                + serverProblem().map(": "::concat).orElse(""),
-                        "repair it; the worker's log has the server's response" + targetAdvice());
+            case TARGET -> refusedWrites(record);
             case RECONCILE ->
                 new Health(
                         Health.State.BEHIND,
@@ -114,26 +122,50 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unsettle
         };
     }
 
-    private String targetAdvice() {
-        return sink.connector().kind() == ConnectorKind.ELASTICSEARCH_SINK
-                ? ". The waiting records can hold up other indices. If the index is to stay read-only or closed, set "
-                        + "unavailable.index.timeout.ms, with errors.tolerance=all and a dead letter queue, which then gets them"
-                : ". If it says that the sink's own table or rows are gone, restore them before any restart";
+    private Health refusedWrites(ConsumerRecord<byte[], byte[]> record) {
+        Optional<String> server = servers.unreachableStore();
+        if (server.isPresent()) {
+            return down(server.get());
+        }
+        if (sink.connector().kind() == ConnectorKind.ELASTICSEARCH_SINK) {
+            return IndexHealth.of(sink, record)
+                    .orElseGet(() -> takesNoWrites("an index", "a full disk, a missing shard or a missing master"));
+        }
+        return takesNoWrites(
+                "a table",
+                "a full disk. If it says that the sink's own table or rows are gone, restore them before any restart");
     }
 
-    /** A task can't connect to a running server either if TLS fails, which only validation tells apart. */
-    private Health unavailable() {
-        Optional<String> server = servers.unreachable();
-        Optional<String> problem = server.isEmpty() ? serverProblem() : Optional.empty();
-        if (problem.isPresent()) {
-            return Health.stuck(
-                    "the task can't reach " + servers.targetName() + "; checked from this machine: " + problem.get(),
-                    "repair that; the task continues on its own");
-        }
+    private Health takesNoWrites(String what, String examples) {
         return Health.stuck(
-                "the server is down or can't be reached: "
-                        + server.or(() -> servers.unreachable("reconcile.url")).orElse(servers.targetName()),
-                "bring it back; the task continues on its own");
+                what + " on " + servers.storeName() + " takes no writes"
+                        + serverProblem().map(": "::concat).orElse(""),
+                "repair it; the worker's log has the server's reason, such as " + examples);
+    }
+
+    /**
+     * A server that accepts connections isn't down. It may have a full disk, or TLS may fail, which only validation
+     * tells apart.
+     */
+    private Health unavailable() {
+        Optional<String> server = servers.unreachable().or(() -> servers.unreachable("oauth2.token.url"));
+        if (server.isPresent()) {
+            return down(server.get());
+        }
+        String why = "the task can't reach or can't write to " + servers.targetName();
+        return serverProblem()
+                .map(problem -> Health.stuck(
+                        why + "; checked from this machine: " + problem, "repair that; the task continues on its own"))
+                .or(() -> servers.unreachable("reconcile.url").map(SinkHealth::down))
+                .orElseGet(() -> Health.stuck(
+                        why,
+                        "repair the cause in the worker's log, such as a full disk or the network; the task continues on"
+                                + " its own"));
+    }
+
+    private static Health down(String server) {
+        return Health.stuck(
+                "the server is down or can't be reached: " + server, "bring it back; the task continues on its own");
     }
 
     private Optional<Health> hangingTransaction() {

@@ -66,9 +66,13 @@ final class SourceHealth {
                 return OutboxHealth.of(status, cluster, reported);
             }
             Health health = DebeziumHealth.of(connector, worker, reported);
-            return health.state() == Health.State.RUNNING && connector.status().isPresent()
-                    ? checkProgress(status, cluster).orElse(health)
-                    : health;
+            if (health.state() != Health.State.RUNNING || connector.status().isEmpty()) {
+                return health;
+            }
+            Health progress = checkProgress(status, cluster).orElse(health);
+            return progress.state() == Health.State.RUNNING
+                    ? DebeziumHealth.absentTask(connector, worker).orElse(progress)
+                    : progress;
         } catch (SQLException e) {
             return reported.orElseGet(() -> explain(e, connector, worker));
         } catch (CommandException | KafkaException e) {

@@ -21,9 +21,10 @@ public final class UnfinishedWork {
     private final ConnectorStatus status;
 
     public UnfinishedWork(Sink sink) {
-        this.status = new ConnectorStatus(sink.cluster(), sink.connector(), failure -> {
-            throw failure;
-        });
+        this.status = new StatusQuery(sink.cluster(), failure -> {
+                    throw failure;
+                })
+                .of(sink.connector());
     }
 
     /** Returns why the sink can't commit what it has read, as a text that follows the sink's name. */

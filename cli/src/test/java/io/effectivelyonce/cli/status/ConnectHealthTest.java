@@ -59,6 +59,15 @@ class ConnectHealthTest {
     }
 
     @Test
+    void namesUnreachableLeader() {
+        Health health = failedBy("org.apache.kafka.connect.runtime.rest.errors.ConnectRestException: IO Error trying to"
+                + " forward REST request: java.net.ConnectException: Connection refused");
+
+        assertThat(health.why()).contains("can't reach the leader");
+        assertThat(health.remedy()).contains("rest.advertised.host.name");
+    }
+
+    @Test
     void advisesNoRebalanceWithoutTasks() {
         assertThat(remedy("RUNNING", "connector.class", "MirrorSource")).contains("something to read");
         assertThat(remedy("UNASSIGNED", "connector.class", "MirrorSource")).contains("wait for the rebalance");

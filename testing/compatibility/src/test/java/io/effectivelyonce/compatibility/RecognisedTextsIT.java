@@ -30,6 +30,7 @@ class RecognisedTextsIT {
                 "haven't stopped completely",
                 "because a rebalance is expected",
                 "Request timed out",
+                "IO Error trying to forward REST request",
                 "task-thread-",
                 "Failed to append record because it was part of a batch",
                 "Timeout expired after",

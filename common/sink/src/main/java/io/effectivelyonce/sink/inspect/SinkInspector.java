@@ -78,6 +78,10 @@ public abstract class SinkInspector<E> implements AutoCloseable {
         return Optional.empty();
     }
 
+    protected Optional<String> indexOf(ConvertedRecord<E> read) {
+        return Optional.empty();
+    }
+
     /** Returns whether the sink compares versions in a database, where a claim doesn't show that a row was written. */
     public boolean hasVersionedRows() {
         return false;
@@ -148,6 +152,15 @@ public abstract class SinkInspector<E> implements AutoCloseable {
         } catch (RecordException e) {
             return Optional.empty();
         }
+    }
+
+    /**
+     * Returns the index of the {@link #cluster} that gets a record, or empty if the record is filtered.
+     *
+     * @throws RecordException if the record is invalid
+     */
+    public final Optional<String> index(SinkRecord record) {
+        return read(record).flatMap(this::indexOf);
     }
 
     /** Returns what a valid record writes under a version from its producer. This needs no server. */

@@ -182,6 +182,13 @@ class SearchCommandsIT extends AbstractVerifyIT {
         awaitStatus("stuck", "set unavailable.index.timeout.ms");
         assertThat(get(name + "-tuesday/_doc/last")).doesNotContain("\"found\":true");
 
+        inIndex("POST", "-monday/_close", "");
+        awaitCommand()
+                .untilAsserted(() -> run("status NAME")
+                        .prints("the index " + name + "-monday is closed")
+                        .hides("unavailable.index.timeout.ms"));
+        inIndex("POST", "-monday/_open", "");
+
         set("unavailable.index.timeout.ms=1000");
         useQueue();
         deploy();

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.effectivelyonce.cli.AbstractCommandIT;
 import io.effectivelyonce.cli.Run;
 import io.effectivelyonce.cli.Service;
+import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.localstack.proxy.TcpProxy;
 import java.net.URI;
+import java.sql.Connection;
+import java.sql.SQLException;
 import org.junit.jupiter.api.Test;
 
 /** What {@code status} says of an HTTP sink. */
@@ -51,6 +54,58 @@ class HttpStatusIT extends AbstractCommandIT {
                             .prints("stuck", "the server responds with a status of 500 or above: " + server)
                             .hides("is down"));
         }
+    }
+
+    @Test
+    void namesDatabaseOfDeliveryTable() throws Exception {
+        try (Service service = new Service(200);
+                Connection other = stack.database.connection()) {
+            httpSink(service);
+            set("delivery.table=NAME");
+            pay(1);
+            deploy();
+            awaitOffset(1);
+            String database = "127.0.0.1:" + stack.servers.postgres().port();
+
+            // The commit hangs without an error, as on MySQL while the binary log's disk is full.
+            Sql.text(other, "select pg_advisory_lock(hashtext(?))", name);
+            atEachCommit("while not pg_try_advisory_xact_lock(hashtext('NAME')) loop perform pg_sleep(0.1); end loop");
+            sql("create constraint trigger trouble after insert on NAME initially deferred"
+                    + " for each row execute function NAME()");
+            pay(2);
+            awaitWaitAtSecondRecord();
+            run("status NAME").exits(1).prints("stuck", "holds up the transaction on " + database);
+
+            atEachCommit("raise disk_full");
+            sql("select pg_terminate_backend(pid) from pg_stat_activity where wait_event = 'PgSleep'"
+                    + " and query ilike '%commit%'");
+            awaitStatus("a table on " + database + " takes no writes");
+            run("status NAME")
+                    .exits(1)
+                    .hides("is down", URI.create(service.url()).getAuthority());
+            assertThat(service.received).hasSize(1);
+
+            atEachCommit("null");
+            awaitOffset(2);
+        }
+    }
+
+    private void atEachCommit(String statement) throws SQLException {
+        sql("create or replace function NAME() returns trigger language plpgsql as $$ begin " + statement
+                + "; return null; end $$");
+    }
+
+    private void awaitWaitAtSecondRecord() {
+        awaitCommand()
+                .until(() ->
+                        stack
+                                .admin
+                                .listConsumerGroupOffsets(group())
+                                .partitionsToOffsetAndMetadata()
+                                .get()
+                                .values()
+                                .stream()
+                                .anyMatch(commit -> commit.metadata().contains("WAITING")));
     }
 
     @Test

@@ -81,6 +81,39 @@ class StatusIT extends AbstractCommandIT {
         awaitStatus("idle");
     }
 
+    /** Connect says the same of a task whose worker has left, for which {@link WorkerTroubleIT} needs two workers. */
+    @Test
+    void findsRunningSinkWithoutMember() throws Exception {
+        jdbcSink();
+        try (TcpProxy closed = new TcpProxy(stack.servers.postgres().port())) {
+            closed.disconnect();
+            set("consumer.override.bootstrap.servers=127.0.0.1:" + closed.port());
+            deploy();
+            connect().awaitRunning(name, LIMIT);
+            String status = "status NAME --prometheus --command-config "
+                    + stack.file("bootstrap.servers=" + stack.servers.kafka().bootstrapServers());
+
+            run(status).exits(1).prints("state=\"unassigned\"} 1", "kind=\"stalled\"} 1");
+
+            connect().pause(name);
+            run(status).prints("state=\"paused\"} 1").hides("needs_attention");
+        }
+    }
+
+    @Test
+    void doesNotCallFullDatabaseDown() throws Exception {
+        jdbcSink();
+        deploy();
+        pay(1);
+        awaitOffset(1);
+        sql("create function NAME() returns trigger language plpgsql as 'begin raise disk_full; end';"
+                + " create trigger full_disk before insert on NAME execute function NAME()");
+        pay(2);
+
+        awaitStatus(
+                "stuck", "can't write to 127.0.0.1:" + stack.servers.postgres().port(), "a full disk");
+    }
+
     @Test
     void namesThrottledRecord() throws Exception {
         try (Service service = new Service(429)) {

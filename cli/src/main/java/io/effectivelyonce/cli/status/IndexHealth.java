@@ -1,0 +1,63 @@
+package io.effectivelyonce.cli.status;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.sink.Sink;
+import java.net.URLEncoder;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+
+/** Asks the search server why the index of a waiting record takes no writes. */
+final class IndexHealth {
+    /** With {@code local}, a node responds although its cluster has no master. */
+    private static final String SETTINGS = "/_settings?flat_settings=true&local=true";
+
+    private IndexHealth() {}
+
+    /** Returns empty if the index's settings show no reason, or can't be read from this machine. */
+    static Optional<Health> of(Sink sink, ConsumerRecord<byte[], byte[]> waiting) {
+        return CommandException.valueOr(
+                () -> sink.records()
+                        .decode(waiting)
+                        .flatMap(sink.inspector()::index)
+                        .flatMap(index -> settings(sink, index).flatMap(settings -> explain(index, settings))),
+                Optional.empty());
+    }
+
+    private static Optional<Map<String, Object>> settings(Sink sink, String index) {
+        String path = "/" + URLEncoder.encode(index, UTF_8) + SETTINGS;
+        return sink.inspector().cluster().flatMap(cluster -> cluster.ask("GET", path, ""));
+    }
+
+    /** Only an index that somebody has made read-only gets the advice to reject its records, as the others recover. */
+    private static Optional<Health> explain(String index, Map<String, Object> response) {
+        JsonNode settings = new ObjectMapper().valueToTree(response);
+        if (isSet(settings, "index.blocks.read_only_allow_delete")) {
+            return Optional.of(
+                    Health.stuck(
+                            "the index " + index
+                                    + " has the block read_only_allow_delete, as when a disk is nearly full",
+                            "free space on the server's disks; the server then lifts the block, and the task continues on its own"));
+        }
+        if (isSet(settings, "index.verified_before_close")) {
+            return Optional.of(
+                    Health.stuck("the index " + index + " is closed", "open it; the task continues on its own"));
+        }
+        if (isSet(settings, "index.blocks.write") || isSet(settings, "index.blocks.read_only")) {
+            return Optional.of(Health.stuck(
+                    "the index " + index + " is read-only, and its records can hold up other indices",
+                    "remove its block. If the index is to stay read-only, set unavailable.index.timeout.ms, with"
+                            + " errors.tolerance=all and a dead letter queue, which then gets its records, but also all"
+                            + " others while a disk is full"));
+        }
+        return Optional.empty();
+    }
+
+    private static boolean isSet(JsonNode settings, String name) {
+        return settings.findValuesAsText(name).contains("true");
+    }
+}
