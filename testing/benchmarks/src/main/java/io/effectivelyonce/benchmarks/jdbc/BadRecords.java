@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 
-/** A sink whose table refuses a random hundredth of the orders, which become dead letters. */
-record BadRecords(SinkConnector sink) implements Candidate {
+/** A sink whose table refuses a random one in so many orders, which become dead letters. */
+record BadRecords(SinkConnector sink, int oneIn) implements Candidate {
     static final String TABLE = "orders_checked";
     static final Map<String, String> QUEUE = Map.of(
             "errors.tolerance", "all",
@@ -27,12 +27,13 @@ record BadRecords(SinkConnector sink) implements Candidate {
     @Override
     public double run(BenchmarkEnvironment environment, int round) throws Exception {
         environment.execute("drop table if exists " + TABLE);
-        environment.execute("create table " + TABLE + " (like orders including all, check (customer % 100 <> 0))");
+        environment.execute(
+                "create table " + TABLE + " (like orders including all, check (customer % " + oneIn + " <> 0))");
         environment.clear();
         Random random = new Random(OrderEvents.SEED);
         long valid = IntStream.range(0, sink.events())
                 .filter(i ->
-                        OrderEvents.order(OrderEvents.Form.SCHEMA, random, i).customer() % 100 != 0)
+                        OrderEvents.order(OrderEvents.Form.SCHEMA, random, i).customer() % oneIn != 0)
                 .count();
         return sink.deliver(environment, name() + "-" + round, valid);
     }

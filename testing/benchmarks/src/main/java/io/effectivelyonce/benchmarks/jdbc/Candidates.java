@@ -128,7 +128,9 @@ final class Candidates {
                 new BareLoop("bare-copy", length.events(), BareLoop.Way.COPY),
                 insert,
                 insertInto("orders_stamped", "ours-stamped-insert"),
-                badRecords(),
+                badRecords(100, fewer(8, insertInto(BadRecords.TABLE, "ours-bad-records"))),
+                badRecords(100, fewer(8, into(BadRecords.TABLE, tableUpsert("ours-table-bad-records")))),
+                badRecords(10_000, insertInto(BadRecords.TABLE, "ours-rare-bad-records")),
                 fewer(3, insertInto("orders_audited", "ours-audited-insert")),
                 sharedTransactions(insertInto("orders_audited", "ours-audited-insert-shared")),
                 WithTables.after(fillStock("stock"), plain),
@@ -298,10 +300,9 @@ final class Candidates {
         return sink;
     }
 
-    private Candidate badRecords() {
-        SinkConnector sink = fewer(8, insertInto(BadRecords.TABLE, "ours-bad-records"));
+    private static Candidate badRecords(int oneIn, SinkConnector sink) {
         sink.config().putAll(BadRecords.QUEUE);
-        return new BadRecords(sink);
+        return new BadRecords(sink, oneIn);
     }
 
     private SinkConnector insertInto(String table, String name) {
