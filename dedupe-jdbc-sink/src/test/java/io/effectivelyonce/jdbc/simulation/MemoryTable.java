@@ -41,7 +41,6 @@ final class MemoryTable {
         }
     };
 
-    private static final ServerError CHECK = new ServerError("23514", "ncheck");
     private static final ServerError NO_PARTITION = new ServerError("23514", "RExecFindPartition");
     private static final ServerError NO_PARENT = new ServerError("23503", "nparent");
     private static final ServerError MISSING = new ServerError("42P01", "");
@@ -124,13 +123,27 @@ final class MemoryTable {
             throw NO_PARTITION.exception();
         }
         if (amount >= TOO_MUCH && hasCheck) {
-            throw CHECK.exception();
+            throw failedCheck(client, n, amount).exception();
         }
         if (lacksParent(client, n, parent)) {
             throw NO_PARENT.exception();
         }
         client.write(new Row(id), n);
         append(client, id, n);
+    }
+
+    /** The error quotes the refused row, the row before or after it, or none, so that the sink also guesses wrongly. */
+    private static ServerError failedCheck(Client client, int n, int amount) {
+        String quoted = switch (n % 4) {
+            case 0 -> n + ", " + amount;
+            case 1 -> Integer.toString(n + 1);
+            case 2 -> Integer.toString(n - 1);
+            default -> "";
+        };
+        if (n % 4 == 1 || n % 4 == 2) {
+            client.note("gets an error that quotes another row");
+        }
+        return new ServerError("23514", "ncheck\0DFailing row contains (" + quoted + ").");
     }
 
     boolean lacksParent(Client client, int n, String parent) {

@@ -57,6 +57,7 @@ class SimulationTest {
                         "commits without the standby",
                         "uses an outdated plan",
                         "deletes claims",
+                        "gets an error that quotes another row",
                         "fails with 08006", // a lost connection
                         "fails with 21000", // a combined write
                         "fails with 23503", // a missing parent
