@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.time.Instant;
@@ -63,6 +64,27 @@ abstract class AbstractOpenSearchIT extends AbstractServerVersionIT {
         createTemplate(name);
         assertWrittenOnceUntilARollover(
                 name, with(with(WRITE_ONCE, "data.stream.type", "LOGS"), "data.stream.dataset", "shop"));
+    }
+
+    @Test
+    void warnsUntilIdIdentifiesEvent() {
+        createTemplate(topic.name());
+
+        assertThat(writeTwoEvents("p1", WRITE_ONCE)).contains("must identify the event");
+        assertThat(server.count(topic.name())).isEqualTo(1);
+
+        assertThat(writeTwoEvents("p2", with(WRITE_ONCE, "document.id.from", "key,value.name")))
+                .doesNotContain("must identify the event");
+        assertThat(server.count(topic.name())).isEqualTo(3);
+    }
+
+    /** Returns the task's log. */
+    private String writeTwoEvents(String key, Map<String, String> config) {
+        return LogCapture.during(() -> {
+            try (SinkTaskHarness task = start(config)) {
+                task.write(topic.product(key, 1)).write(topic.product(key, 2));
+            }
+        });
     }
 
     @Test
