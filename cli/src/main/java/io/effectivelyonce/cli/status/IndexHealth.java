@@ -4,17 +4,21 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.sink.Sink;
 import java.net.URLEncoder;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /** Asks the search server why the index of a waiting record takes no writes. */
 final class IndexHealth {
     /** With {@code local}, a node responds although its cluster has no master. */
     private static final String SETTINGS = "/_settings?flat_settings=true&local=true";
+
+    private static final Pattern READS_RECORD = Pattern.compile("\\$\\{\\s*(key|value|header)\\b");
 
     private IndexHealth() {}
 
@@ -24,8 +28,15 @@ final class IndexHealth {
                 () -> sink.records()
                         .decode(waiting)
                         .flatMap(sink.inspector()::index)
-                        .flatMap(index -> settings(sink, index).flatMap(settings -> explain(index, settings))),
+                        .flatMap(index -> settings(sink, index)
+                                .flatMap(settings -> explain(describe(sink, index, waiting), settings))),
                 Optional.empty());
+    }
+
+    /** The name of an index can contain values of the record, which are not printed. */
+    private static String describe(Sink sink, String index, ConsumerRecord<byte[], byte[]> record) {
+        boolean hasValues = sink.connector().config().values().stream().anyMatch(READS_RECORD.asPredicate());
+        return hasValues ? "of record " + RecordPosition.of(record) : index;
     }
 
     private static Optional<Map<String, Object>> settings(Sink sink, String index) {
