@@ -15,7 +15,8 @@ final class DocumentIdRule implements Rule {
         return Rule.adviseIf(
                 writesOnce && !sink.has(ID_FROM) && !sink.is("key.ignore", "true"),
                 "every event of a key but the first is dropped, because the key is the document id; the id must"
-                        + " identify the event, so name the event's id in " + ID_FROM + ", as"
+                        + " identify the event, so name the event's id in " + ID_FROM
+                        + " while the sink has no lag, as"
                         + " docs/guides/elasticsearch.md#write-logs-to-data-streams-and-rollover-aliases shows. If each"
                         + " event has its own key, set " + ID_FROM + "=key");
     }

@@ -38,8 +38,17 @@ final class SinkRules {
         boolean hasTable = claims ? !sink.is("dedupe.mode", "none") : sink.has(DELIVERY_TABLE);
         String option = claims ? "dedupe.consumer" : "delivery.consumer";
         String inUse = deployed.written(option);
+        boolean lacksName = hasTable && !sink.has(option) && !sink.is("redrive.dead.letters", "true");
+        if (!deployed.name().equals(sink.connector().name())) {
+            // The renaming is only inferred, and a further sink with the same consumer name would miss events.
+            return adviseIf(
+                    lacksName,
+                    "if this file renames " + deployed.name() + ", the sink can apply events again; set " + option + "="
+                            + (inUse.isEmpty() ? deployed.name() : inUse)
+                            + ". If it is a further sink, give it a consumer name of its own instead");
+        }
         return adviseIf(
-                hasTable && !sink.has(option) && !sink.is("redrive.dead.letters", "true"),
+                lacksName,
                 inUse.isEmpty()
                         ? "if you rename the connector, it applies every event again; set " + option + "="
                                 + deployed.name()

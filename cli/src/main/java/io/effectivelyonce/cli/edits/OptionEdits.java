@@ -92,9 +92,16 @@ public final class OptionEdits {
                     (before, after) -> before.isTableMode() && after.isTableMode() && !before.is("pk.mode", "none"),
                     "pk.mode",
                     "pk.fields"),
+            // The id of a document that is written once is the id of its event.
+            new Rule(
+                    Harm.OTHER_IDS,
+                    (before, after) -> before.writesOnce() && !Targets.differ(before, after),
+                    "document.id.from",
+                    "key.ignore",
+                    "routing.from"),
             new Rule(
                     Harm.OTHER_KEY,
-                    (before, after) -> before.isIndex() && !Targets.differ(before, after),
+                    (before, after) -> before.isIndex() && !before.writesOnce() && !Targets.differ(before, after),
                     "document.id.from",
                     "key.ignore",
                     "routing.from"),

@@ -39,7 +39,7 @@ public record Replacement(Connector deployed, Sink file) {
 
     private List<HarmfulEdit> compare(
             SinkOptions before, SinkOptions after, List<ConsumerRecord<byte[], byte[]>> given) {
-        List<HarmfulEdit> ofOptions = new OptionEdits(before, after).all();
+        List<HarmfulEdit> ofOptions = new OptionEdits(before, IndexAliases.withEarlierNames(before, after)).all();
         PositionEdits positions = new PositionEdits(before, after);
         RecordEdits records = new RecordEdits(before, after);
         List<HarmfulEdit> edits = new ArrayList<>();
@@ -75,7 +75,7 @@ public record Replacement(Connector deployed, Sink file) {
                 .orElse("");
         return new HarmfulEdit(
                 "name from '" + deployed.name() + "' to '" + file.name() + "'",
-                "Connect creates a second connector with the same effects" + offsets,
+                "Connect creates a second connector for the same events and the same target" + offsets,
                 Section.NAME);
     }
 

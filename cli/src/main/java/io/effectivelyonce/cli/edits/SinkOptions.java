@@ -25,10 +25,15 @@ final class SinkOptions {
     private final ConnectorKind kind;
     private final OptionValues defaults;
 
+    /** A sink that has replaced another vendor's can set an option under that vendor's name for it. */
+    private final Map<String, String> withAliases;
+
     SinkOptions(Sink sink) {
         this.sink = sink;
         this.kind = sink.connector().kind();
         this.defaults = new OptionValues(Map.of(), kind.options().defaultValues());
+        this.withAliases =
+                kind.sink().orElseThrow().options().normalize(sink.connector().config());
     }
 
     Sink sink() {
@@ -41,7 +46,8 @@ final class SinkOptions {
 
     /** Returns the value as it is written, or its default. References are not resolved, so it can be printed. */
     String written(String option) {
-        String written = sink.connector().written(option);
+        String own = sink.connector().written(option);
+        String written = own.isEmpty() ? RawOptions.text(withAliases, option) : own;
         if (!written.isEmpty()) {
             return written;
         }

@@ -78,6 +78,8 @@ class OptionEditsTest {
             index      |                                  | write.method=create version.from=      | OTHER_WRITE_METHOD
             index      |                                  | index.name.format=b version.from=offset | OTHER_INDEX
             index      |                                  | topic.index.map=orders:sales           | OTHER_INDEX
+            index      | topic.to.external.resource.mapping=orders:a | topic.to.external.resource.mapping=orders:b | OTHER_INDEX
+            index      | version.from= write.method=create | document.id.from=header.id            | OTHER_IDS
             index      | index.name.format=a-${key}       | index.name.format=b-${key}             | OTHER_INDEX
             index      | version.from= write.method=create data.stream.type=logs data.stream.dataset=a | data.stream.dataset=b | OTHER_INDEX
             index      |                                  | document.id.from=value.id              | OTHER_KEY
@@ -129,6 +131,7 @@ class OptionEditsTest {
             index      | index.name.format=a-${key}       | topics=orders,books topic.index.map=books:catalogue
             index      | version.from= key.ignore=true    | version.from=offset write.method=upsert
             index      | delete.when.in=Gone              | delete.mode=soft
+            index      | version.from= index.write.method=create | index.write.method= write.method=create
             index      |                                  | connection.url=http://search,http://search-2 event.id.from=key
             bare       |                                  | event.id.from=key idempotency.key.header=Key delivery.table=sent
             bare       | webhook.secrets=old              | webhook.secrets=new,old

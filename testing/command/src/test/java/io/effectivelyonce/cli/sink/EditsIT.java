@@ -8,6 +8,10 @@ import io.effectivelyonce.cli.AbstractCommandIT;
 import io.effectivelyonce.cli.Run;
 import io.effectivelyonce.cli.Service;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -66,7 +70,14 @@ class EditsIT extends AbstractCommandIT {
                 .prints("changed: name from '" + name + "' to 'renamed'", "reads up to 2 records of " + name + " again")
                 .prints("changed: dedupe.consumer", "#rename-a-connector", "set dedupe.consumer=" + name)
                 .hides("#change-the-event-id", "dedupe.consumer=renamed");
-        assertHarmless("name=second", "statements.pay.sql=insert into NAME values (-:amount)");
+        assertNamed(
+                changed(
+                        "name=renamed",
+                        "dedupe.consumer=NAME",
+                        "statements.pay.sql=INSERT INTO NAME (amount) values (:amount)"),
+                "#rename-a-connector");
+        sql("create table NAME_copy (like NAME)");
+        assertHarmless("name=second", "statements.pay.sql=insert into NAME_copy values (:amount)");
     }
 
     @Test
@@ -90,6 +101,10 @@ class EditsIT extends AbstractCommandIT {
                 "index.name.format=${topic}",
                 "connection.url=" + config.get("connection.url").replace("127.0.0.1", "localhost"));
         assertHarmless(router());
+
+        addAlias(name + ".live");
+        assertHarmless("index.name.format=NAME.live");
+        assertNamed(changed("index.name.format=NAME.live", "version.from=value.v"), "dropped as stale");
     }
 
     @Test
@@ -148,7 +163,7 @@ class EditsIT extends AbstractCommandIT {
             awaitOffset(1);
 
             assertNamed(changed("delivery.consumer=letters"), "delivery.consumer from '" + name + "' to 'letters'");
-            assertNamed(changed("name=renamed", "template.text=Thank you"), "#rename-a-connector");
+            assertNamed(changed("name=renamed", "mail.subject=On its way"), "#rename-a-connector");
             assertHarmless("mail.subject=On its way", "delivery.table=public.deliveries", "delivery.consumer=");
             assertHarmless("name=receipts", "delivery.consumer=receipts", "when.in=Paid");
         }
@@ -184,6 +199,16 @@ class EditsIT extends AbstractCommandIT {
                 .prints("changed: at ", "version.from from 'offset' to 'value.amount'");
         run("replay NAME --from " + afterEdit).exits(0).prints("verdict: safe").hides("changed:");
         assertThat(amounts()).containsExactly("3");
+    }
+
+    private void addAlias(String alias) throws Exception {
+        URI uri = URI.create(stack.servers.elasticsearch().url() + "/" + name + "/_alias/" + alias);
+        HttpRequest request =
+                HttpRequest.newBuilder(uri).PUT(BodyPublishers.noBody()).build();
+        assertThat(HttpClient.newHttpClient()
+                        .send(request, BodyHandlers.discarding())
+                        .statusCode())
+                .isEqualTo(200);
     }
 
     private static String[] router() {
