@@ -47,7 +47,7 @@ class ArchivedGuideIT {
 
         assertThat(followed).anyMatch(path -> path.contains("/etc/")).hasSizeGreaterThan(100);
         assertThat(followed)
-                .anyMatch(path -> path.endsWith("/etc/tables/postgresql/claims.sql"))
+                .anyMatch(path -> path.endsWith("/etc/tables/postgresql"))
                 .anyMatch(path -> path.endsWith("/etc/sink-naive.json"));
         assertThat(broken).isEmpty();
     }
