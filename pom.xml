@@ -104,7 +104,6 @@
     <excluded.integration.tags>!smoke | system | slow</excluded.integration.tags>
     <!-- bin/compatibility builds and tests the Javadoc jars -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
-    <maven.deploy.skip>false</maven.deploy.skip>
     <!-- what tests and plugins log goes to target/*-reports -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- A failed integration test is repeated once. The profile tested reports and judges the repeats. -->
@@ -951,30 +950,23 @@
         <os.jvm>-XX:+UseTransparentHugePages -Xlog:pagesize=off</os.jvm>
       </properties>
     </profile>
-    <!-- What Maven Central asks for: Javadoc, and signatures by the key in MAVEN_GPG_KEY. deploy writes it all to target/central. -->
+    <!-- Adds Javadoc, and copies what the build has tested to target/central. The release workflow signs those files. -->
     <profile>
       <id>release</id>
       <properties>
         <maven.javadoc.skip>false</maven.javadoc.skip>
-        <maven.install.skip>true</maven.install.skip>
         <altDeploymentRepository>central::file:${project.root}/target/central</altDeploymentRepository>
       </properties>
       <build>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-gpg-plugin</artifactId>
-            <version>3.2.8</version>
+            <artifactId>maven-deploy-plugin</artifactId>
             <executions>
               <execution>
-                <id>signatures</id>
-                <goals>
-                  <goal>sign</goal>
-                </goals>
-                <configuration>
-                  <signer>bc</signer>
-                  <skip>${maven.deploy.skip}</skip>
-                </configuration>
+                <id>default-deploy</id>
+                <!-- .ci/run ends with this phase. -->
+                <phase>verify</phase>
               </execution>
             </executions>
           </plugin>

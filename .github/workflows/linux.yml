@@ -8,6 +8,10 @@ on:
         description: The seed of all random tests, instead of their own.
         type: string
         default: ""
+      release:
+        description: Whether to also keep the tested files for Maven Central.
+        type: boolean
+        default: false
 
 permissions:
   contents: read
@@ -30,8 +34,9 @@ jobs:
       - uses: ./.github/actions/setup
         with:
           java-version: ${{ matrix.java }}
-      - run: bash .ci/run verify ${SEED:+"-Dseed=$SEED"}
+      - run: bash .ci/run verify ${SEED:+"-Dseed=$SEED"} ${PROFILE:+"-P$PROFILE"}
         env:
+          PROFILE: ${{ inputs.release && matrix.java == 17 && 'release' || '' }}
           SEED: ${{ inputs.seed }}
       - name: Keep the archives that were tested
         if: matrix.java == 17
@@ -42,6 +47,15 @@ jobs:
           path: |
             bundle/target/effectively-once-*
             */target/effectivelyonce-*
+      - name: Keep the files for Maven Central that were tested
+        if: inputs.release && matrix.java == 17
+        uses: actions/upload-artifact@v7
+        with:
+          name: unsigned
+          if-no-files-found: error
+          path: |
+            target/central
+            !target/central/**/maven-metadata.xml*
       - name: Keep the reports and the servers' logs
         if: failure()
         uses: actions/upload-artifact@v7

@@ -10,11 +10,14 @@ permissions:
 jobs:
   linux:
     uses: ./.github/workflows/linux.yml
+    with:
+      release: true
 
   scan:
     needs: linux
     uses: ./.github/workflows/scan.yml
 
+  # This job can write to the repository and the next one has the key, so both run only GitHub's own actions.
   publish:
     needs: scan
     runs-on: ubuntu-24.04
@@ -28,7 +31,10 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: ./.github/actions/setup
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
       - uses: actions/download-artifact@v8
         with:
           name: archives
@@ -44,32 +50,36 @@ jobs:
             curl --fail --location --retry 3 --create-dirs --output "target/third-party/mariadb-connector-j-$version.tar.gz" \
               "https://github.com/mariadb-corporation/mariadb-connector-j/archive/refs/tags/$version.tar.gz"
           fi
-      - name: Attach the archives, their checksums and the driver's source to the tag
+      - name: Make a draft release with the archives, their checksums and the driver's source
         env:
           GH_TOKEN: ${{ github.token }}
         run: |
           awk '/^## / { section++; next } section == 1' CHANGELOG.md >target/notes.md
-          gh release create "$GITHUB_REF_NAME" --verify-tag --notes-file target/notes.md archives/*/target/* target/third-party/*
+          gh release create "$GITHUB_REF_NAME" --draft --verify-tag --notes-file target/notes.md archives/*/target/* target/third-party/*
 
   sign:
     needs: publish
     if: needs.publish.outputs.has-key == 'true'
     runs-on: ubuntu-24.04
-    timeout-minutes: 45
+    timeout-minutes: 10
     steps:
-      - uses: actions/checkout@v7
+      - uses: actions/download-artifact@v8
         with:
-          persist-credentials: false
-      - uses: ./.github/actions/setup
-      - name: Sign the artifacts for Maven Central
+          name: unsigned
+          path: central
+      - name: Sign the tested files for Maven Central
+        working-directory: central
         env:
-          MAVEN_GPG_KEY: ${{ secrets.GPG_KEY }}
-          MAVEN_GPG_PASSPHRASE: ${{ secrets.GPG_PASSPHRASE }}
+          GPG_KEY: ${{ secrets.GPG_KEY }}
+          GPG_PASSPHRASE: ${{ secrets.GPG_PASSPHRASE }}
         run: |
-          ./mvnw --batch-mode --no-transfer-progress -Prelease -DskipTests deploy
-          (cd target/central && zip --quiet --recurse-paths ../central.zip . --exclude '*/maven-metadata.xml*')
+          gpg --batch --import <<<"$GPG_KEY"
+          find . -type f ! -name '*.md5' ! -name '*.sha1' ! -name '*.asc' | while read -r file; do
+            gpg --batch --pinentry-mode loopback --passphrase-fd 0 --armor --detach-sign "$file" <<<"$GPG_PASSPHRASE"
+          done
+          zip --quiet --recurse-paths ../central.zip .
       - name: Keep them for the upload to Maven Central, which can't be undone and is left to a maintainer
         uses: actions/upload-artifact@v7
         with:
           name: central
-          path: target/central.zip
+          path: central.zip
