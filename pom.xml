@@ -508,6 +508,8 @@
           <version>3.5.0</version>
           <configuration>
             <archive>
+              <!-- Each module whose jar is shipped sets this property, and has the execution "commit" of Ant. -->
+              <manifestFile>${commit.manifest}</manifestFile>
               <manifest>
                 <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
               </manifest>
@@ -683,6 +685,19 @@
           <artifactId>maven-antrun-plugin</artifactId>
           <version>3.2.0</version>
           <executions>
+            <execution>
+              <!-- Writes the commit to commit.mf for the jar's manifest, and to commit.properties for links. -->
+              <id>commit</id>
+              <phase>prepare-package</phase>
+              <goals>
+                <goal>run</goal>
+              </goals>
+              <configuration>
+                <target>
+                  <ant antfile="${project.root}/bundle/src/assembly/build.xml" target="commit"/>
+                </target>
+              </configuration>
+            </execution>
             <execution>
               <!-- Adds the licence texts that jars lack. Each module with an archive gives this a phase. -->
               <id>missing-licences</id>

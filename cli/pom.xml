@@ -14,6 +14,7 @@
   <description>The command effectively-once, which answers operators' questions about the sinks.</description>
 
   <properties>
+    <commit.manifest>${project.build.directory}/commit.mf</commit.manifest>
     <archive.name>effectivelyonce-cli-${project.version}</archive.name>
     <!-- a program, not a library: its archives are attached to the release -->
     <maven.deploy.skip>true</maven.deploy.skip>

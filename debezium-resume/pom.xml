@@ -14,6 +14,7 @@
   <description>A snapshot mode that keeps Debezium from skipping changes after a failover of PostgreSQL.</description>
 
   <properties>
+    <commit.manifest>${project.build.directory}/commit.mf</commit.manifest>
     <archive.name>effectivelyonce-${project.artifactId}-${project.version}</archive.name>
   </properties>
 

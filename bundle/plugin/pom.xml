@@ -16,6 +16,7 @@
   <description>Shared by the plugins' builds: builds the archives that an operator can install and check.</description>
 
   <properties>
+    <commit.manifest>${project.build.directory}/commit.mf</commit.manifest>
     <archive.name>effectivelyonce-${project.artifactId}-${project.version}</archive.name>
     <!-- where the manual of an archive links to -->
     <repository.url>${project.scm.url}</repository.url>
@@ -89,6 +90,9 @@
                   <descriptors>
                     <descriptor>${project.root}/bundle/src/assembly/plugin.xml</descriptor>
                   </descriptors>
+                  <filters>
+                    <filter>${project.build.directory}/commit.properties</filter>
+                  </filters>
                   <finalName>${archive.name}</finalName>
                   <appendAssemblyId>false</appendAssemblyId>
                 </configuration>
@@ -104,7 +108,7 @@
                 <phase>prepare-package</phase>
               </execution>
               <execution>
-                <!-- The manual with links that work in an archive. -->
+                <!-- The manual and the alerts, with links that work in an archive. -->
                 <id>guide</id>
                 <phase>prepare-package</phase>
                 <goals>

@@ -14,6 +14,10 @@
   <name>Effectively Once :: core-common</name>
   <description>Shared by all plugins: options, retries, threads, metrics.</description>
 
+  <properties>
+    <commit.manifest>${project.build.directory}/commit.mf</commit.manifest>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.apache.kafka</groupId>
@@ -54,6 +58,17 @@
 
   <build>
     <plugins>
+      <plugin>
+        <!-- Finds the commit for the manifest. This module has no archive. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>checksums</id>
+            <phase>none</phase>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-source-plugin</artifactId>

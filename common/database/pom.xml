@@ -14,6 +14,10 @@
   <name>Effectively Once :: database-common</name>
   <description>Shared by the plugins with tables in PostgreSQL, MySQL or MariaDB: connections, locks, catalog queries, classification of errors.</description>
 
+  <properties>
+    <commit.manifest>${project.build.directory}/commit.mf</commit.manifest>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.effectivelyonce</groupId>
@@ -72,6 +76,17 @@
 
   <build>
     <plugins>
+      <plugin>
+        <!-- Finds the commit for the manifest. This module has no archive. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>checksums</id>
+            <phase>none</phase>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>

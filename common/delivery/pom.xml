@@ -14,6 +14,10 @@
   <name>Effectively Once :: delivery-common</name>
   <description>What the HTTP sink and the SMTP sink share: the delivery table, retries, templates and tokens.</description>
 
+  <properties>
+    <commit.manifest>${project.build.directory}/commit.mf</commit.manifest>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.effectivelyonce</groupId>
@@ -63,6 +67,17 @@
 
   <build>
     <plugins>
+      <plugin>
+        <!-- Finds the commit for the manifest. This module has no archive. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>checksums</id>
+            <phase>none</phase>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-source-plugin</artifactId>

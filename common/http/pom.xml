@@ -14,6 +14,10 @@
   <name>Effectively Once :: http-common</name>
   <description>The HTTP client of the sinks: TLS, proxy, credentials, time limits.</description>
 
+  <properties>
+    <commit.manifest>${project.build.directory}/commit.mf</commit.manifest>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.effectivelyonce</groupId>
@@ -49,6 +53,17 @@
 
   <build>
     <plugins>
+      <plugin>
+        <!-- Finds the commit for the manifest. This module has no archive. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>checksums</id>
+            <phase>none</phase>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-source-plugin</artifactId>

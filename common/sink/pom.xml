@@ -14,6 +14,10 @@
   <name>Effectively Once :: sink-common</name>
   <description>Shared by the sinks: selectors, outcomes, offset tracking, dead letters.</description>
 
+  <properties>
+    <commit.manifest>${project.build.directory}/commit.mf</commit.manifest>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.effectivelyonce</groupId>
@@ -96,6 +100,17 @@
 
   <build>
     <plugins>
+      <plugin>
+        <!-- Finds the commit for the manifest. This module has no archive. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>checksums</id>
+            <phase>none</phase>
+          </execution>
+        </executions>
+      </plugin>
       <!-- the test classes that other modules use -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -1,8 +1,49 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!-- The steps of packaging that an assembly descriptor can't express. Maven calls them and supplies the properties. -->
-<project name="archives" xmlns:if="ant:if">
+<project name="archives" xmlns:if="ant:if" xmlns:unless="ant:unless">
+  <!--
+    Finds the commit with git, or in commit.txt, where git writes it when it creates a source archive.
+    Links name the commit, because a version may have no tag. If the commit is unknown, they name the branch main.
+  -->
+  <target name="commit">
+    <available property="cloned" file="${project.root}/.git"/>
+    <exec executable="git" dir="${project.root}" outputproperty="found" errorproperty="ignored"
+          failifexecutionfails="false" if:set="cloned">
+      <!-- No tag has the name "none", so git prints the whole hash. -->
+      <arg line="--git-dir=.git describe --always --dirty --abbrev=40 --match=none"/>
+    </exec>
+    <loadfile property="found" srcfile="${project.root}/bundle/src/assembly/commit.txt" unless:set="cloned">
+      <filterchain>
+        <striplinebreaks/>
+      </filterchain>
+    </loadfile>
+    <condition property="commit" value="${found}" else="unknown">
+      <matches string="${found}" pattern="^[0-9a-f]{40}"/>
+    </condition>
+    <loadresource property="revision">
+      <string value="${commit}"/>
+      <filterchain>
+        <replacestring from="-dirty" to=""/>
+        <replacestring from="unknown" to="main"/>
+      </filterchain>
+    </loadresource>
+
+    <!-- Maven keeps a jar whose classes are unchanged, even if its manifest names another commit. -->
+    <property file="${project.build.directory}/commit.properties" prefix="earlier"/>
+    <condition property="unchanged">
+      <equals arg1="${commit}" arg2="${earlier.build.commit}"/>
+    </condition>
+    <delete unless:set="unchanged">
+      <fileset dir="${project.build.directory}" includes="*.jar"/>
+    </delete>
+    <echo file="${project.build.directory}/commit.properties"
+          message="build.commit=${commit}${line.separator}build.revision=${revision}"/>
+    <echo file="${project.build.directory}/commit.mf" message="Implementation-Build: ${commit}${line.separator}"/>
+  </target>
+
   <!-- In an archive, connect-configs is named etc, and links to other files outside docs lead to the repository. -->
   <target name="guide">
+    <property file="${project.build.directory}/commit.properties"/>
     <delete dir="${project.build.directory}/guide"/>
     <copy todir="${project.build.directory}/guide">
       <fileset dir="${project.root}/docs" excludes="**/*.md"/>
@@ -12,7 +53,7 @@
       <filterchain>
         <tokenfilter>
           <replaceregex pattern="\]\(\.\./connect-configs" replace="](../../etc" flags="g"/>
-          <replaceregex pattern="\]\(\.\./(?!\.\.)" replace="](${repository.url}/blob/main/" flags="g"/>
+          <replaceregex pattern="\]\(\.\./(?!\.\.)" replace="](${repository.url}/blob/${build.revision}/" flags="g"/>
         </tokenfilter>
       </filterchain>
     </copy>
@@ -21,8 +62,14 @@
       <filterchain>
         <tokenfilter>
           <replaceregex pattern="\]\(\.\./\.\./connect-configs" replace="](../../../etc" flags="g"/>
-          <replaceregex pattern="\]\(\.\./\.\./(?!\.\.)" replace="](${repository.url}/blob/main/" flags="g"/>
+          <replaceregex pattern="\]\(\.\./\.\./(?!\.\.)" replace="](${repository.url}/blob/${build.revision}/" flags="g"/>
         </tokenfilter>
+      </filterchain>
+    </copy>
+    <copy file="${project.root}/connect-configs/monitoring/alerts.yml" todir="${project.build.directory}"
+          encoding="UTF-8" overwrite="true">
+      <filterchain>
+        <replacestring from="/blob/main/" to="/blob/${build.revision}/"/>
       </filterchain>
     </copy>
   </target>

@@ -32,6 +32,11 @@
       <outputDirectory/>
       <filtered>true</filtered>
     </file>
+    <file>
+      <!-- This copy links to the manual of the archive's commit. -->
+      <source>${project.build.directory}/alerts.yml</source>
+      <outputDirectory>etc/monitoring</outputDirectory>
+    </file>
   </files>
   <fileSets>
     <fileSet>
@@ -53,6 +58,9 @@
     <fileSet>
       <directory>${project.root}/connect-configs</directory>
       <outputDirectory>etc</outputDirectory>
+      <excludes>
+        <exclude>monitoring/alerts.yml</exclude>
+      </excludes>
     </fileSet>
   </fileSets>
   <dependencySets>

@@ -39,6 +39,7 @@ public final class ResumeAtSlotSnapshotter implements Snapshotter, BeanRegistryA
     /** Debezium configures only the mode that the connector names, and does so before it creates a slot. */
     @Override
     public void configure(Map<String, ?> options) {
+        JarVersion.logStart(getClass());
         try {
             StartOffset.requireMethods();
         } catch (LinkageError | NoSuchMethodException e) {

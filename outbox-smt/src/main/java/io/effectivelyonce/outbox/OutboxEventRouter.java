@@ -57,6 +57,7 @@ public final class OutboxEventRouter<R extends ConnectRecord<R>> implements Tran
 
     @Override
     public void configure(Map<String, ?> configs) {
+        PluginVersion.logStart(getClass());
         OutboxConfig config = new OutboxConfig(configs);
         names = config.names();
         tables = config.tables();

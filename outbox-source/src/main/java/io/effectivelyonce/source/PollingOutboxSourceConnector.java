@@ -47,6 +47,7 @@ public final class PollingOutboxSourceConnector extends SourceConnector {
 
     @Override
     public void start(Map<String, String> configured) {
+        PluginVersion.logStart(getClass());
         Map<String, String> given = new HashMap<>(configured);
         given.values().removeIf(Objects::isNull);
         taskConfig = given;

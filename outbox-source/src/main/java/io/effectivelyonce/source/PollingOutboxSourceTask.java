@@ -71,6 +71,7 @@ public final class PollingOutboxSourceTask extends SourceTask {
 
     @Override
     public void start(Map<String, String> configured) {
+        PluginVersion.logStart(getClass());
         SourceConfig config = SourceConfig.of(configured);
         SourceOptions.INSTANCE.logWarnings(SourceOptions.INSTANCE.parse(configured));
         Optional<BatchOffset> committed =

@@ -62,6 +62,7 @@ public abstract class AbstractSinkConnector extends SinkConnector {
      */
     @Override
     public final void start(Map<String, String> configured) {
+        PluginVersion.logStart(getClass());
         taskConfig = new HashMap<>(configured);
         taskConfig.values().removeIf(Objects::isNull);
     }

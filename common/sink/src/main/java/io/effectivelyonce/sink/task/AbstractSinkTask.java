@@ -58,6 +58,7 @@ public abstract class AbstractSinkTask<E> extends SinkTask {
 
     @Override
     public final void start(Map<String, String> configured) {
+        PluginVersion.logStart(getClass());
         OptionValues values = options.parse(configured);
         options.logWarnings(values);
         Map<String, String> props = values.configured();
