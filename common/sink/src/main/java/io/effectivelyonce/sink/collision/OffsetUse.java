@@ -54,7 +54,11 @@ public record OffsetUse(String option, OffsetScope scope, String harm, String re
         return new OffsetUse(option, scope, harm, remedy + ". " + sentence);
     }
 
-    /** @param target the word for what the sink writes to, such as "table" */
+    /**
+     * Returns the use of offsets as versions.
+     *
+     * @param target the word for what the sink writes to, such as "table"
+     */
     public static OffsetUse asVersions(String option, OffsetScope scope, String target) {
         return new OffsetUse(
                 option,
