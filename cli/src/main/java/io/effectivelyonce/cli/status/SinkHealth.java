@@ -159,8 +159,8 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unsettle
                 .or(() -> servers.unreachable("reconcile.url").map(SinkHealth::down))
                 .orElseGet(() -> Health.stuck(
                         why,
-                        "repair the cause in the worker's log, such as a full disk or the network; the task continues on"
-                                + " its own"));
+                        "check whether the server hangs, has a full disk or is cut off; the worker's log has the reason, and"
+                                + " the task continues on its own"));
     }
 
     private static Health down(String server) {
