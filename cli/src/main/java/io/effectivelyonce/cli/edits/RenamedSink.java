@@ -42,7 +42,7 @@ final class RenamedSink {
                 one.hosts().equals(other.hosts())
                         && haveSame(one, other, "connection.url")
                         && one.currentSchema().equals(other.currentSchema())
-                        && (one.isTableMode() && other.isTableMode()
+                        && ((one.isTableMode() && other.isTableMode())
                                 ? haveSameNames(one, other)
                                 : !Collections.disjoint(statements(one), statements(other)));
             case ELASTICSEARCH_SINK -> one.hosts().equals(other.hosts()) && haveSameNames(one, other);
