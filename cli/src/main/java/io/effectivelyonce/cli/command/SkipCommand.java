@@ -15,6 +15,7 @@ import io.effectivelyonce.cli.sink.OffsetMover;
 import io.effectivelyonce.cli.sink.SinkOffsets;
 import io.effectivelyonce.cli.sink.SinkOffsets.ReadProgress;
 import io.effectivelyonce.cli.status.RemovedRecords;
+import io.effectivelyonce.core.MessageParts;
 import io.effectivelyonce.sink.Outcome;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -63,6 +64,10 @@ final class SkipCommand extends AbstractRepairCommand {
 
     @Override
     int repair() {
+        if (sink.connector().failedWith(MessageParts.COLLIDING_TOPICS)) {
+            throw CommandException.refused("nothing was changed: " + connector + " has stopped because two topics"
+                    + " have the same ids, so a skip would lose a new event; follow " + MessageParts.COLLIDING_TOPICS);
+        }
         SinkEvidence evidence = new SinkEvidence(sink);
         SinkOffsets offsets = evidence.offsets();
         List<OffsetRange> all = sink.ranges();

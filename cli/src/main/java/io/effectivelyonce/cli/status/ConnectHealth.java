@@ -74,6 +74,9 @@ final class ConnectHealth {
         if (ReusedOffsets.haveStopped(connector)) {
             return ReusedOffsets.REMEDY;
         }
+        if (connector.failedWith(MessageParts.COLLIDING_TOPICS)) {
+            return "follow " + MessageParts.COLLIDING_TOPICS;
+        }
         if (failure.contains(MessageParts.UNKNOWN_RESULT)) {
             return "see: effectively-once unknown list " + connector;
         }

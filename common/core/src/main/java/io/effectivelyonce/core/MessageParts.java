@@ -9,6 +9,9 @@ public final class MessageParts {
     /** A sink names this page when it stops because of reused offsets. No other failure of a task may name it. */
     public static final String REUSED_OFFSETS = "docs/runbook/another-cluster.md";
 
+    /** A sink names this section when it stops because two of its topics have the same ids. */
+    public static final String COLLIDING_TOPICS = "docs/runbook/topics-and-indices.md#topics-that-collide";
+
     /** The HTTP sink names this option when it stops at a request whose result is unknown. */
     public static final String UNKNOWN_RESULT = "behavior.on.unknown";
 

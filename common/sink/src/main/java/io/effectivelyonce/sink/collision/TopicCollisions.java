@@ -1,5 +1,6 @@
 package io.effectivelyonce.sink.collision;
 
+import io.effectivelyonce.core.MessageParts;
 import io.effectivelyonce.core.config.OptionRules;
 import io.effectivelyonce.core.config.RawOptions;
 import io.effectivelyonce.sink.config.RedriveOptions;
@@ -17,7 +18,7 @@ import java.util.Optional;
 public final class TopicCollisions {
     /** Ends a remedy, because an edit that changes ids can repeat events. */
     public static final String IF_WRITTEN =
-            ". If the sink has already written, follow docs/runbook/topics-and-indices.md#topics-that-collide";
+            ". If the sink has already written, follow " + MessageParts.COLLIDING_TOPICS;
 
     private final Map<String, String> config;
     private final List<OffsetUse> uses;

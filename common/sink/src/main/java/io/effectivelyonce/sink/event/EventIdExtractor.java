@@ -1,5 +1,6 @@
 package io.effectivelyonce.sink.event;
 
+import io.effectivelyonce.core.MessageParts;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.selector.CompositeId;
 import io.effectivelyonce.sink.selector.IdText;
@@ -20,7 +21,7 @@ public final class EventIdExtractor {
     private static final String REMEDY =
             "set event.id.from=topic,partition,offset, and if a transform gives several topics the same name, remove"
                     + " it (table.name.format of the JDBC sink can name one table for all topics). If the sink has already written,"
-                    + " follow docs/runbook/topics-and-indices.md#topics-that-collide";
+                    + " follow " + MessageParts.COLLIDING_TOPICS;
 
     private final List<Selector> selectors;
     private final EventIdType type;

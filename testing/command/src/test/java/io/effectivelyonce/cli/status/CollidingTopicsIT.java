@@ -52,6 +52,34 @@ class CollidingTopicsIT extends AbstractCommandIT {
     }
 
     @Test
+    void refusesSkipAndSeparatesTopics() throws Exception {
+        jdbcSink();
+        addTopic();
+        pay(1, 2);
+        deploy();
+        awaitOffset(2);
+        stack.producer
+                .send(new ProducerRecord<>(name + "-eu", "k", "{\"amount\":11}"))
+                .get();
+        awaitStatus("failed");
+
+        run("status NAME")
+                .exits(1)
+                .prints("do: follow docs/runbook/topics-and-indices.md")
+                .hides("effectively-once skip");
+        run("skip NAME" + WORKERS_JARS).exits(1).prints("would lose a new event");
+
+        connect().stop(name);
+        set("topics.regex=NAME", "dedupe.consumer=NAME-v2");
+        deploy();
+        connect().resume(name);
+        pay(3);
+
+        awaitOffset(3);
+        assertThat(amounts()).containsExactly("1", "2", "3");
+    }
+
+    @Test
     void reportsVersionsOnlyInSharedIndex() throws Exception {
         searchSink();
         set("version.from=offset", "index.name.format=${topic}");
