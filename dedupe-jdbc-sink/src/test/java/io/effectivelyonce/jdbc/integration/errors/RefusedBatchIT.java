@@ -65,10 +65,29 @@ class RefusedBatchIT {
         }
         assertThat(postgres.count("notes")).isEqualTo(BAD);
         assertThat(postgres.count("processed_events")).isEqualTo(BAD);
-        assertThat(Long.parseLong(postgres.rows("SELECT last_value FROM notes_attempt_seq")
-                        .get(0)))
+        assertThat(attemptedRows())
                 .as("each row is tried in the failed batch and once more, while halving would try half as many again")
                 .isLessThanOrEqualTo(2 * (BAD + 1));
+    }
+
+    @Test
+    void writesRunOfBadRecordsSingly() {
+        postgres.run("ALTER TABLE notes ADD CHECK (n < 1000)");
+        try (LogCapture log = new LogCapture();
+                SinkTaskHarness task = statement().start()) {
+            task.write(notes(1_000, 1_100));
+
+            assertThat(task.deadLetters()).hasSize(100);
+            assertThat(log.text()).doesNotContain("private-");
+        }
+        assertThat(attemptedRows())
+                .as("a batch stops at its first row, so a failed batch before each rejection would double this")
+                .isLessThan(110);
+    }
+
+    private static long attemptedRows() {
+        return Long.parseLong(
+                postgres.rows("SELECT last_value FROM notes_attempt_seq").get(0));
     }
 
     @Test
