@@ -19,13 +19,14 @@ final class PaidOrders implements AutoCloseable {
             insert into outbox (aggregatetype, aggregateid, type, version, payload)
             select 'order', id, 'OrderPaid', 1,
                 jsonb_build_object('orderId', id, 'customer', current_database(), 'totalCents', 100, 'lines', '[]'::jsonb)
-            from cast(clock_timestamp() as text) id""";
+            from generate_series(1, %d) n, cast(now() + n * interval '1 microsecond' as text) id""";
     private static final int PAUSE_MS = 100;
 
     private final List<Database> shops;
     private final Database business;
     private final ScheduledExecutorService shopping = Executors.newSingleThreadScheduledExecutor();
     private final Future<?> payments;
+    private volatile int ordersAtOnce = 1;
 
     PaidOrders(List<Database> shops, Database business) throws SQLException {
         this.shops = shops;
@@ -34,10 +35,14 @@ final class PaidOrders implements AutoCloseable {
         payments = shopping.scheduleWithFixedDelay(this::pay, 0, PAUSE_MS, TimeUnit.MILLISECONDS);
     }
 
+    void payAtOnce(int orders) {
+        ordersAtOnce = orders;
+    }
+
     private void pay() {
         try {
             for (Database shop : shops) {
-                shop.run(PAY);
+                shop.run(PAY.formatted(ordersAtOnce));
             }
         } catch (SQLException e) {
             throw new IllegalStateException("An order could not be paid", e);

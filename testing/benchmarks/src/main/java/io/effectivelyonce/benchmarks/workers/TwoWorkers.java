@@ -43,6 +43,8 @@ final class TwoWorkers implements AutoCloseable {
     /** Kafka gets this time for what a worker has sent just before it was frozen. */
     private static final Duration IN_FLIGHT = Duration.ofMillis(300);
 
+    private static final int BURST = 200;
+
     private final Path root;
     private final LocalStack stack;
     private final Admin admin;
@@ -112,6 +114,8 @@ final class TwoWorkers implements AutoCloseable {
     /** Freezes the source's worker until that catches the source inside a transaction, and then kills the worker. */
     ConnectWorker killInTransaction(String source) throws Exception {
         ConnectWorker worker = workerOf(source);
+        // On an idle machine, the transaction of a single event ends before a signal can arrive.
+        orders.payAtOnce(BURST);
         await("an open transaction of " + source, Duration.ofMillis(10), () -> {
             if (!isInTransaction(source)) {
                 return false;
@@ -124,6 +128,7 @@ final class TwoWorkers implements AutoCloseable {
             worker.thaw();
             return false;
         });
+        orders.payAtOnce(1);
         worker.kill();
         return worker;
     }
