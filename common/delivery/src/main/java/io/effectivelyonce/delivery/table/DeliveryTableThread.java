@@ -10,7 +10,6 @@ import io.effectivelyonce.database.SqlStateHints;
 import io.effectivelyonce.delivery.config.DeliveryConfig;
 import io.effectivelyonce.delivery.config.DeliveryOptions;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -38,10 +37,12 @@ public final class DeliveryTableThread implements RequestLog {
     private final Executor caller;
     private final TableQueue queue;
     private final Scheduler.Started thread;
-    private final InstantSource clock;
     private boolean worked;
 
-    /** When the present transaction began, in milliseconds since 1970; 0 if there is none. */
+    /**
+     * When the present transaction began, in milliseconds since 1970; 0 if there is none. This time is only reported,
+     * so it doesn't come from the scheduler, whose clock advances at each reading in a simulation.
+     */
     private volatile long transactionSince;
 
     /**
@@ -62,7 +63,6 @@ public final class DeliveryTableThread implements RequestLog {
         this.queue = new TableQueue(scheduler);
         this.outage = new Outage("Writing to the delivery table", config.retry(), scheduler);
         this.caller = caller;
-        this.clock = scheduler;
         waiting.add(outage::since, () -> waitCause);
         waiting.add(this::slowSince, () -> WaitCause.LOCK);
         this.thread = scheduler.start(
@@ -98,7 +98,7 @@ public final class DeliveryTableThread implements RequestLog {
                 if (work.size() > 0) {
                     writeUntilDone(work);
                 }
-                transactionSince = clock.millis();
+                transactionSince = System.currentTimeMillis();
                 connection.forgetIfDue();
                 transactionSince = 0;
             }
@@ -110,11 +110,13 @@ public final class DeliveryTableThread implements RequestLog {
     /** A commit can hang without an error, as it does on MySQL while the binary log's disk is full. */
     private long slowSince() {
         long since = transactionSince;
-        return since == 0 || clock.millis() - since < WaitingMetrics.SLOW_TRANSACTION.toMillis() ? 0 : since;
+        return since == 0 || System.currentTimeMillis() - since < WaitingMetrics.SLOW_TRANSACTION.toMillis()
+                ? 0
+                : since;
     }
 
     private Runnable write(TableWork work) throws DatabaseException {
-        transactionSince = clock.millis();
+        transactionSince = System.currentTimeMillis();
         try {
             return transaction.write(work);
         } finally {
