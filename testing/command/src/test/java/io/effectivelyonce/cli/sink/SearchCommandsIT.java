@@ -185,8 +185,8 @@ class SearchCommandsIT extends AbstractVerifyIT {
         inIndex("POST", "-monday/_close", "");
         awaitCommand()
                 .untilAsserted(() -> run("status NAME")
-                        .prints("the index " + name + "-monday is closed")
-                        .hides("unavailable.index.timeout.ms"));
+                        .prints("the index of record " + name + ":0:", "is closed")
+                        .hides("monday", "unavailable.index.timeout.ms"));
         inIndex("POST", "-monday/_open", "");
 
         set("unavailable.index.timeout.ms=1000");
