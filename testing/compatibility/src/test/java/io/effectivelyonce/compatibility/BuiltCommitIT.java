@@ -93,6 +93,9 @@ class BuiltCommitIT {
         System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
         // The worker's logger would otherwise find the tests' settings, which hide INFO.
         Thread.currentThread().setContextClassLoader(plugin.getClassLoader());
+        // Tests that run the CLI in this JVM lower the level of all loggers, and a package's own level outranks that.
+        String level = "org.slf4j.simpleLogger.log." + plugin.getPackageName();
+        System.setProperty(level, "info");
         try {
             Object instance = plugin.getConstructor().newInstance();
             if (plugin.getName().endsWith("Connector")) {
@@ -106,6 +109,7 @@ class BuiltCommitIT {
             }
             return log.toString(StandardCharsets.UTF_8);
         } finally {
+            System.clearProperty(level);
             System.setErr(err);
             Thread.currentThread().setContextClassLoader(loader);
         }
