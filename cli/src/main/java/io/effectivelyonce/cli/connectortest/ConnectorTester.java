@@ -56,8 +56,8 @@ public record ConnectorTester(Sink sink, Duration timeout, Report report) {
     private boolean isValid(boolean withServers) {
         List<ReportRow> problems = new ArrayList<>();
         sink.problems(withServers)
-                .forEach((option, why) ->
-                        problems.add(new ReportRow().cell("option", option).below("why", why)));
+                .forEach((option, problem) ->
+                        problems.add(new ReportRow().cell("option", option).below("why", problem.message())));
         if (!problems.isEmpty()) {
             report.table("problems", problems);
             report.note("The configuration is not valid for this target, so no record was delivered."
