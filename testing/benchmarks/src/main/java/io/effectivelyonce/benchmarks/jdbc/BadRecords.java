@@ -26,9 +26,7 @@ record BadRecords(SinkConnector sink, int oneIn) implements Candidate {
 
     @Override
     public double run(BenchmarkEnvironment environment, int round) throws Exception {
-        environment.execute("drop table if exists " + TABLE);
-        environment.execute(
-                "create table " + TABLE + " (like orders including all, check (customer % " + oneIn + " <> 0))");
+        environment.createCheckedOrders(TABLE, "customer % " + oneIn + " <> 0");
         environment.clear();
         Random random = new Random(OrderEvents.SEED);
         long valid = IntStream.range(0, sink.events())

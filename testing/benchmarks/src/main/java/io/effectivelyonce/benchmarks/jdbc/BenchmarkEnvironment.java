@@ -131,6 +131,13 @@ final class BenchmarkEnvironment implements AutoCloseable {
         }
     }
 
+    void createCheckedOrders(String table, String condition) throws SQLException {
+        execute("drop table if exists " + table);
+        for (String statement : target.checkedOrders(table, condition)) {
+            execute(statement);
+        }
+    }
+
     void flush() throws SQLException {
         execute(target.flushing());
     }

@@ -194,12 +194,18 @@ final class Candidates {
         SinkConnector insert = fewer(4, counting("orders", ours("ours-insert", Form.SCHEMA, 1, order)));
         SinkConnector update = fewer(4, counting("orders", orderAndStock("ours-order-and-stock", order, UPDATE)));
         SinkConnector upsert = fewer(4, counting("orders", orderAndStock("ours-order-and-upsert", order, adding)));
+        String checked = order.replace("orders", BadRecords.TABLE);
         Map<String, String> rewrite =
                 tuned(Map.of("connection.url", "&rewriteBatchedStatements=true", "quote.identifiers", "true"));
         Map<String, String> rewriteUpserts = new HashMap<>(rewrite);
         rewriteUpserts.put("insert.mode", "upsert");
         return List.of(
                 insert,
+                badRecords(
+                        100, fewer(16, counting(BadRecords.TABLE, ours("ours-bad-records", Form.SCHEMA, 1, checked)))),
+                badRecords(
+                        10_000,
+                        fewer(4, counting(BadRecords.TABLE, ours("ours-rare-bad-records", Form.SCHEMA, 1, checked)))),
                 fewer(4, peer("debezium-rewrite", 1, rewrite)),
                 largePolls(fewer(4, counting("orders", ours("ours-large-polls", Form.SCHEMA, 1, order)))),
                 WithTables.after(fillStock("stock"), update),

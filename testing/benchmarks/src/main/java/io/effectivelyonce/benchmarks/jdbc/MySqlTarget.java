@@ -89,6 +89,12 @@ final class MySqlTarget implements TargetDatabase {
     }
 
     @Override
+    public List<String> checkedOrders(String table, String condition) {
+        return List.of(
+                "create table " + table + " like orders", "alter table " + table + " add check (" + condition + ")");
+    }
+
+    @Override
     public String flushing() {
         return "reset binary logs and gtids";
     }

@@ -124,6 +124,11 @@ final class PostgresTarget implements TargetDatabase {
     }
 
     @Override
+    public List<String> checkedOrders(String table, String condition) {
+        return List.of("create table " + table + " (like orders including all, check (" + condition + "))");
+    }
+
+    @Override
     public String flushing() {
         return "checkpoint";
     }

@@ -28,6 +28,9 @@ interface TargetDatabase {
     /** The statements that give a table of orders an older row for each of these ids. */
     List<String> oldOrders(String table, List<String> ids);
 
+    /** The statements that create a table of orders with a check of this condition. */
+    List<String> checkedOrders(String table, String condition);
+
     /** The statement after which no earlier writes remain to be done. */
     String flushing();
 
