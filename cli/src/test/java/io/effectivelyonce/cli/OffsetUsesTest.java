@@ -34,10 +34,6 @@ class OffsetUsesTest {
             sink-smtp     | offsets; merge                                    | event.id.from
             sink-tables   | merge                                             | version.from
             sink-tables   | table.name.format=orders                          | version.from
-            sink-indices  | index.name.format=${topic.table}                  | version.from
-            sink-indices  | index.name.format=orders-${timestamp.yyyy}        | version.from
-            sink-indices  | topic.index.map=eu.shop.orders:a,us.mall.orders:a | version.from
-            sink-indices  | document.id.from=topic,key; merge                 | version.from
             sink-indices  | document.id.from=topic,partition,offset; merge    | document.id.from
             sink-indices  | document.id.from=partition,offset                 | document.id.from
             sink-indices  | document.id.from; version.from; key.ignore=true; merge | key.ignore
@@ -51,6 +47,26 @@ class OffsetUsesTest {
                 .asString()
                 .contains(option);
         assertThatCode(() -> sink.options().parse(config)).doesNotThrowAnyException();
+    }
+
+    /** 0.12.0 accepts these sinks, which are right as long as the keys of their topics differ. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '#', textBlock = """
+            sink-indices # index.name.format=${topic.table}
+            sink-indices # index.name.format=orders-${timestamp.yyyy}
+            sink-indices # topic.index.map=eu.shop.orders:a,us.mall.orders:a
+            sink-indices # document.id.from=topic,key; merge
+            sink-tables  # table.name.format=orders; topics; topics.regex=eu.shop.orders|us.mall.orders
+            sink-tables  # merge; transforms.m.regex=.*; transforms.m.replacement=orders; topics; topics.regex=.*orders
+            """)
+    void onlyReportsSharedVersions(String sample, String changes) {
+        InspectorProvider sink = configure(sample, changes);
+
+        assertThat(refused(sink)).isEmpty();
+        assertThat(sink.options().collisions(config).among(TOPICS))
+                .singleElement()
+                .asString()
+                .contains("version.from");
     }
 
     @ParameterizedTest

@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.config;
 import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.sink.collision.OffsetScope;
 import io.effectivelyonce.sink.collision.OffsetUse;
+import io.effectivelyonce.sink.config.TransformedTopicNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,9 +26,21 @@ final class OffsetUses {
             OffsetScope tables = TableModeOptions.tables(values).constant()
                     ? new OffsetScope.AllTopics()
                     : new OffsetScope.ByName(topic -> table(values, topic));
-            uses.add(OffsetUse.asVersions(TableModeOptions.VERSION_FROM, tables, "table"));
+            uses.add(
+                    OffsetUse.asVersions(TableModeOptions.VERSION_FROM, tables, "table", validationOfVersions(values)));
         }
         return uses;
+    }
+
+    /**
+     * Released versions refuse only listed topics whose table is certain. Any other sink may be running rightly with
+     * keys that never overlap, and must stay editable.
+     */
+    private static OffsetUse.Validation validationOfVersions(OptionValues values) {
+        boolean isCertain = TableModeOptions.tables(values).constant()
+                ? values.isSet("topics")
+                : !TransformedTopicNames.in(values.configured()).isEmpty();
+        return isCertain ? OffsetUse.Validation.REFUSES : OffsetUse.Validation.ACCEPTS;
     }
 
     /** Each topic gets a format of its own, because a format refuses the second topic whose name it shortens alike. */

@@ -24,7 +24,8 @@ final class OffsetUses {
         if (!values.text(DocumentOptions.VERSION_FROM).equals("offset")) {
             return List.of();
         }
-        return List.of(OffsetUse.asVersions(DocumentOptions.VERSION_FROM, scope, "index")
+        // The options don't show whether the topics share a key, and without one the sink is right.
+        return List.of(OffsetUse.asVersions(DocumentOptions.VERSION_FROM, scope, "index", OffsetUse.Validation.ACCEPTS)
                 .withAlternative("A new sink can instead have topic in " + DocumentOptions.ID_FROM
                         + ", if no transform gives the topics the same name"));
     }

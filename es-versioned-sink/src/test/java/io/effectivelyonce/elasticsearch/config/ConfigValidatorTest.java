@@ -244,11 +244,11 @@ class ConfigValidatorTest {
     }
 
     @Test
-    void refusesOffsetsOfTwoTopicsOnlyInValidation() {
+    void acceptsOffsetsOfTwoTopicsAsVersions() {
         Map<String, String> config = with("version.from", "offset");
         config.put("topics", "a,b");
         config.put("index.name.format", "all");
-        assertThat(problems(config)).containsOnlyKeys("version.from");
+        assertThat(problems(config)).isEmpty();
         assertThat(new ElasticsearchSinkConfig(config).comparesOffsets()).isTrue();
     }
 

@@ -13,7 +13,13 @@ import java.util.Optional;
  * @param harm what happens to topics that collide; it continues a sentence whose subject is those topics
  * @param remedy the edit that separates the topics
  */
-public record OffsetUse(String option, OffsetScope scope, String harm, String remedy) {
+public record OffsetUse(String option, OffsetScope scope, String harm, String remedy, Validation validation) {
+    /** What validation does with topics that collide. The CLI reports them in either case. */
+    public enum Validation {
+        REFUSES,
+        ACCEPTS
+    }
+
     private static final String DROPPED = ", so events of one topic are dropped as duplicates of another's";
 
     /**
@@ -41,31 +47,34 @@ public record OffsetUse(String option, OffsetScope scope, String harm, String re
                                 option,
                                 OffsetScope.sameName(),
                                 "get the same name from a transform, and with " + option + " the same ids" + DROPPED,
-                                "remove the transform" + instead)
+                                "remove the transform" + instead,
+                                Validation.REFUSES)
                         : new OffsetUse(
                                 option,
                                 place,
                                 "get the same ids, because " + option + " leaves out the topic" + DROPPED,
-                                "set " + option + "=topic,partition,offset"));
+                                "set " + option + "=topic,partition,offset",
+                                Validation.REFUSES));
     }
 
     /** Returns this use with a further sentence in its remedy. */
     public OffsetUse withAlternative(String sentence) {
-        return new OffsetUse(option, scope, harm, remedy + ". " + sentence);
+        return new OffsetUse(option, scope, harm, remedy + ". " + sentence, validation);
     }
 
     /**
-     * Returns the use of offsets as versions.
+     * Returns the use of offsets as versions, which is right for several topics if their keys never overlap.
      *
      * @param target the word for what the sink writes to, such as "table"
      */
-    public static OffsetUse asVersions(String option, OffsetScope scope, String target) {
+    public static OffsetUse asVersions(String option, OffsetScope scope, String target, Validation validation) {
         return new OffsetUse(
                 option,
                 scope,
                 "are written to one " + target + " while " + option
                         + " is offset, and offsets of different topics don't show which event is newer",
                 "create a connector for each topic if their keys never overlap, or name a version that the producers"
-                        + " increment");
+                        + " increment",
+                validation);
     }
 }

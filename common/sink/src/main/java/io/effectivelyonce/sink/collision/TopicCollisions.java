@@ -44,6 +44,9 @@ public final class TopicCollisions {
         TopicPattern pattern = new TopicPattern(RawOptions.text(config, "topics.regex"));
         List<String> named = pattern.regex().isEmpty() ? RawOptions.list(config, "topics") : pattern.spelledOut();
         for (OffsetUse use : uses) {
+            if (use.validation() == OffsetUse.Validation.ACCEPTS) {
+                continue;
+            }
             collision(use, named).ifPresent(problem -> rules.report(use.option(), problem));
             if (pattern.hasWildcard() && names.mergesWholePattern() && followsFromName(use.scope())) {
                 rules.report(
