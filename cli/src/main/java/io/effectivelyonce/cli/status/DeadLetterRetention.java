@@ -34,7 +34,12 @@ public final class DeadLetterRetention {
                     + " and message.timestamp.type=CreateTime";
             return notice(text, true);
         }
-        return sink.admin().retention(queue).flatMap(retention -> removalWarning(retention, queue, hasOpenDeadLetters));
+        Optional<TopicRetention> retention = sink.admin().retention(queue);
+        if (retention.isEmpty()) {
+            return notice(
+                    "it isn't known whether " + queue + " keeps its dead letters; grant DESCRIBE_CONFIGS on it", false);
+        }
+        return removalWarning(retention.get(), queue, hasOpenDeadLetters);
     }
 
     private static Optional<Notice> removalWarning(TopicRetention retention, String queue, boolean urgent) {

@@ -188,8 +188,10 @@ class AdviceIT extends AbstractOffsetsIT {
         for (String command : List.of("status NAME --verbose", "preview NAME")) {
             Run run = run(command).exits(0).prints("unclean");
             assertThat(run.err()).hasLineCount(1).contains("refuses DescribeConfigs on topic " + name + "-closed");
-            assertThat(run.out()).doesNotContain("closed");
+            assertThat(run.out()).doesNotContain("closed-a", "closed-b");
         }
+        assertThat(run("status NAME --json").exits(0).json().findPath("queue").asText())
+                .contains("it isn't known whether " + name + "-closed-queue keeps its dead letters");
     }
 
     @Test
