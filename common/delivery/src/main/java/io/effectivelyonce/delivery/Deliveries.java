@@ -330,7 +330,7 @@ final class Deliveries<R extends Request> {
         if (delivery.wasAttempted()) {
             delivery.failures().countAttempt(result);
         }
-        Optional<RecordException> fault = policy.fault(delivery, result, failing.withoutProgress(now))
+        Optional<RecordException> fault = policy.fault(delivery, result, failing.oldestAtTimeout(now))
                 .or(() -> policy.noAttemptLeft(delivery, now));
         if (fault.isPresent()) {
             settleRejection(delivery, fault.get());

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,8 +64,15 @@ final class FailingRecords {
         }
     }
 
+    /** Returns the failures of the record that has failed longest, if the time for retries is over. */
+    Optional<Failures> oldestAtTimeout(long now) {
+        return retry.isOver(withoutProgress(now))
+                ? since.keySet().stream().findFirst().map(Delivery::failures)
+                : Optional.empty();
+    }
+
     /** How long requests have been failing without any record getting its outcome. */
-    Duration withoutProgress(long now) {
+    private Duration withoutProgress(long now) {
         return Duration.ofNanos(now - withoutProgressSince.orElse(now));
     }
 

@@ -95,10 +95,10 @@ final class RetryPolicy {
      * The error with which the record is rejected after this result, which its {@link Failures} include already; empty
      * if it is sent again.
      *
-     * @param withoutProgress how long the task has been retrying without any record getting its outcome
+     * @param oldestAtTimeout the failures of the record that has failed longest, if the time for retries is over
      */
-    Optional<RecordException> fault(Delivery<?> delivery, AttemptResult result, Duration withoutProgress) {
-        return whyInvalid(delivery.failures(), result, withoutProgress).map(why -> rejection(why, delivery, result));
+    Optional<RecordException> fault(Delivery<?> delivery, AttemptResult result, Optional<Failures> oldestAtTimeout) {
+        return whyInvalid(delivery.failures(), result, oldestAtTimeout).map(why -> rejection(why, delivery, result));
     }
 
     /** Whether attempts are limited, so that each record keeps its own pauses, as in a listener with retry topics. */
@@ -141,11 +141,11 @@ final class RetryPolicy {
         return delivery.doubt().isPresent() ? why + "; " + RecordException.MAY_BE_PROCESSED : why;
     }
 
-    private Optional<String> whyInvalid(Failures failures, AttemptResult result, Duration withoutProgress) {
+    private Optional<String> whyInvalid(Failures failures, AttemptResult result, Optional<Failures> oldestAtTimeout) {
         if (result.outcome() == AttemptOutcome.INVALID) {
             return Optional.of(result.message());
         }
-        if (failures.lastWasRefusal() && failures.refusals() >= maxRefusals(failures, result, withoutProgress)) {
+        if (failures.lastWasRefusal() && failures.refusals() >= maxRefusals(failures, result, oldestAtTimeout)) {
             return Optional.of(statuses.repeatedRefusal(result.message()));
         }
         if (!failures.lastWasError()) {
@@ -163,16 +163,21 @@ final class RetryPolicy {
         return Optional.empty();
     }
 
-    private int maxRefusals(Failures failures, AttemptResult refusal, Duration withoutProgress) {
+    private int maxRefusals(Failures failures, AttemptResult refusal, Optional<Failures> oldestAtTimeout) {
         if (refusal.outcome() != AttemptOutcome.REFUSED) {
             return REFUSALS_OF_ADDRESS;
         }
         if (!statuses.mayBeNewAddress(refusal.cause())) {
             return REFUSALS;
         }
-        if (retry.isOver(withoutProgress)) {
+        if (oldestAtTimeout.filter(RetryPolicy::wereRefusals).isPresent()) {
             return 1; // a longer wait for the route would fail the task instead of rejecting the record
         }
         return failures.othersSucceeded() ? REFUSALS_OF_ADDRESS : refusalsOfRoute;
+    }
+
+    /** Returns false if an outage has used up the time for retries, because an outage rejects no record. */
+    private static boolean wereRefusals(Failures failures) {
+        return failures.refusals() >= Math.min(REFUSALS_OF_ADDRESS, Math.max(1, failures.attempts()));
     }
 }

@@ -1,6 +1,7 @@
 package io.effectivelyonce.http.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.effectivelyonce.http.simulation.Setup.Protection;
 import io.effectivelyonce.http.testing.Samples;
@@ -112,6 +113,22 @@ class DeploymentTest {
             run.status = () -> 200;
             run.requireGoodSentWithin(Duration.ofMinutes(1));
         });
+        assertThat(run.rejected).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"503, 30", "503, 58", "0, 58"})
+    void rejectsNothingIfOutageHasUsedUpRetryTimeout(int status, int seconds) {
+        run.config.put("retry.timeout.ms", "60000");
+        run.config.put("http.api.url", "http://receiver.invalid/orders/${key}");
+        assertThatThrownBy(() -> run.run(() -> {
+                    run.status = () -> status;
+                    run.addGood(1);
+                    run.pass(Duration.ofSeconds(seconds));
+                    run.status = () -> 404;
+                    run.pass(Duration.ofMinutes(2));
+                }))
+                .hasStackTraceContaining("No record was skipped");
         assertThat(run.rejected).isEmpty();
     }
 
