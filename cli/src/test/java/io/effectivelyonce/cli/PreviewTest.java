@@ -70,6 +70,15 @@ class PreviewTest {
     }
 
     @Test
+    void asksNoBrokerOffline() throws IOException {
+        Path worker = Files.writeString(folder.resolve("worker.properties"), "bootstrap.servers=127.0.0.1:1");
+
+        assertThat(preview("", "--worker-config=" + worker).exits(0).err())
+                .hasLineCount(1)
+                .contains("Connect wasn't reached");
+    }
+
+    @Test
     void namesAllRefusedOptions() throws IOException {
         Run preview = preview("batch.max.size=50\nerrors.tolerance=all\nrequest.methd=PUT")
                 .exits(3)

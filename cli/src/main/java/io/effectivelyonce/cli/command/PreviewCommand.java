@@ -103,7 +103,10 @@ final class PreviewCommand extends AbstractCommand {
             }
             // The advice needs no record, and the topic of a new pipeline has none.
             List<String> advice = new ArrayList<>();
-            cluster.asSink(chosen).map(TopicAdvice::of).ifPresent(advice::addAll);
+            // Whoever previews two files without Connect works offline, and must not wait for Kafka as well.
+            if (valueFile.isEmpty() || chosen.status().isPresent() || changed.isPresent()) {
+                cluster.asSink(chosen).map(TopicAdvice::of).ifPresent(advice::addAll);
+            }
             advice.addAll(UnsafeSettings.of(chosen, inUse, cluster.worker()));
             report.sentences("advice", advice);
         }
