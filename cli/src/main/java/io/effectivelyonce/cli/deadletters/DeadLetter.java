@@ -25,6 +25,9 @@ import org.apache.kafka.common.record.TimestampType;
  * @param message the whole error, which may contain values
  */
 public record DeadLetter(String connector, ConsumerRecord<byte[], byte[]> original, String reason, String message) {
+    /** In the reason for an error that isn't one of our sinks', these words follow Connect's name of the stage. */
+    static final String FAILS_WITH = " fails with ";
+
     private static final String PREFIX = "__connect.errors.";
     private static final Pattern EVENT =
             Pattern.compile("^" + MessageParts.EVENT + "(?!" + MessageParts.WITHOUT_ID + ": )(.*?): ");
@@ -89,7 +92,9 @@ public record DeadLetter(String connector, ConsumerRecord<byte[], byte[]> origin
             String thrown = type.substring(type.lastIndexOf('.') + 1);
             String root = StackTraces.rootCause(header(queued, "exception.stacktrace"))
                     .orElse(thrown);
-            return header(queued, "stage").toLowerCase(Locale.ROOT).replace('_', '.') + " fails with " + thrown
+            return header(queued, "stage").toLowerCase(Locale.ROOT).replace('_', '.')
+                    + FAILS_WITH
+                    + thrown
                     + (root.equals(thrown) ? "" : ", caused by " + root);
         }
         return reasonIn(header(queued, "exception.message"));

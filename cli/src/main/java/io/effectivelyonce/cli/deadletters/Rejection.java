@@ -35,6 +35,11 @@ public record Rejection(RecordPosition queuedAt, String reason, Optional<String>
         return doubt != Doubt.NONE;
     }
 
+    /** Returns whether the error is one that a sink has thrown, but none of ours. */
+    public boolean isByAnotherSink() {
+        return reason.startsWith("task.put" + DeadLetter.FAILS_WITH);
+    }
+
     public Rejection because(String newer) {
         return new Rejection(queuedAt, newer, eventId, times, doubt);
     }

@@ -98,7 +98,7 @@ final class LaterRecordSearch {
             for (Candidate each : byName.values().stream().flatMap(List::stream).toList()) {
                 long offset = each.record().raw().offset();
                 first = Math.min(first, each.version().isPresent() ? 0 : offset);
-                if (offset + 1 < all.from()) {
+                if (offset + 1 < all.from() && each.record().mayUndoRemovedRecord()) {
                     each.record().context().later = Optional.of(new Later(Optional.empty(), false));
                 }
             }

@@ -261,6 +261,16 @@ public record RecordEvidence(
     }
 
     /**
+     * Returns whether the record may undo a later one that Kafka has removed. Our sink remembers its own deletes, so an
+     * absent row counts only if another sink has rejected the record.
+     */
+    boolean mayUndoRemovedRecord() {
+        return context.overwrites
+                || !context.unversionedRow.equals(Optional.of(UnversionedRow.INSERTED))
+                || rejection.filter(Rejection::isByAnotherSink).isPresent();
+    }
+
+    /**
      * Returns whether a replay may give the record its effect, after which its dead letter or its last decision would
      * mislead.
      */

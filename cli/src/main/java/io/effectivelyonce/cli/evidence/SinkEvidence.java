@@ -100,7 +100,7 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
      * order.
      */
     public void prepareWriting(List<RecordEvidence> records) {
-        UnversionedRow.lookUp(records, source);
+        UnversionedRow.lookUp(records, source, Set.of(UnversionedRow.OVERWRITTEN, UnversionedRow.INSERTED));
         LaterRecordSearch search = new LaterRecordSearch(this);
         records.forEach(search::add);
         search.finish(records.stream().map(RecordEvidence::position).collect(Collectors.toSet()));
@@ -193,10 +193,9 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
         ReplayPlan plan = new ReplayPlan();
         read(
                 ranges,
-                batch -> UnversionedRow.lookUp(batch, source),
-                each -> each.mayBeDeletedLater()
-                        || ReplayEffect.mayUndoLater(each)
-                        || each.context().unversionedRow.equals(Optional.of(UnversionedRow.INSERTED)),
+                // An absent row does no harm here, because the sink reads its later delete again too.
+                batch -> UnversionedRow.lookUp(batch, source, Set.of(UnversionedRow.OVERWRITTEN)),
+                each -> each.mayBeDeletedLater() || ReplayEffect.mayUndoLater(each),
                 record -> false,
                 action.andThen(plan::add));
         return plan;

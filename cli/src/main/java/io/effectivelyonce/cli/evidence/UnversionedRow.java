@@ -5,6 +5,7 @@ import io.effectivelyonce.sink.inspect.RowVersion;
 import io.effectivelyonce.sink.inspect.WriteSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Says why no version protects a record's row, although its sink compares versions. That is so if the sink has replaced
@@ -19,8 +20,10 @@ enum UnversionedRow {
     /**
      * Adds the state of its row to the evidence of each record that the sink would write again. Only plans ask for
      * that, because it costs a query of the target.
+     *
+     * @param harmful the states that can do harm in this plan
      */
-    static void lookUp(List<RecordEvidence> records, EvidenceSource source) {
+    static void lookUp(List<RecordEvidence> records, EvidenceSource source, Set<UnversionedRow> harmful) {
         List<RecordEvidence> written = records.stream()
                 .filter(record -> record.shows(Finding.REPEATABLE) || record.shows(Finding.NOT_APPLIED))
                 .filter(record -> !record.isUnread())
@@ -28,7 +31,7 @@ enum UnversionedRow {
         List<RowVersion> rows = source.rowVersions(
                 written.stream().map(RecordEvidence::corrected).toList());
         for (int i = 0; i < written.size(); i++) {
-            written.get(i).context().unversionedRow = of(rows.get(i));
+            written.get(i).context().unversionedRow = of(rows.get(i)).filter(harmful::contains);
         }
     }
 

@@ -170,12 +170,35 @@ class DatabaseCommandsIT extends AbstractOffsetsIT {
         assertThat(run("replay NAME --from beginning --json").exits(1).json().get("records"))
                 .filteredOn(row -> row.path("why").asText().startsWith("no version protects its row"))
                 .extracting(row -> row.get("records").asInt())
-                .containsExactly(3);
+                .containsExactly(2);
 
         run("replay NAME --from " + switched).exits(0).prints("verdict: safe");
         run("dead-letters redrive NAME --execute --record NAME:0:4 --record NAME:0:6 --record NAME:0:8")
                 .exits(0);
         assertThat(amounts()).containsExactly("1", "5", "703");
+    }
+
+    @Test
+    void trustsAbsentRowsOfOwnSink() throws Exception {
+        sql("create table NAME (id int primary key, amount int constraint small check (amount < 100), version bigint)");
+        useDatabase("connection.");
+        useQueue();
+        set("connector.class=DedupeJdbcSink", "insert.mode=upsert", "pk.mode=record_key", "pk.fields=id");
+        set("dedupe.mode=none", "delete.enabled=true", "version.from=offset", "version.column=version");
+        send("1", "{\"amount\":701}");
+        send("2", "{\"amount\":2}");
+        send("3", "{\"amount\":3}");
+        send("3", null);
+        deploy();
+        awaitOffset(4);
+        sql("alter table NAME drop constraint small");
+        removeBefore(name, 2);
+
+        run("dead-letters redrive NAME --all --execute").exits(0);
+        assertThat(amounts()).containsExactly("2", "701");
+
+        sql("delete from deleted_rows where table_name like '%NAME%'");
+        run("replay NAME --from beginning").exits(0).prints("verdict: safe");
     }
 
     @Test
