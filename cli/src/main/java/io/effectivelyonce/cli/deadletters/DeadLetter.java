@@ -5,6 +5,8 @@ import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.core.MessageParts;
 import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.redrive.RestampedRecord;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -50,7 +52,10 @@ public record DeadLetter(String connector, ConsumerRecord<byte[], byte[]> origin
             RecordPosition position, ConsumerRecord<byte[], byte[]> queued) {
         ConsumerRecord<byte[], byte[]> original =
                 position.record(queued.timestamp(), queued.key(), queued.value(), originalHeaders(queued));
-        return queued.timestampType() == TimestampType.LOG_APPEND_TIME ? RecordPosition.restamped(original) : original;
+        boolean restamped = queued.timestampType() == TimestampType.LOG_APPEND_TIME
+                || RestampedRecord.mayBeFromEarlierQueue(
+                        headers(queued, "stage"), headers(queued, "exception.message"));
+        return restamped ? RecordPosition.restamped(original) : original;
     }
 
     /**
@@ -104,6 +109,13 @@ public record DeadLetter(String connector, ConsumerRecord<byte[], byte[]> origin
     public static String reasonIn(String message) {
         String withoutValues = message.split(Pattern.quote(RecordException.BEFORE_DETAIL), 2)[0];
         return RecordPosition.removedFrom(withoutValues).replaceFirst("^" + MessageParts.EVENT + ".*?: ", "");
+    }
+
+    private static List<String> headers(ConsumerRecord<byte[], byte[]> queued, String name) {
+        return Stream.of(queued.headers().toArray())
+                .filter(header -> header.key().equals(PREFIX + name) && header.value() != null)
+                .map(header -> new String(header.value(), StandardCharsets.UTF_8))
+                .toList();
     }
 
     private static String header(ConsumerRecord<byte[], byte[]> queued, String name) {

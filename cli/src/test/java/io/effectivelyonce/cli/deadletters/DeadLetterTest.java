@@ -16,6 +16,8 @@ import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.connect.errors.DataException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DeadLetterTest {
     @Test
@@ -32,8 +34,9 @@ class DeadLetterTest {
                 .isEqualTo("value.converter fails with DataException");
     }
 
-    @Test
-    void keepsTimestampThroughSecondQueue() {
+    @ParameterizedTest
+    @CsvSource({"TASK_PUT, false", "VALUE_CONVERTER, true"})
+    void keepsCheckedTimestamp(String stage, boolean restamped) {
         ConsumerRecord<byte[], byte[]> queued = new ConsumerRecord<>(
                 "queue.again",
                 0,
@@ -50,11 +53,12 @@ class DeadLetterTest {
             queued.headers().add("__connect.errors.topic", topic.getBytes(UTF_8));
             queued.headers().add("__connect.errors.partition", "0".getBytes(UTF_8));
             queued.headers().add("__connect.errors.offset", "0".getBytes(UTF_8));
+            queued.headers().add("__connect.errors.stage", stage.getBytes(UTF_8));
         }
 
         assertThat(RecordPosition.isRestamped(
                         DeadLetter.of(queued).orElseThrow().original()))
-                .isFalse();
+                .isEqualTo(restamped);
     }
 
     private static String reasonFor(Exception failure) {

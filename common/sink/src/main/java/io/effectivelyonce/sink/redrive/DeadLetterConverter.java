@@ -2,7 +2,9 @@ package io.effectivelyonce.sink.redrive;
 
 import io.effectivelyonce.sink.RecordConverter;
 import io.effectivelyonce.sink.RecordException;
+import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.record.TimestampType;
@@ -29,16 +31,27 @@ public final class DeadLetterConverter<E> implements RecordConverter<E> {
     public Conversion<E> convert(SinkRecord record) {
         SinkRecord original = original(record);
         transformUsingTimestamp.ifPresent(option -> RestampedRecord.refuseIfRestamped(original, option));
-        return converter.convert(original);
+        try {
+            return converter.convert(original);
+        } catch (RecordException e) {
+            throw original instanceof RestampedRecord ? RestampedRecord.noteIn(e) : e;
+        }
     }
 
-    /**
-     * Returns whether a record is a dead letter whose queue has replaced its timestamp. Only the last queue counts,
-     * because a sink that needs the timestamp has stopped at an earlier such queue.
-     */
+    /** Returns whether a record is a dead letter whose timestamp may be a queue's. */
     public static boolean isRestamped(SinkRecord record) {
-        return (record instanceof RestampedRecord || record.timestampType() == TimestampType.LOG_APPEND_TIME)
-                && record.headers().lastWithName(PREFIX + "topic") != null;
+        boolean byLastQueue =
+                record instanceof RestampedRecord || record.timestampType() == TimestampType.LOG_APPEND_TIME;
+        return (byLastQueue && record.headers().lastWithName(PREFIX + "topic") != null)
+                || RestampedRecord.mayBeFromEarlierQueue(texts(record, "stage"), texts(record, "exception.message"));
+    }
+
+    private static List<String> texts(SinkRecord record, String name) {
+        List<String> texts = new ArrayList<>();
+        record.headers()
+                .allWithName(PREFIX + name)
+                .forEachRemaining(header -> texts.add(String.valueOf(header.value())));
+        return texts;
     }
 
     /**

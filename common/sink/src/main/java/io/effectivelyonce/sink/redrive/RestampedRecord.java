@@ -3,6 +3,7 @@ package io.effectivelyonce.sink.redrive;
 import io.effectivelyonce.core.config.RawOptions;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.RecordException.Reaction;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -15,6 +16,8 @@ import org.apache.kafka.connect.sink.SinkRecord;
 public final class RestampedRecord extends SinkRecord {
     /** The {@linkplain RecordException#reason reason code} of a refusal. */
     public static final String REASON = "queue-timestamp";
+
+    private static final String NOTE = "re-driven with a queue's timestamp";
 
     public RestampedRecord(SinkRecord record) {
         super(
@@ -31,6 +34,23 @@ public final class RestampedRecord extends SinkRecord {
                 record.originalTopic(),
                 record.originalKafkaPartition(),
                 record.originalKafkaOffset());
+    }
+
+    /** Notes the lost timestamp in a rejection, which can come before the sink has asked for the timestamp. */
+    static RecordException noteIn(RecordException error) {
+        return error.reaction() == Reaction.REJECT ? error.withContext(NOTE) : error;
+    }
+
+    /**
+     * Returns whether a dead letter can have the timestamp of an earlier queue, which Connect copies to the next one. A
+     * sink that needs the timestamp stops at such a record, but not if the record fails before that check.
+     *
+     * @param stages the stage of each failure, as in Connect's headers, the earliest first
+     * @param messages the messages of those failures
+     */
+    public static boolean mayBeFromEarlierQueue(List<String> stages, List<String> messages) {
+        return stages.stream().skip(1).anyMatch(stage -> !stage.equals("TASK_PUT"))
+                || messages.stream().anyMatch(message -> message.contains(NOTE));
     }
 
     /**
@@ -50,8 +70,9 @@ public final class RestampedRecord extends SinkRecord {
         return new RecordException(
                         Reaction.FAIL,
                         use
-                                + " needs the record's own timestamp, which this dead letter has lost, because its queue has"
-                                + " message.timestamp.type=LogAppendTime. Write the record from its topic instead:"
+                                + " needs the record's own timestamp, which a dead letter may have lost if one of its queues has"
+                                + " message.timestamp.type=LogAppendTime, or if a converter or transform has passed it on to"
+                                + " a second queue. Write the record from its topic instead:"
                                 + " effectively-once reapply SINK --record "
                                 + position
                                 + ". For later dead letters, give the queue message.timestamp.type=CreateTime")

@@ -2,6 +2,7 @@ package io.effectivelyonce.sink.redrive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.effectivelyonce.sink.Coordinates;
 import io.effectivelyonce.sink.RecordConverter;
@@ -119,6 +120,32 @@ class DeadLetterConverterTest {
         } else {
             assertThat(transformed.convert(restamped())).isInstanceOf(RecordConverter.Filtered.class);
         }
+    }
+
+    @Test
+    void refusesTimestampThatNoSinkHasChecked() {
+        DeadLetterConverter<Object> rejecting = new DeadLetterConverter<>(Map.of(), record -> {
+            throw new RecordException("the record has no id");
+        });
+        DeadLetterConverter<Object> selecting = new DeadLetterConverter<>(
+                Map.of(),
+                record -> new RecordConverter.Converted<>(
+                        Placeholder.parse("timestamp").select(record), 0));
+        String unchecked = catchThrowable(() -> rejecting.convert(restamped())).getMessage();
+
+        assertRefuses(selecting, failedAgain("TASK_PUT", unchecked));
+        assertRefuses(selecting, failedAgain("VALUE_CONVERTER", "no JSON"));
+        assertThat(selecting.convert(failedAgain("TASK_PUT", "check violation")))
+                .isInstanceOf(RecordConverter.Converted.class);
+    }
+
+    private static SinkRecord failedAgain(String stage, String message) {
+        ConnectHeaders headers = headers("orders", "3", "4711");
+        headers.addString("__connect.errors.stage", "VALUE_CONVERTER");
+        headers("first-queue", "0", "2").forEach(headers::add);
+        headers.addString("__connect.errors.stage", stage);
+        headers.addString("__connect.errors.exception.message", message);
+        return deadLetter("dead-letters", headers);
     }
 
     private static void assertRefuses(DeadLetterConverter<?> refusing, SinkRecord deadLetter) {
