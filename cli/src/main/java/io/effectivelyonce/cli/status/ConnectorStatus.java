@@ -70,10 +70,12 @@ public final class ConnectorStatus {
     }
 
     /**
-     * Returns whether the connector delivers nothing, although it hasn't failed and nobody has paused or stopped it.
+     * Returns whether the connector delivers nothing, although it hasn't failed and nobody has paused or stopped it. A
+     * running sink without lag has nothing to deliver, as before the first event has created its topic.
      */
     boolean isStalled() {
-        return (health.state() == Health.State.STUCK || health.state() == Health.State.UNASSIGNED)
+        boolean holdsUpEvents = health.state() == Health.State.STUCK && !lag.equals(Optional.of(0L));
+        return (holdsUpEvents || health.state() == Health.State.UNASSIGNED)
                 && !connector.is("PAUSED")
                 && !connector.is("STOPPED");
     }

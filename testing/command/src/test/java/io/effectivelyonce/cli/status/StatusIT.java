@@ -197,6 +197,15 @@ class StatusIT extends AbstractCommandIT {
     }
 
     @Test
+    void raisesNoAlertBeforeFirstEvent() throws Exception {
+        jdbcSink();
+        config.remove("topics");
+        set("topics.regex=NAME-later-.*");
+
+        run("status --prometheus " + configFile()).prints("state=\"stuck\"} 1").hides("needs_attention");
+    }
+
+    @Test
     void advisesStatementThatPublishesTable() throws Exception {
         debezium();
         set("plugin.name=pgoutput", "publication.name=NAME", "table.include.list=public.NAME", "slot.name=NAME");
