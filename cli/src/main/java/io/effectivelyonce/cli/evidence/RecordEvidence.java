@@ -262,7 +262,8 @@ public record RecordEvidence(
 
     /**
      * Returns whether the record may undo a later one that Kafka has removed. Our sink remembers its own deletes, so an
-     * absent row counts only if another sink has rejected the record.
+     * absent row counts only if another sink has rejected the record. A converter's error doesn't show which sink was
+     * running, and is taken for ours.
      */
     boolean mayUndoRemovedRecord() {
         return context.overwrites

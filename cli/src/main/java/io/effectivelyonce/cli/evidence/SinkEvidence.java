@@ -193,7 +193,7 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
         ReplayPlan plan = new ReplayPlan();
         read(
                 ranges,
-                // An absent row does no harm here, because the sink reads its later delete again too.
+                // An absent row comes back only for a while, because the sink reads its later delete again too.
                 batch -> UnversionedRow.lookUp(batch, source, Set.of(UnversionedRow.OVERWRITTEN)),
                 each -> each.mayBeDeletedLater() || ReplayEffect.mayUndoLater(each),
                 record -> false,

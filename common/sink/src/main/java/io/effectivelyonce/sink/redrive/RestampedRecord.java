@@ -17,6 +17,7 @@ public final class RestampedRecord extends SinkRecord {
     /** The {@linkplain RecordException#reason reason code} of a refusal. */
     public static final String REASON = "queue-timestamp";
 
+    /** Dead letters keep these words in their messages, so later versions must still recognise them. */
     private static final String NOTE = "re-driven with a queue's timestamp";
 
     public RestampedRecord(SinkRecord record) {
