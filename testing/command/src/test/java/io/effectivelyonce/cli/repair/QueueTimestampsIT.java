@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -54,6 +55,7 @@ class QueueTimestampsIT extends AbstractCommandIT {
                 "insert.mode=upsert",
                 "pk.mode=record_value",
                 "pk.fields=id",
+                "table.name.format=NAME",
                 "version.from=timestamp",
                 "version.column=version");
     }
@@ -158,7 +160,7 @@ class QueueTimestampsIT extends AbstractCommandIT {
         rejectTwoOfThree();
 
         run("dead-letters redrive NAME --all --execute").exits(1).prints("nothing was changed");
-        assertRedrivingConnectorStops();
+        redrive("dead." + name, this::assertAdvisesReapply);
         run("reapply NAME --record NAME:0:0 --execute").exits(0);
         run("dead-letters dismiss NAME --all --execute").exits(0).hides("can't be recorded");
         run("dead-letters list NAME").exits(0);
@@ -169,26 +171,53 @@ class QueueTimestampsIT extends AbstractCommandIT {
         assertThat(amounts()).containsExactly("1", "2", "701");
     }
 
-    private void assertRedrivingConnectorStops() {
-        String redrive = name + "-redrive";
+    /** The first record lacks its key column, so both connectors reject it before they ask for its timestamp. */
+    @Test
+    void takesNoVersionThroughSecondQueue() throws Exception {
+        upsertByTimestamp();
+        sendDaysAgo(3, "{\"old_id\":1,\"amount\":7}");
+        sendDaysAgo(2, "{\"id\":1,\"amount\":1}");
+        deploy();
+        awaitOffset(2);
+        redrive(
+                "dead." + name,
+                connector -> assertThat(connect().offsets(connector).findValuesAsText("kafka_offset"))
+                        .containsExactly("1"));
+        set(
+                "transforms=rename",
+                "transforms.rename.type=org.apache.kafka.connect.transforms.ReplaceField$Value",
+                "transforms.rename.renames=old_id:id");
+        deploy();
+
+        redrive("dead." + name + ".again", this::assertAdvisesReapply);
+        run("reapply NAME --record NAME:0:0 --execute" + WORKERS_JARS).exits(0);
+
+        assertThat(amounts()).containsExactly("1");
+        run("dead-letters list NAME").exits(0);
+    }
+
+    private void assertAdvisesReapply(String connector) {
+        assertThat(connect().status(connector).toString()).contains("reapply SINK --record " + name + ":0:0");
+    }
+
+    /** Lets a second connector read the queue, and deletes that connector once the check has passed. */
+    private void redrive(String queue, Consumer<String> check) {
+        String connector = "redrive-" + queue;
         Map<String, String> second = new HashMap<>(config);
         second.putAll(Map.of(
                 "name",
-                redrive,
+                connector,
                 "topics",
-                "dead." + name,
+                queue,
                 "redrive.dead.letters",
                 "true",
                 "errors.deadletterqueue.topic.name",
-                "again." + name));
-        connect().put(redrive, second);
+                queue + ".again"));
+        connect().put(connector, second);
         try {
-            awaitCommand()
-                    .ignoreExceptions()
-                    .untilAsserted(() -> assertThat(connect().status(redrive).toString())
-                            .contains("reapply SINK --record " + name + ":0:0"));
+            awaitCommand().ignoreExceptions().untilAsserted(() -> check.accept(connector));
         } finally {
-            connect().delete(redrive);
+            connect().delete(connector);
         }
     }
 

@@ -178,13 +178,46 @@ class DatabaseCommandsIT extends AbstractOffsetsIT {
         assertThat(amounts()).containsExactly("1", "5", "703");
     }
 
-    @Test
-    void trustsAbsentRowsOfOwnSink() throws Exception {
+    private void upsertByOffset() throws Exception {
         sql("create table NAME (id int primary key, amount int constraint small check (amount < 100), version bigint)");
         useDatabase("connection.");
         useQueue();
         set("connector.class=DedupeJdbcSink", "insert.mode=upsert", "pk.mode=record_key", "pk.fields=id");
         set("dedupe.mode=none", "delete.enabled=true", "version.from=offset", "version.column=version");
+    }
+
+    /** The earlier sink has rejected a row and then deleted it, and Kafka has removed both records. */
+    @Test
+    void distrustsAbsentRowOfEarlierSink() throws Exception {
+        upsertByOffset();
+        send("1", "{\"amount\":1}");
+        send("1", null);
+        send("2", "{\"amount\":2}");
+        deployAt(2);
+        awaitOffset(3);
+        removeBefore(name, 2);
+        ProducerRecord<String, String> deadLetter = new ProducerRecord<>("dead." + name, "1", "{\"amount\":1}");
+        List.of(
+                        "topic=" + name,
+                        "partition=0",
+                        "offset=0",
+                        "connector.name=" + name,
+                        "stage=TASK_PUT",
+                        "exception.class.name=java.sql.SQLException")
+                .stream()
+                .map(header -> header.split("="))
+                .forEach(
+                        header -> deadLetter.headers().add("__connect.errors." + header[0], header[1].getBytes(UTF_8)));
+        stack.producer.send(deadLetter).get();
+
+        run("dead-letters redrive NAME --all --execute").exits(1).prints("may undo a later event");
+
+        assertThat(amounts()).containsExactly("2");
+    }
+
+    @Test
+    void trustsAbsentRowsOfOwnSink() throws Exception {
+        upsertByOffset();
         send("1", "{\"amount\":701}");
         send("2", "{\"amount\":2}");
         send("3", "{\"amount\":3}");
