@@ -184,6 +184,10 @@ final class Batch {
         return confirmed.nextClearBit(0);
     }
 
+    synchronized boolean isPartlyConfirmed() {
+        return !confirmed.isEmpty() && !isConfirmed();
+    }
+
     boolean isConfirmed() {
         return confirmed() == size();
     }

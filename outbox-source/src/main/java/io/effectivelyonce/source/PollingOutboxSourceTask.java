@@ -119,11 +119,25 @@ public final class PollingOutboxSourceTask extends SourceTask {
                     + " unmarked. The worker has producer.acks=0; set producer.override.acks=all on this connector");
         }
         if (transactionEnded) {
+            requireWholeTransaction();
             batch.confirmAll();
             silence.transactionEnded(batch.hasSentAny());
             transactionEnded = false;
         }
         return batch.awaitConfirmed(LONGEST_WAIT);
+    }
+
+    /**
+     * After a commit, Connect confirms every record of a batch, or none if it has dropped them all. But Kafka's
+     * producer can report a commit without the last records, if its thread is held up just after it has found nothing
+     * to send. Their rows must not be marked, or their events would be lost.
+     */
+    private void requireWholeTransaction() {
+        if (batch.isPartlyConfirmed()) {
+            throw new ConnectException("Kafka's producer has committed a transaction without "
+                    + batch.describeUnconfirmed().orElse("its last rows")
+                    + ". They stay unmarked in the outbox; restart the task, which publishes them");
+        }
     }
 
     /**

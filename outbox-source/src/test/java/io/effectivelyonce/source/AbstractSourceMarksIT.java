@@ -45,6 +45,21 @@ abstract class AbstractSourceMarksIT extends SourceFixture {
         assertThat(unpublished()).containsExactly("b", "c");
     }
 
+    @Test
+    void marksNoRowThatCommitLeftOut() throws Exception {
+        insert("a", "b", "c");
+        try (SourceHarness source = start()) {
+            source.confirm(source.poll().subList(0, 1));
+            source.task.commit();
+
+            assertThatThrownBy(source::poll).hasMessageContainingAll("without 2 rows", "restart the task");
+        }
+
+        try (SourceHarness next = start()) {
+            assertThat(next.drain()).containsExactly("b", "c");
+        }
+    }
+
     private void assertNoTransactionHoldsTheTable() throws SQLException {
         try (Connection connection = database.connection();
                 Statement change = connection.createStatement()) {
