@@ -47,7 +47,8 @@ record ReleasedFile(Path path) {
                         "d5c29f32/",
                         "ac7394e7/",
                         "a1fbd8ca/",
-                        "db3b186a/")
+                        "db3b186a/",
+                        "b59526db/")
                 .map(folder -> of(folder + name))
                 .filter(file -> Files.exists(file.path()))
                 .toList();

@@ -1,6 +1,6 @@
 /**
  * Tests that later versions stay compatible with the releases, commits 3afc7f6, 20a29de4, cc7c8925, 5646f170, 786fdcd7,
- * 8f8ffecf, b561a45f, 769836ce, d038ef7a, d5c29f32, ac7394e7, a1fbd8ca and db3b186a: their options, sample
+ * 8f8ffecf, b561a45f, 769836ce, d038ef7a, d5c29f32, ac7394e7, a1fbd8ca, db3b186a and b59526db: their options, sample
  * configurations, names of metrics and alerts, the layout of the archives, the events, rows, documents, requests and
  * mails that they create, the data that they stored, and the command's flags, exit codes and JSON. Additions don't fail
  * these tests; removals and changed meanings do.

@@ -87,9 +87,14 @@ public enum Release {
             "0.11.0",
             "common/core common/sink common/http common/database common/delivery outbox-smt outbox-source dedupe-jdbc-sink"
                     + " es-versioned-sink idempotent-http-sink smtp-sink"),
-    LAST(
+    THIRTEENTH(
             "db3b186aef8378c017e6c5eb076151f4c6e9f9c8",
             "0.12.0",
+            "common/core common/sink common/http common/database common/delivery outbox-smt outbox-source dedupe-jdbc-sink"
+                    + " es-versioned-sink idempotent-http-sink smtp-sink"),
+    LAST(
+            "b59526db960523abaec21e747490fc242d925868",
+            "0.13.0",
             "common/core common/sink common/http common/database common/delivery outbox-smt outbox-source dedupe-jdbc-sink"
                     + " es-versioned-sink idempotent-http-sink smtp-sink");
 
