@@ -46,6 +46,7 @@ class OffsetUsesTest {
                 .singleElement()
                 .asString()
                 .contains(option);
+        assertThat(sink.options().collisions(config).areRefused(TOPICS)).isTrue();
         assertThatCode(() -> sink.options().parse(config)).doesNotThrowAnyException();
     }
 
@@ -67,6 +68,7 @@ class OffsetUsesTest {
                 .singleElement()
                 .asString()
                 .contains("version.from");
+        assertThat(sink.options().collisions(config).areRefused(TOPICS)).isFalse();
     }
 
     @ParameterizedTest

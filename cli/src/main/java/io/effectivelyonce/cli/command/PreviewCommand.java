@@ -131,7 +131,7 @@ final class PreviewCommand extends AbstractCommand {
         return refused;
     }
 
-    /** Returns whether topics collide, and prints each finding that validation hasn't already printed. */
+    /** Returns whether a collision is urgent, and prints each finding that validation hasn't already printed. */
     private static boolean reportCollisions(Sink sink, List<String> refused, Report report) {
         CollidingTopics colliding = CollidingTopics.of(sink);
         colliding.doubt().ifPresent(report::warn);
@@ -140,7 +140,7 @@ final class PreviewCommand extends AbstractCommand {
                 colliding.findings().stream()
                         .filter(finding -> !refused.contains(finding))
                         .toList());
-        return !colliding.findings().isEmpty();
+        return colliding.urgent();
     }
 
     /** A preview of a file works without Connect, but must not seem to have compared the file with other sinks. */

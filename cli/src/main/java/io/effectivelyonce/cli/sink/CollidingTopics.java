@@ -13,9 +13,10 @@ import java.util.Optional;
  * topics that a pattern has in Kafka, and also sees connectors that an earlier release has accepted.
  *
  * @param findings a sentence with a remedy for each option by which topics collide
+ * @param urgent false if the findings are only warnings, because the sink is right while no two topics share a key
  * @param doubt why further topics may collide; empty if all of them were checked
  */
-public record CollidingTopics(List<String> findings, Optional<String> doubt) {
+public record CollidingTopics(List<String> findings, boolean urgent, Optional<String> doubt) {
 
     /** Needs none of the sink's secrets, and asks Kafka only for a pattern of a sink that uses offsets. */
     public static CollidingTopics of(Sink sink) {
@@ -25,16 +26,18 @@ public record CollidingTopics(List<String> findings, Optional<String> doubt) {
         config.replaceAll((option, written) -> CommandException.valueOr(() -> sink.option(option), written));
         TopicCollisions collisions = options.collisions(config);
         if (!collisions.arePossible()) {
-            return new CollidingTopics(List.of(), Optional.empty());
+            return new CollidingTopics(List.of(), false, Optional.empty());
         }
         return CommandException.valueOr(
                 () -> among(sink.topics(), collisions),
                 new CollidingTopics(
                         List.of(),
+                        false,
                         Optional.of("can't check whether the sink's topics collide, because they can't be listed")));
     }
 
     private static CollidingTopics among(List<String> topics, TopicCollisions collisions) {
-        return new CollidingTopics(collisions.among(topics), collisions.doubtAbout(topics));
+        return new CollidingTopics(
+                collisions.among(topics), collisions.areRefused(topics), collisions.doubtAbout(topics));
     }
 }

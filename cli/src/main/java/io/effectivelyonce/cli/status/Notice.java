@@ -1,14 +1,18 @@
 package io.effectivelyonce.cli.status;
 
 import java.time.Duration;
+import java.util.Set;
 
 /**
  * A line that {@code status} prints below a connector's state, such as the number of open dead letters.
  *
  * @param text the finding and its remedy
  * @param urgent true if the finding makes {@code status} exit with 1, and false if it is only advice
+ * @param isAlwaysShown false for advice, which the text output has only with {@code --verbose}
  */
-public record Notice(Kind kind, String text, boolean urgent) {
+public record Notice(Kind kind, String text, boolean urgent, boolean isAlwaysShown) {
+    private static final Set<Kind> ALWAYS_SHOWN = Set.of(Kind.LOST, Kind.DROPPED, Kind.NOT_PENDING, Kind.NOT_CHECKED);
+
     /**
      * The subjects of notices, in the order in which they are printed. Each names a line, a JSON member and a metric's
      * label.
@@ -32,17 +36,12 @@ public record Notice(Kind kind, String text, boolean urgent) {
         NOT_CHECKED
     }
 
-    /** Returns false for a notice that is only advice, which the text output has only with {@code --verbose}. */
-    boolean isAlwaysShown() {
-        return urgent
-                || kind == Kind.LOST
-                || kind == Kind.DROPPED
-                || kind == Kind.NOT_PENDING
-                || kind == Kind.NOT_CHECKED;
+    Notice(Kind kind, String text, boolean urgent) {
+        this(kind, text, urgent, urgent || ALWAYS_SHOWN.contains(kind));
     }
 
     Notice join(Notice other) {
-        return new Notice(kind, text + ". " + other.text, urgent || other.urgent);
+        return new Notice(kind, text + ". " + other.text, urgent || other.urgent, isAlwaysShown || other.isAlwaysShown);
     }
 
     /** Formats a duration in the largest unit that fits into it twice, as in "3 d", "5 h" or "90 s". */

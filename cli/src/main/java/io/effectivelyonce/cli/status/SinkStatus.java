@@ -46,7 +46,9 @@ final class SinkStatus {
         DroppedRecords.warning(sink.connector()).ifPresent(warning -> status.add(Notice.Kind.DROPPED, warning, false));
         SharedConsumerCheck.conflict(sink).ifPresent(conflict -> status.add(Notice.Kind.SHARED, conflict, true));
         CollidingTopics colliding = CollidingTopics.of(sink);
-        colliding.findings().forEach(finding -> status.add(Notice.Kind.COLLISION, finding, true));
+        colliding
+                .findings()
+                .forEach(finding -> status.add(new Notice(Notice.Kind.COLLISION, finding, colliding.urgent(), true)));
         colliding.doubt().ifPresent(doubt -> status.add(Notice.Kind.COLLISION, doubt, false));
         DeadLetterRetention.of(sink, !open.areDeadLettersSettled && open.queued > 0)
                 .ifPresent(status::add);

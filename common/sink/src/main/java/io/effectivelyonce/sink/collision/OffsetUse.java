@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param remedy the edit that separates the topics
  */
 public record OffsetUse(String option, OffsetScope scope, String harm, String remedy, Validation validation) {
-    /** What validation does with topics that collide. The CLI reports them in either case. */
+    /** What validation does with topics that collide. The CLI only warns of those that validation accepts. */
     public enum Validation {
         REFUSES,
         ACCEPTS
@@ -73,8 +73,10 @@ public record OffsetUse(String option, OffsetScope scope, String harm, String re
                 scope,
                 "are written to one " + target + " while " + option
                         + " is offset, and offsets of different topics don't show which event is newer",
-                "create a connector for each topic if their keys never overlap, or name a version that the producers"
-                        + " increment",
+                (validation == Validation.REFUSES
+                                ? "create a connector for each topic if their keys never overlap, or"
+                                : "that is harmless if their keys never overlap. Otherwise")
+                        + " name a version that the producers increment",
                 validation);
     }
 }

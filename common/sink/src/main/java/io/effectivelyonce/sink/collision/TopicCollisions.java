@@ -68,6 +68,13 @@ public final class TopicCollisions {
         return uses.stream().flatMap(use -> collision(use, topics).stream()).toList();
     }
 
+    /** Returns whether these topics collide in a way that validation refuses, as it does for all colliding ids. */
+    public boolean areRefused(List<String> topics) {
+        return uses.stream()
+                .anyMatch(use -> use.validation() == OffsetUse.Validation.REFUSES
+                        && collision(use, topics).isPresent());
+    }
+
     /** Returns a sentence if a transform hides whether these topics collide. */
     public Optional<String> doubtAbout(List<String> topics) {
         boolean hidden = topics.size() > 1

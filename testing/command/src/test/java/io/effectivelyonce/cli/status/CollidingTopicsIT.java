@@ -80,13 +80,31 @@ class CollidingTopicsIT extends AbstractCommandIT {
     }
 
     @Test
+    void onlyWarnsOfVersionsOfTenants() throws Exception {
+        useDatabase("connection.");
+        sql("create table NAME (id text primary key, amount int, version bigint)");
+        config.remove("transforms");
+        set("connector.class=DedupeJdbcSink", "dedupe.mode=none", "insert.mode=upsert", "table.name.format=NAME");
+        set("pk.mode=record_key", "pk.fields=id", "version.from=offset", "version.column=version");
+        addTopic("{\"amount\":11}");
+        send("other", "{\"amount\":1}");
+        deploy();
+        awaitStatus("idle");
+
+        assertThat(amounts()).containsExactly("1", "11");
+        run("status NAME").exits(0).prints(COLLISION, "harmless if their keys never overlap");
+        run("status NAME --prometheus").hides("collision");
+        run("preview " + configFile() + WORKERS_JARS).exits(0).prints(COLLISION);
+    }
+
+    @Test
     void reportsVersionsOnlyInSharedIndex() throws Exception {
         searchSink();
         set("version.from=offset", "index.name.format=${topic}");
         addTopic("{}");
 
-        run("preview " + configFile() + WORKERS_JARS).exits(1).prints(COLLISION, "one index");
-        run("status " + configFile()).exits(1).prints(COLLISION);
+        run("preview " + configFile() + WORKERS_JARS).exits(0).prints(COLLISION, "one index");
+        run("status " + configFile()).prints(COLLISION);
 
         set("transforms.merge.replacement=$0-copy");
         run("preview " + configFile() + WORKERS_JARS).exits(0).hides("collision", "collide");
