@@ -1,5 +1,6 @@
 package io.effectivelyonce.cli.advice;
 
+import io.effectivelyonce.cli.connect.Settings;
 import java.util.Optional;
 
 /**

@@ -1,5 +1,6 @@
 package io.effectivelyonce.cli.advice;
 
+import io.effectivelyonce.cli.connect.Settings;
 import io.effectivelyonce.core.config.RawOptions;
 import java.util.List;
 import java.util.Map;

@@ -2,6 +2,7 @@ package io.effectivelyonce.cli.advice;
 
 import static io.effectivelyonce.cli.advice.Rule.adviseIf;
 
+import io.effectivelyonce.cli.connect.Settings;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;

@@ -6,6 +6,7 @@ import static io.effectivelyonce.cli.connect.ConnectorKind.JDBC_SINK;
 
 import io.effectivelyonce.cli.connect.ConfigFiles;
 import io.effectivelyonce.cli.connect.Connector;
+import io.effectivelyonce.cli.connect.Settings;
 import io.effectivelyonce.sink.json.ExactJsonConverter;
 import java.nio.file.Path;
 import java.util.List;

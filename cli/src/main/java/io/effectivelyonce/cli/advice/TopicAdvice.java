@@ -3,6 +3,7 @@ package io.effectivelyonce.cli.advice;
 import static io.effectivelyonce.cli.advice.Rule.adviseIf;
 import static io.effectivelyonce.cli.connect.ConnectorKind.JDBC_SINK;
 
+import io.effectivelyonce.cli.connect.Settings;
 import io.effectivelyonce.cli.deadletters.DeadLetterQueue;
 import io.effectivelyonce.cli.kafka.TopicSettings;
 import io.effectivelyonce.cli.output.CommandException;
@@ -74,7 +75,7 @@ public final class TopicAdvice {
                 any -> queueTimestamps(),
                 any -> queueSize(),
                 this::requestSize);
-        return sink.advice(rules);
+        return Rule.advice(rules, sink);
     }
 
     /**

@@ -82,7 +82,7 @@ final class PreviewCommand extends AbstractCommand {
         try {
             Sink sink = cluster.requireSink(chosen);
             List<String> refused = List.of();
-            if (chosen.status().isEmpty()) {
+            if (chosen.isFromFile()) {
                 Optional<List<Connector>> deployed = deployed(cluster, report);
                 if (deployed.isPresent()) {
                     warnOfTakenEvents(sink, deployed.get(), report);
@@ -104,7 +104,7 @@ final class PreviewCommand extends AbstractCommand {
             // The advice needs no record, and the topic of a new pipeline has none.
             List<String> advice = new ArrayList<>();
             // Whoever previews two files without Connect works offline, and must not wait for Kafka as well.
-            if (valueFile.isEmpty() || chosen.status().isPresent() || changed.isPresent()) {
+            if (valueFile.isEmpty() || chosen.isDeployed() || changed.isPresent()) {
                 cluster.asSink(chosen).map(TopicAdvice::of).ifPresent(advice::addAll);
             }
             advice.addAll(UnsafeSettings.of(chosen, inUse, cluster.worker()));

@@ -42,6 +42,14 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
         return RawOptions.text(config, option);
     }
 
+    public boolean isFromFile() {
+        return status.isEmpty();
+    }
+
+    public boolean isDeployed() {
+        return status.isPresent();
+    }
+
     public ConnectorKind kind() {
         return ConnectorKind.of(written("connector.class"));
     }

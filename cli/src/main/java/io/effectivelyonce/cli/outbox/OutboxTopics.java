@@ -46,7 +46,7 @@ public record OutboxTopics(Connector connector, Map<String, String> router, Clus
         Set<String> topics = new TreeSet<>(List.of(RawOptions.text(router, "route.topic.replacement"), quarantine()));
         topics.removeIf(topic -> topic.isEmpty() || topic.contains("$"));
         // A file often describes a deployed connector, with the operator's own database login.
-        if (connector.status().isPresent()
+        if (connector.isDeployed()
                 || cluster.deployed().stream().map(Connector::name).anyMatch(connector.name()::equals)) {
             try {
                 topics.addAll(cluster.connect().topics(connector.name()));

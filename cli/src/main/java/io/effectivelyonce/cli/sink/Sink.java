@@ -167,7 +167,7 @@ public final class Sink implements AutoCloseable {
     public boolean writesToDatabaseCopy() {
         Supplier<Boolean> differs = () -> inspector().table().isPresent()
                 && !cluster.deployedSink(name()).claimsAddress().equals(claimsAddress());
-        return connector.status().isEmpty() && CommandException.valueOr(differs, false);
+        return connector.isFromFile() && CommandException.valueOr(differs, false);
     }
 
     public String group() {
@@ -236,7 +236,7 @@ public final class Sink implements AutoCloseable {
      * expect.
      */
     public void requireWorkersVersion() {
-        if (connector.status().isPresent()) {
+        if (connector.isDeployed()) {
             SinkConnector own = provider.connector();
             List<String> installed = connect().versions(own.getClass().getName());
             Optional<String> running = PluginVersions.choose(installed, option("connector.plugin.version"));

@@ -45,7 +45,7 @@ final class ConnectHealth {
                     + " worker's log";
             return Optional.of(new Health(Health.State.UNASSIGNED, "the connector has no task", remedy));
         }
-        if (connector.status().isPresent() && (tasks.isEmpty() || tasks.contains("UNASSIGNED"))) {
+        if (connector.isDeployed() && (tasks.isEmpty() || tasks.contains("UNASSIGNED"))) {
             return Optional.of(new Health(Health.State.UNASSIGNED, "a task runs on no worker", WAIT_FOR_REBALANCE));
         }
         return Optional.empty();

@@ -17,8 +17,7 @@ public final class SharedConsumerCheck {
 
     /** Returns a sentence that names the other connector and the remedy; empty if the sink shares neither name. */
     public static Optional<String> conflict(Sink sink) {
-        for (Connector other :
-                sink.connector().status().isPresent() ? sink.cluster().deployed() : List.<Connector>of()) {
+        for (Connector other : sink.connector().isDeployed() ? sink.cluster().deployed() : List.<Connector>of()) {
             if (other.name().equals(sink.name()) || other.is("STOPPED")) {
                 continue;
             }

@@ -60,7 +60,7 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unsettle
     /** One member is enough, because it gets the partitions of all others. */
     private Optional<Health> absentTasks() {
         ConsumerGroup group = new ConsumerGroup(sink.admin(), sink.group());
-        return sink.connector().status().isPresent() && group.members().isEmpty()
+        return sink.connector().isDeployed() && group.members().isEmpty()
                 ? Optional.of(ConnectHealth.ofAbsentTasks("its consumer group has no member"))
                 : Optional.empty();
     }

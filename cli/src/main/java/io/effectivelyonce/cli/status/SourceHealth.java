@@ -32,7 +32,7 @@ final class SourceHealth {
 
     static Health of(ConnectorStatus status, Cluster cluster) {
         QuarantinedRows.addTo(status, cluster);
-        if (status.connector.status().isPresent() && SharedSlotCheck.usesSlot(status.connector)) {
+        if (status.connector.isDeployed() && SharedSlotCheck.usesSlot(status.connector)) {
             new SharedSlotCheck(cluster.worker())
                     .conflict(status.connector, cluster.deployed())
                     .ifPresent(text -> status.add(Notice.Kind.SHARED, text, true));
@@ -52,7 +52,7 @@ final class SourceHealth {
         Connector connector = status.connector;
         Optional<Health> reported = ConnectHealth.of(connector);
         if (cluster.hasOwnLogin()
-                && connector.status().isPresent()
+                && connector.isDeployed()
                 && CommandException.fails(() -> SourceDatabase.login(connector, worker))) {
             status.addUnchecked(NEEDS_LOGIN);
             return reported.orElse(new Health(Health.State.RUNNING, "", ""));
@@ -66,7 +66,7 @@ final class SourceHealth {
                 return OutboxHealth.of(status, cluster, reported);
             }
             Health health = DebeziumHealth.of(connector, worker, reported);
-            if (health.state() != Health.State.RUNNING || connector.status().isEmpty()) {
+            if (health.state() != Health.State.RUNNING || connector.isFromFile()) {
                 return health;
             }
             Health progress = checkProgress(status, cluster).orElse(health);

@@ -140,7 +140,7 @@ record CatchUpWaiter(Verification run, Connector debezium, OnDemandConnection da
         BinlogPosition position = endOfBinlog();
         return () -> {
             List<JsonNode> offsets =
-                    debezium.status().isPresent() ? run.cluster.connect().offsets(debezium.name()) : List.of();
+                    debezium.isDeployed() ? run.cluster.connect().offsets(debezium.name()) : List.of();
             // An offset beyond the end of this server's log is from a former primary, and proves nothing.
             if (offsets.stream()
                     .anyMatch(offset ->

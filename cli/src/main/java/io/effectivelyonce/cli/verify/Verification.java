@@ -160,7 +160,7 @@ public final class Verification {
      * is assumed to run.
      */
     boolean mayRun(Connector connector) {
-        Connector now = connector.status().isPresent() ? cluster.connect().connector(connector.name()) : connector;
+        Connector now = connector.isDeployed() ? cluster.connect().connector(connector.name()) : connector;
         return now.failures().isEmpty() && !now.is("STOPPED") && !now.is("PAUSED");
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.cli.connect.ConfigFiles;
 import io.effectivelyonce.cli.connect.Connector;
+import io.effectivelyonce.cli.connect.Settings;
 import io.effectivelyonce.cli.connect.WorkerConfig;
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -1,10 +1,6 @@
-package io.effectivelyonce.cli.advice;
+package io.effectivelyonce.cli.connect;
 
-import io.effectivelyonce.cli.connect.Connector;
-import io.effectivelyonce.cli.connect.WorkerConfig;
 import io.effectivelyonce.cli.output.CommandException;
-import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.config.ConfigDef;
 
@@ -12,45 +8,38 @@ import org.apache.kafka.common.config.ConfigDef;
  * The options of a connector and of its worker, as the rules read them. Reading a value that the CLI can't see throws a
  * {@link CommandException}, which leaves out the rule that needs the value.
  */
-record Settings(Connector connector, WorkerConfig worker) {
-    /** Returns the advice of these rules, in their order. */
-    List<String> advice(List<Rule> rules) {
-        return rules.stream()
-                .map(rule -> CommandException.valueOr(() -> rule.check(this), Optional.<String>empty()))
-                .flatMap(Optional::stream)
-                .toList();
-    }
+public record Settings(Connector connector, WorkerConfig worker) {
 
     /**
      * Returns the value with its references resolved, or the default if it is empty. It must not be printed, because a
      * reference can hide a secret; print what {@link Connector#written} returns.
      */
-    String value(String option) {
+    public String value(String option) {
         String value = visible(worker.resolve(option, connector.written(option)));
         return value.isEmpty() ? connector.kind().defaultOf(option) : value;
     }
 
-    boolean has(String option) {
+    public boolean has(String option) {
         return !connector.written(option).isEmpty();
     }
 
     /** Returns whether the whole value matches the regular expression, in upper or lower case. */
-    boolean is(String option, String pattern) {
+    public boolean is(String option, String pattern) {
         return Pattern.matches("(?is)" + pattern, value(option));
     }
 
     /** Returns a whole number as Kafka parses it, or 0 if the value is none. */
-    long number(String option) {
+    public long number(String option) {
         String value = value(option);
         return CommandException.valueOr(() -> (Long) ConfigDef.parseType(option, value, ConfigDef.Type.LONG), 0L);
     }
 
-    String ofWorker(String option) {
+    public String ofWorker(String option) {
         return visible(worker.option(option).orElseThrow(() -> new CommandException("--worker-config is missing")));
     }
 
     /** Returns whether the worker is known to accept this override of a Kafka client's setting. */
-    boolean mayOverride(String option) {
+    public boolean mayOverride(String option) {
         return has(option)
                 || ofWorker("connector.client.config.override.policy").matches("|All|.*AllConnector\\w+");
     }
