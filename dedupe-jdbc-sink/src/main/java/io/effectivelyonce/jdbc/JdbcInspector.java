@@ -2,7 +2,6 @@ package io.effectivelyonce.jdbc;
 
 import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.database.OnDemandConnection;
-import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.claims.EventClaimer;
 import io.effectivelyonce.jdbc.claims.StoredClaims;
 import io.effectivelyonce.jdbc.config.BatchOptions;
@@ -185,11 +184,6 @@ public final class JdbcInspector extends SinkInspector<JdbcEvent> {
     @Override
     public Optional<DedupeTable> table() {
         return claims.map(DedupeTable.class::cast);
-    }
-
-    @Override
-    public Optional<List<String>> targetOf(String topic) {
-        return mode.tableOf(topic).map(TableName::parts);
     }
 
     @Override

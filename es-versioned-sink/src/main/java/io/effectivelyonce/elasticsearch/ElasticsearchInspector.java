@@ -186,11 +186,6 @@ public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
     }
 
     @Override
-    public Optional<List<String>> targetOf(String topic) {
-        return config.index().forTopic(topic).map(List::of);
-    }
-
-    @Override
     public Optional<SearchCluster> cluster() {
         return Optional.of(this::ask);
     }

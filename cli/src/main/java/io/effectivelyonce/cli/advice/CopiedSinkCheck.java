@@ -1,12 +1,12 @@
 package io.effectivelyonce.cli.advice;
 
-import static io.effectivelyonce.cli.connect.ConnectorKind.JDBC_SINK;
-
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.sink.Sink;
-import java.util.Collections;
+import io.effectivelyonce.sink.traits.IdTable;
+import io.effectivelyonce.sink.traits.SinkTraits;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -26,13 +26,12 @@ public final class CopiedSinkCheck {
     }
 
     private static Optional<String> warning(Sink file, Sink other) {
-        String option = file.connector().kind() == JDBC_SINK ? "dedupe.consumer" : "delivery.consumer";
+        String option = file.traits().idTable().map(IdTable::consumerOption).orElse("");
         boolean sameGroup = file.connector().group().equals(other.connector().group());
-        boolean sameConsumer = !table(file).isEmpty()
-                && table(file).equalsIgnoreCase(table(other))
-                && value(file, option, file.name()).equals(value(other, option, other.name()))
+        boolean sameConsumer = !option.isEmpty()
+                && tableAndConsumer(file).equals(tableAndConsumer(other))
                 && mayShareDatabase(file, other);
-        if (!(sameGroup || sameConsumer) || !CommandException.valueOr(() -> sharesTopic(file, other), true)) {
+        if (!(sameGroup || sameConsumer) || !file.mayShareTopic(other)) {
             return Optional.empty();
         }
         String effect = "this file would take events from " + other.name() + ", which reads the same topic ";
@@ -47,33 +46,22 @@ public final class CopiedSinkCheck {
                         + ". If it is to replace that sink, keep the consumer name and follow docs/guides/changes.md#rename-a-connector");
     }
 
-    private static boolean sharesTopic(Sink file, Sink other) {
-        String pattern = file.option("topics.regex");
-        return (!pattern.isEmpty() && pattern.equals(other.option("topics.regex")))
-                || !Collections.disjoint(file.topics(), other.topics());
-    }
-
     /** One server can have several host names, so only the names of two databases prove that they differ. */
     private static boolean mayShareDatabase(Sink file, Sink other) {
-        String option = file.connector().kind() == JDBC_SINK ? "connection.url" : "delivery.connection.url";
-        String own = value(file, option, "").replaceAll("^[^?]*/|\\?.*", "");
-        String others = value(other, option, "").replaceAll("^[^?]*/|\\?.*", "");
+        String own = file.traits().address().database();
+        String others = other.traits().address().database();
         boolean unresolved = (own + others).contains("}");
         return unresolved || own.equals(others);
     }
 
-    /** Returns the name of the sink's claims table or delivery table without its schema; empty if it has none. */
-    private static String table(Sink sink) {
-        boolean claims = sink.connector().kind() == JDBC_SINK
-                && !value(sink, "dedupe.mode", "").equalsIgnoreCase("none");
-        String option = claims ? "dedupe.table.name" : "delivery.table";
-        return value(sink, option, sink.connector().kind().defaultOf(option)).replaceAll(".*\\.|[\"`]", "");
-    }
-
-    /** A reference that has no value on this machine is compared as it is written. */
-    private static String value(Sink sink, String option, String byDefault) {
-        String value = CommandException.valueOr(
-                () -> sink.option(option), sink.connector().written(option));
-        return value.isBlank() ? byDefault : value.strip();
+    /** The table's name is without its schema, which can depend on the login. */
+    private static Optional<List<String>> tableAndConsumer(Sink sink) {
+        SinkTraits traits = sink.traits();
+        return traits.idTable()
+                .map(table -> List.of(
+                        traits.meaning(table.nameOption())
+                                .replaceFirst(".*\\.", "")
+                                .toLowerCase(Locale.ROOT),
+                        traits.text(table.consumerOption())));
     }
 }

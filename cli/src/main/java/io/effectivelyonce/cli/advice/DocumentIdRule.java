@@ -12,9 +12,8 @@ final class DocumentIdRule implements Rule {
 
     @Override
     public Optional<String> check(Settings sink) {
-        boolean writesOnce = sink.is("write.method", "create") || sink.is("index.write.method", "create");
         return Rule.adviseIf(
-                writesOnce && !sink.has(ID_FROM) && !sink.is("key.ignore", "true"),
+                sink.is("write.method", "create") && !sink.has(ID_FROM) && !sink.is("key.ignore", "true"),
                 "every event of a key but the first is dropped, because the key is the document id; the id must"
                         + " identify the event, so name the event's id in " + ID_FROM
                         + " while the sink has no lag, as"

@@ -8,6 +8,7 @@ import io.effectivelyonce.cli.connect.ConfigFiles;
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.Settings;
 import io.effectivelyonce.sink.json.ExactJsonConverter;
+import io.effectivelyonce.sink.traits.IdTable;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -35,11 +36,10 @@ final class SinkRules {
 
     /** A connector that re-drives dead letters needs the consumer name of another connector, not its own name. */
     static Optional<String> consumer(Settings sink, Connector deployed) {
-        boolean claims = sink.connector().kind() == JDBC_SINK;
-        boolean hasTable = claims ? !sink.is("dedupe.mode", "none") : sink.has(DELIVERY_TABLE);
-        String option = claims ? "dedupe.consumer" : "delivery.consumer";
+        Optional<IdTable> table = sink.traits().idTable();
+        String option = table.map(IdTable::consumerOption).orElse("");
         String inUse = deployed.written(option);
-        boolean lacksName = hasTable && !sink.has(option) && !sink.is("redrive.dead.letters", "true");
+        boolean lacksName = table.isPresent() && !sink.has(option) && !sink.is("redrive.dead.letters", "true");
         if (!deployed.name().equals(sink.connector().name())) {
             // The renaming is only inferred, and a further sink with the same consumer name would miss events.
             return adviseIf(
@@ -57,18 +57,10 @@ final class SinkRules {
                                 + inUse);
     }
 
-    /** Only the sink that has a table defines the option that creates it. */
     static Optional<String> ownTables(Settings sink) {
-        boolean guardsDeletes =
-                sink.has("version.from") && sink.is("delete.enabled", "true") && !sink.is("delete.mode", "soft");
-        List<String> missing = Stream.of("dedupe", "offsets", "guard", "delivery")
-                .filter(table -> switch (table) {
-                    case "guard" -> guardsDeletes;
-                    case "delivery" -> sink.has(DELIVERY_TABLE);
-                    default -> !sink.is(table + ".mode", "none");
-                })
-                .filter(table -> sink.is(table + ".table.create", "true"))
-                .map(table -> table + ".table.create=false")
+        List<String> missing = sink.traits().tableCreationOptions().stream()
+                .filter(option -> sink.is(option, "true"))
+                .map(option -> option + "=false")
                 .toList();
         return adviseIf(
                 !missing.isEmpty(),
@@ -129,7 +121,7 @@ final class SinkRules {
         String effect = sink.is("behavior.on.too.old", "skip|reject")
                 ? "isn't sent, even if it never was"
                 : "can be sent again";
-        boolean repeatable = !sink.has(DELIVERY_TABLE) && sink.is("request.method", "PUT|DELETE");
+        boolean repeatable = !sink.has(DELIVERY_TABLE) && !sink.traits().needsEveryEvent();
         return adviseIf(
                 !repeatable && !sink.is("behavior.on.too.old", safe),
                 "an event that is older than the sink remembers " + effect

@@ -9,6 +9,7 @@ import io.effectivelyonce.cli.kafka.TopicSettings;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.sink.traits.IdTable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -46,7 +47,7 @@ public final class TopicAdvice {
     /** Asks Kafka once. A topic that doesn't exist, or whose settings can't be read here, gets no advice. */
     public static List<String> of(Sink sink) {
         try {
-            return read(sink).check(new Settings(sink.connector(), sink.worker()));
+            return read(sink).check(sink.settings());
         } catch (CommandException e) {
             // Whoever previews a file without Kafka's address expects no check of the topics.
             if (e.exitCode() != ExitCodes.USAGE) {
@@ -85,7 +86,7 @@ public final class TopicAdvice {
     private Optional<String> compaction(Settings sink) {
         List<TopicSettings> compacted =
                 having(topics, topic -> topic.retention().compacts());
-        if (compacted.isEmpty() || !EventCoverage.needsEveryEvent(sink)) {
+        if (compacted.isEmpty() || !sink.traits().needsEveryEvent()) {
             return Optional.empty();
         }
         Predicate<TopicSettings> onlyCompacts = topic -> topic.has("cleanup.policy", "compact");
@@ -110,12 +111,10 @@ public final class TopicAdvice {
     /** A connector that re-drives dead letters reads a queue, which is meant to keep them forever. */
     private Optional<String> retentionOfIds(Settings sink) {
         boolean claims = sink.connector().kind() == JDBC_SINK;
-        String option = claims ? "dedupe.retention.ms" : "delivery.retention.ms";
+        String option = sink.traits().idTable().map(IdTable::retentionOption).orElse("");
         Duration ids = Duration.ofMillis(sink.has(option) ? sink.number(option) : -1);
-        if (ids.toDays() < 1
-                || ids.compareTo(LONGEST_CLAIMS) >= 0
-                || (claims ? sink.is("dedupe.mode", "none") : !sink.has("delivery.table"))
-                || sink.is("redrive.dead.letters", "true")) {
+        if (ids.toDays() < 1 || ids.compareTo(LONGEST_CLAIMS) >= 0 || sink.is("redrive.dead.letters", "true")) {
+
             return Optional.empty();
         }
         // Kafka removes whole segments, so a record outlives a retention that only equals that of the ids.

@@ -147,8 +147,9 @@ final class ReplayCommand extends AbstractRepairCommand {
         Optional<List<String>> edits = evidence.editsSince(oldestTimestamp);
         edits.ifPresent(lines -> report.lines("changed", lines));
         if (edits.isEmpty()
-                && sink.option("dedupe.mode").equalsIgnoreCase("none")
-                && !sink.option("version.from").isEmpty()) {
+                && !sink.writesIndex()
+                && !sink.traits().comparesIds()
+                && sink.traits().hasVersions()) {
             report.warn("the workers' config topic can't be read, so the verdict assumes that version.from hasn't"
                     + " changed since --from; to check that, ask again with the worker's properties and login");
         }

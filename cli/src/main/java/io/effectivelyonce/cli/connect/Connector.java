@@ -31,6 +31,8 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
     private static final Pattern REFUSAL = Pattern.compile(
             "(?m)^(?:Caused by: )?org\\.apache\\.kafka\\.common\\.errors\\.(\\w*Auth(?:orization|entication)Exception: .*)");
 
+    public static final String GROUP = "consumer.override.group.id";
+
     private static final String BEFORE_THE_SINK = "Tolerance exceeded in error handler";
 
     public String name() {
@@ -76,7 +78,7 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
 
     /** Returns the name of a sink's consumer group, in which references to config providers are not resolved. */
     public String group() {
-        String own = written("consumer.override.group.id");
+        String own = written(GROUP);
         return own.isEmpty() ? "connect-" + name() : own;
     }
 

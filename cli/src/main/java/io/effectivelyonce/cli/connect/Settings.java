@@ -1,22 +1,75 @@
 package io.effectivelyonce.cli.connect;
 
 import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.sink.traits.SinkTraits;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.config.ConfigDef;
 
 /**
- * The options of a connector and of its worker, as the rules read them. Reading a value that the CLI can't see throws a
- * {@link CommandException}, which leaves out the rule that needs the value.
+ * The CLI's reader of a connector's options, and of its worker's. It resolves references, and asks a sink of this
+ * project for the defaults, the aliases and the meaning of its options.
  */
-public record Settings(Connector connector, WorkerConfig worker) {
+public final class Settings {
+    private final Connector connector;
+    private final WorkerConfig worker;
+
+    /** These traits come from the unresolved options, so their texts can be printed. Only our sinks have traits. */
+    private final Optional<SinkTraits> asWritten;
+
+    private SinkTraits traits;
+
+    public Settings(Connector connector, WorkerConfig worker) {
+        this.connector = connector;
+        this.worker = worker;
+        this.asWritten = connector.kind().sink().map(sink -> sink.options().traits(connector.config()));
+    }
+
+    public Connector connector() {
+        return connector;
+    }
+
+    /** Returns what the options of one of this project's sinks mean. This needs neither a server nor a secret. */
+    public SinkTraits traits() {
+        if (traits == null) {
+            traits = connector.kind().sink().orElseThrow().options().traits(comparable());
+        }
+        return traits;
+    }
+
+    /** Returns the value as it is written, or its default. References are not resolved, so it can be printed. */
+    public String written(String option) {
+        if (option.equals(Connector.GROUP)) {
+            return connector.group();
+        }
+        return has(option) || asWritten.isEmpty()
+                ? connector.written(option)
+                : asWritten.get().text(option);
+    }
+
+    /** Returns the {@link #value}, or the written text if a reference has no value here. It must not be printed. */
+    public String comparable(String option) {
+        return CommandException.valueOr(() -> value(option), written(option));
+    }
+
+    /** Returns all options that are set, with those references resolved that have a value here. */
+    public Map<String, String> comparable() {
+        Map<String, String> config = new HashMap<>(connector.config());
+        config.replaceAll((option, text) -> CommandException.valueOr(() -> worker.resolve(option, text), text));
+        return config;
+    }
 
     /**
      * Returns the value with its references resolved, or the default if it is empty. It must not be printed, because a
-     * reference can hide a secret; print what {@link Connector#written} returns.
+     * reference can hide a secret; print what {@link #written} returns.
+     *
+     * @throws CommandException if a reference has no value here
      */
     public String value(String option) {
-        String value = visible(worker.resolve(option, connector.written(option)));
-        return value.isEmpty() ? connector.kind().defaultOf(option) : value;
+        String value = visible(option, worker.resolve(option, written(option)));
+        return value.isEmpty() && has(option) ? connector.kind().defaultOf(option) : value;
     }
 
     public boolean has(String option) {
@@ -35,7 +88,8 @@ public record Settings(Connector connector, WorkerConfig worker) {
     }
 
     public String ofWorker(String option) {
-        return visible(worker.option(option).orElseThrow(() -> new CommandException("--worker-config is missing")));
+        return visible(
+                option, worker.option(option).orElseThrow(() -> new CommandException("--worker-config is missing")));
     }
 
     /** Returns whether the worker is known to accept this override of a Kafka client's setting. */
@@ -44,9 +98,9 @@ public record Settings(Connector connector, WorkerConfig worker) {
                 || ofWorker("connector.client.config.override.policy").matches("|All|.*AllConnector\\w+");
     }
 
-    private static String visible(String value) {
+    private static String visible(String option, String value) {
         if (!WorkerConfig.referencesIn(value).isEmpty()) {
-            throw new CommandException("a reference has no config provider");
+            throw new CommandException("a reference in " + option + " has no config provider in --worker-config");
         }
         return value.strip();
     }

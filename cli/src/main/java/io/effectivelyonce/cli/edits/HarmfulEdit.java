@@ -1,13 +1,45 @@
 package io.effectivelyonce.cli.edits;
 
+import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.sink.traits.Harm;
+import io.effectivelyonce.sink.traits.Section;
+import java.util.List;
+
 /**
  * One line of a report.
  *
- * @param edit the options that differ, with their values unless those can hold a secret
+ * @param options the options that differ
+ * @param edit names those options, with their values unless those can hold a secret
  */
-record HarmfulEdit(String edit, String consequence, Section section) {
+record HarmfulEdit(List<String> options, String edit, String consequence, Section section) {
+
+    HarmfulEdit(List<String> options, String consequence, Section section) {
+        this(options, String.join(" and ", options), consequence, section);
+    }
+
+    /** @param evidence continues the names of the options, and may be empty */
+    static HarmfulEdit of(Harm harm, List<String> options, String evidence) {
+        return new HarmfulEdit(options, String.join(" and ", options) + evidence, harm.consequence, harm.section);
+    }
+
+    static HarmfulEdit withValues(Harm harm, List<String> options, Sink before, Sink after) {
+        List<String> edits =
+                options.stream().map(option -> describe(option, before, after)).toList();
+        return new HarmfulEdit(options, String.join(" and ", edits), harm.consequence, harm.section);
+    }
+
+    private static String describe(String option, Sink before, Sink after) {
+        boolean mayBeSecret = option.endsWith(".url") || option.endsWith(".secrets");
+        return mayBeSecret ? option : option + " from " + quoted(option, before) + " to " + quoted(option, after);
+    }
+
+    private static String quoted(String option, Sink sink) {
+        String value = sink.settings().written(option);
+        return value.isEmpty() ? "nothing" : "'" + value + "'";
+    }
+
     HarmfulEdit in(Section other) {
-        return new HarmfulEdit(edit, consequence, other);
+        return new HarmfulEdit(options, edit, consequence, other);
     }
 
     boolean hasConsequenceOf(HarmfulEdit other) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.sink.Sink;
 import java.net.URLEncoder;
 import java.util.HashMap;
 import java.util.Map;
@@ -15,32 +16,34 @@ final class IndexAliases {
     private IndexAliases() {}
 
     /** Returns the later sink, with the earlier one's names if each of its own names leads to the same index. */
-    static SinkOptions withEarlierNames(SinkOptions before, SinkOptions after) {
+    static Sink withEarlierNames(Sink before, Sink after) {
         // With transforms, the topics don't show all names that the sinks write to.
-        boolean mayBeAlias = before.isIndex()
-                && !before.has("transforms")
-                && !after.has("transforms")
+        boolean mayBeAlias = before.writesIndex()
+                && !before.settings().has("transforms")
+                && !after.settings().has("transforms")
                 && Targets.differ(before, after);
         if (!mayBeAlias || !CommandException.valueOr(() -> haveSameIndices(before, after), false)) {
             return after;
         }
-        Map<String, String> config = new HashMap<>(after.sink().connector().config());
-        Targets.OPTIONS_OF_INDEX.forEach(option -> config.put(option, before.written(option)));
-        return new SinkOptions(after.sink().cluster().requireSink(new Connector(config, Optional.empty())));
+        Map<String, String> config = new HashMap<>(after.connector().config());
+        Targets.names(before)
+                .options()
+                .forEach(option -> config.put(option, before.settings().written(option)));
+        return after.cluster().requireSink(new Connector(config, Optional.empty()));
     }
 
-    private static boolean haveSameIndices(SinkOptions before, SinkOptions after) {
-        return before.sink().topics().stream().allMatch(topic -> {
+    private static boolean haveSameIndices(Sink before, Sink after) {
+        return before.topics().stream().allMatch(topic -> {
             Optional<Set<String>> earlier = indices(topic, before);
             return earlier.filter(found -> found.size() == 1).isPresent() && earlier.equals(indices(topic, after));
         });
     }
 
     /** Returns the indices behind the name to which the sink writes a topic, or empty if they aren't known. */
-    private static Optional<Set<String>> indices(String topic, SinkOptions sink) {
+    private static Optional<Set<String>> indices(String topic, Sink sink) {
         return Targets.of(topic, sink)
                 .map(name -> "/" + URLEncoder.encode(name, UTF_8) + "/_settings/index.uuid")
-                .flatMap(path -> sink.sink().inspector().cluster().flatMap(server -> server.ask("GET", path, "")))
+                .flatMap(path -> sink.inspector().cluster().flatMap(server -> server.ask("GET", path, "")))
                 .map(Map::keySet);
     }
 }

@@ -1,52 +1,48 @@
 package io.effectivelyonce.cli.edits;
 
+import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.cli.sink.SinkOffsets;
+import io.effectivelyonce.sink.traits.Harm;
+import io.effectivelyonce.sink.traits.Section;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The edits after which a sink reads a past, or leaves records unread. They are found by comparing the offsets at which
  * both sinks would continue, so an edit stops being harmful when the operator has set the offsets.
  */
-record PositionEdits(SinkOptions before, SinkOptions after) {
-    private static final String GROUP = "consumer.override.group.id";
+record PositionEdits(Sink before, Sink after) {
+
     private static final String BROKERS = "consumer.override.bootstrap.servers";
     private static final String RESET = "consumer.override.auto.offset.reset";
 
     /** Returns the options that choose the topics and differ. */
     List<String> optionsOfTopics() {
-        return edited("topics", "topics.regex");
+        return before.differences(after, List.of("topics", "topics.regex"));
     }
 
     /** Returns the options that choose the offsets and differ. */
     List<String> optionsOfOffsets() {
-        return edited(GROUP, BROKERS, RESET);
-    }
-
-    private List<String> edited(String... options) {
-        return Stream.of(options)
-                .filter(option -> !before.resolved(option).equals(after.resolved(option)))
-                .toList();
+        return before.differences(after, List.of(Connector.GROUP, BROKERS, RESET));
     }
 
     List<HarmfulEdit> ofTopics() {
-        String option = String.join(" and ", optionsOfTopics());
-        List<String> added = onlyIn(after.sink(), before.sink());
-        List<String> removed = onlyIn(before.sink(), after.sink());
+        List<String> options = optionsOfTopics();
+        List<String> added = onlyIn(after, before);
+        List<String> removed = onlyIn(before, after);
         List<HarmfulEdit> found = new ArrayList<>();
-        unread(after.sink(), added)
+        unread(after, added)
                 .ifPresent(records -> found.add(new HarmfulEdit(
-                        option, "the sink gives past events their effect at once: " + records, Section.TOPICS)));
-        unread(before.sink(), removed)
+                        options, "the sink gives past events their effect at once: " + records, Section.TOPICS)));
+        unread(before, removed)
                 .ifPresent(records -> found.add(new HarmfulEdit(
-                        option, "the sink never reads the events that still wait: " + records, Section.TOPICS)));
+                        options, "the sink never reads the events that still wait: " + records, Section.TOPICS)));
         if (comparesOffsetsOfOtherTopics(added, removed)) {
-            found.add(Harm.OTHER_VERSIONS.of(option + ", whose offsets are the versions"));
+            found.add(HarmfulEdit.of(Harm.OTHER_VERSIONS, options, ", whose offsets are the versions"));
         }
         return found;
     }
@@ -89,13 +85,15 @@ record PositionEdits(SinkOptions before, SinkOptions after) {
     }
 
     private boolean comparesOffsetsOfOtherTopics(List<String> added, List<String> removed) {
-        if (added.isEmpty() || !before.hasVersions() || !after.hasVersions() || !after.is("version.from", "offset")) {
+        if (added.isEmpty()
+                || !before.traits().hasVersions()
+                || !after.traits().versionSource().equals(Optional.of("offset"))) {
             return false;
         }
         List<String> written = removed.stream()
                 .flatMap(topic -> Targets.of(topic, before).stream())
                 .toList();
-        return !after.is("key.ignore", "true")
+        return !after.settings().is("key.ignore", "true")
                 && added.stream()
                         .flatMap(topic -> Targets.of(topic, after).stream())
                         .anyMatch(written::contains);
@@ -104,27 +102,27 @@ record PositionEdits(SinkOptions before, SinkOptions after) {
     List<HarmfulEdit> ofOffsets() {
         List<String> options = optionsOfOffsets();
         Section section = options.contains(BROKERS) ? Section.KAFKA_CLUSTER : Section.GROUP;
-        return movedOffsets().map(moved -> new HarmfulEdit(String.join(" and ", options), moved, section)).stream()
+        return movedOffsets().map(moved -> new HarmfulEdit(options, moved, section)).stream()
                 .toList();
     }
 
     /** Says what the later sink reads again or skips in the topics that both read; empty if it does neither. */
     Optional<String> movedOffsets() {
-        List<String> topics = new ArrayList<>(after.sink().topics());
-        topics.retainAll(before.sink().topics());
+        List<String> topics = new ArrayList<>(after.topics());
+        topics.retainAll(before.topics());
         // A running sink commits between these reads, so any offset between its two counts as the same position.
-        SinkOffsets first = before.sink().offsets();
-        SinkOffsets later = after.sink().offsets();
-        SinkOffsets last = before.sink().offsets();
+        SinkOffsets first = before.offsets();
+        SinkOffsets later = after.offsets();
+        SinkOffsets last = before.offsets();
         List<OffsetRange> again = new ArrayList<>();
         List<OffsetRange> skipped = new ArrayList<>();
-        for (OffsetRange all : after.sink().reader().ranges(topics)) {
+        for (OffsetRange all : after.reader().ranges(topics)) {
             again.add(all.notBefore(later.start(all)).before(first.start(all)));
             skipped.add(all.notBefore(last.start(all)).before(later.start(all)));
         }
         List<String> effects = new ArrayList<>();
-        recordsIn(again, after.sink()).ifPresent(records -> effects.add("reads " + records + " again"));
-        recordsIn(skipped, after.sink()).ifPresent(records -> effects.add("skips " + records));
+        recordsIn(again, after).ifPresent(records -> effects.add("reads " + records + " again"));
+        recordsIn(skipped, after).ifPresent(records -> effects.add("skips " + records));
         return effects.isEmpty()
                 ? Optional.empty()
                 : Optional.of("the sink continues at other offsets, so it " + String.join(" and ", effects));

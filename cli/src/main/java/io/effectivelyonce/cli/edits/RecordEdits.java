@@ -4,12 +4,16 @@ import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.sink.InspectedRecord;
+import io.effectivelyonce.cli.sink.RecordInspector;
+import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.cli.sink.SinkOffsets;
 import io.effectivelyonce.sink.inspect.WriteSet;
+import io.effectivelyonce.sink.traits.Harm;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -18,16 +22,16 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
  * The edits that are mostly harmless, so that only records can show a harmful one: those of converters and transforms,
  * and another address of the sink's server. They are tried on the latest records of each partition.
  */
-record RecordEdits(SinkOptions before, SinkOptions after) {
+record RecordEdits(Sink before, Sink after) {
     private static final int OFFSETS_PER_PARTITION = 20;
     private static final String DECODING = "((?:key|value|header)\\.converter|transforms|predicates)(\\..*)?";
 
     /** Returns the converters, transforms and predicates that have an edited option. */
     List<String> optionsOfDecoding() {
-        return Stream.of(before, after)
-                .flatMap(sink -> sink.sink().connector().config().keySet().stream())
-                .filter(option -> option.matches(DECODING))
-                .filter(option -> !before.resolved(option).equals(after.resolved(option)))
+        List<String> options = new ArrayList<>(before.connector().config().keySet());
+        options.addAll(after.connector().config().keySet());
+        options.removeIf(option -> !option.matches(DECODING));
+        return before.differences(after, options).stream()
                 .map(option -> option.replaceFirst(DECODING, "$1"))
                 .distinct()
                 .sorted()
@@ -36,96 +40,81 @@ record RecordEdits(SinkOptions before, SinkOptions after) {
 
     /** @param given records that the operator has supplied, which are tried too */
     List<HarmfulEdit> ofDecoding(List<ConsumerRecord<byte[], byte[]>> given) {
-        boolean writesByKey = before.isIndex() || (before.isTableMode() && after.isTableMode());
-        if (!before.reliesOnIds() && !writesByKey) {
+        boolean writesByKey = Targets.areNamedBy(before, after);
+        if (!before.traits().comparesIds() && !writesByKey) {
             return List.of();
         }
         List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>(given);
         records.addAll(lastBefore(OffsetRange::until));
         List<HarmfulEdit> found = new ArrayList<>();
-        if (before.reliesOnIds()) {
-            firstWithOther(
-                            "event id",
-                            records,
-                            (sink, record) -> sink.sink().records().id(record))
-                    .map(Harm.OTHER_IDS::of)
-                    .ifPresent(found::add);
+        if (before.traits().comparesIds()) {
+            found.addAll(compare(Harm.OTHER_IDS, "event id", records, RecordInspector::id));
         }
         if (writesByKey && !Targets.differ(before, after)) {
-            firstWithOther(
-                            before.isIndex() ? "document id or index" : "key or table",
-                            records,
-                            (sink, record) -> writeSet(sink, record).map(WriteSet::touches))
-                    .map(Harm.OTHER_KEY::of)
-                    .ifPresent(found::add);
+            String part = before.writesIndex() ? "document id or index" : "key or table";
+            found.addAll(compare(Harm.OTHER_KEY, part, records, ofWrites(WriteSet::touches)));
         }
-        if (before.hasVersions() && after.hasVersions()) {
-            firstWithOther(
-                            "version",
-                            records,
-                            (sink, record) -> writeSet(sink, record).map(WriteSet::version))
-                    .map(Harm.OTHER_VERSIONS::of)
-                    .ifPresent(found::add);
+        if (before.traits().hasVersions() && after.traits().hasVersions()) {
+            found.addAll(compare(Harm.OTHER_VERSIONS, "version", records, ofWrites(WriteSet::version)));
         }
         return found;
     }
 
-    private static Optional<WriteSet> writeSet(SinkOptions sink, ConsumerRecord<byte[], byte[]> record) {
-        return sink.sink().records().writeSet(record);
+    /** Reads one part of what a sink makes of a record. */
+    private interface Reading extends BiFunction<RecordInspector, ConsumerRecord<byte[], byte[]>, Optional<?>> {}
+
+    private static Reading ofWrites(Function<WriteSet, ?> part) {
+        return (sink, record) -> sink.writeSet(record).map(part);
     }
 
     /** A record that one of the sinks filters or rejects has nothing to compare. */
-    private Optional<String> firstWithOther(
-            String part,
-            List<ConsumerRecord<byte[], byte[]>> records,
-            BiFunction<SinkOptions, ConsumerRecord<byte[], byte[]>, Optional<?>> reading) {
+    private List<HarmfulEdit> compare(
+            Harm harm, String part, List<ConsumerRecord<byte[], byte[]>> records, Reading reading) {
         for (ConsumerRecord<byte[], byte[]> record : records) {
-            Optional<?> earlier = reading.apply(before, record);
-            Optional<?> later = reading.apply(after, record);
+            Optional<?> earlier = reading.apply(before.records(), record);
+            Optional<?> later = reading.apply(after.records(), record);
             if (earlier.isPresent() && later.isPresent() && !earlier.equals(later)) {
-                return Optional.of(String.join(" and ", optionsOfDecoding()) + ", by which " + RecordPosition.of(record)
-                        + " gets another " + part);
+                String evidence = ", by which " + RecordPosition.of(record) + " gets another " + part;
+                return List.of(HarmfulEdit.of(harm, optionsOfDecoding(), evidence));
             }
         }
-        return Optional.empty();
+        return List.of();
     }
 
     /** Returns the options that name another host or schema, if the server shows which events it has. */
     List<String> optionsOfServer() {
         boolean showsEvents = Stream.of(before, after)
-                .allMatch(sink -> sink.isIndex() || sink.hasClaims() || sink.hasDeliveryTable());
-        boolean isSame =
-                before.hosts().equals(after.hosts()) && before.currentSchema().equals(after.currentSchema());
-        return Stream.of(before.urlOption(), "connection.currentSchema")
-                .filter(option ->
-                        showsEvents && !isSame && !before.resolved(option).equals(after.resolved(option)))
-                .toList();
+                .allMatch(sink -> sink.writesIndex() || sink.traits().idTable().isPresent());
+        boolean isSame = before.traits().address().equals(after.traits().address());
+        return showsEvents && !isSame
+                ? before.differences(after, before.traits().addressOptions())
+                : List.of();
     }
 
     /**
      * Another name of the same server, a pooler and a promoted standby all have the events that the sink has passed.
      */
     List<HarmfulEdit> ofServer() {
-        SinkOffsets offsets = before.sink().offsets();
+        SinkOffsets offsets = before.offsets();
         List<ConsumerRecord<byte[], byte[]>> passed = lastBefore(offsets::start);
         // After a failover the old server doesn't answer, and is then assumed to have had the events.
         boolean staysBehind = !passed.isEmpty()
                 && !knowsAny(after, passed)
                 && CommandException.valueOr(() -> knowsAny(before, passed), true);
-        return staysBehind ? List.of(Harm.OTHER_SERVER.of(String.join(" and ", optionsOfServer()))) : List.of();
+        return staysBehind ? List.of(HarmfulEdit.of(Harm.OTHER_SERVER, optionsOfServer(), "")) : List.of();
     }
 
-    private static boolean knowsAny(SinkOptions sink, List<ConsumerRecord<byte[], byte[]>> records) {
-        return sink.sink().records().lookUp(records).stream().anyMatch(InspectedRecord::isKnownToTarget);
+    private static boolean knowsAny(Sink sink, List<ConsumerRecord<byte[], byte[]>> records) {
+        return sink.records().lookUp(records).stream().anyMatch(InspectedRecord::isKnownToTarget);
     }
 
     private List<ConsumerRecord<byte[], byte[]>> lastBefore(ToLongFunction<OffsetRange> end) {
-        List<OffsetRange> tails = before.sink().ranges().stream()
+        List<OffsetRange> tails = before.ranges().stream()
                 .map(all -> all.before(end.applyAsLong(all)))
                 .map(range -> range.notBefore(range.until() - OFFSETS_PER_PARTITION))
                 .toList();
         List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
-        before.sink().reader().forEach(tails, records::add);
+        before.reader().forEach(tails, records::add);
         return records;
     }
 }

@@ -5,6 +5,9 @@ import io.effectivelyonce.cli.deadletters.DeadLetterQueue;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Sink;
+import io.effectivelyonce.sink.traits.Harm;
+import io.effectivelyonce.sink.traits.IdTable;
+import io.effectivelyonce.sink.traits.Section;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,13 +35,12 @@ public record Replacement(Connector deployed, Sink file) {
      */
     public List<String> harmfulEdits(List<ConsumerRecord<byte[], byte[]>> given) {
         List<HarmfulEdit> edits = deployed.kind() == file.connector().kind()
-                ? compare(new SinkOptions(file.cluster().requireSink(deployed)), new SinkOptions(file), given)
-                : List.of(Harm.OTHER_CONNECTOR.of("connector.class"));
+                ? compare(file.cluster().requireSink(deployed), file, given)
+                : List.of(HarmfulEdit.of(Harm.OTHER_CONNECTOR, List.of("connector.class"), ""));
         return edits.stream().map(HarmfulEdit::toString).toList();
     }
 
-    private List<HarmfulEdit> compare(
-            SinkOptions before, SinkOptions after, List<ConsumerRecord<byte[], byte[]>> given) {
+    private List<HarmfulEdit> compare(Sink before, Sink after, List<ConsumerRecord<byte[], byte[]>> given) {
         List<HarmfulEdit> ofOptions = new OptionEdits(before, IndexAliases.withEarlierNames(before, after)).all();
         PositionEdits positions = new PositionEdits(before, after);
         RecordEdits records = new RecordEdits(before, after);
@@ -48,7 +50,10 @@ public record Replacement(Connector deployed, Sink file) {
             edits.addAll(ask(positions.optionsOfOffsets(), positions::ofOffsets));
         } else {
             edits.add(ofName(positions));
-            ofOptions.forEach(edit -> edits.add(isConsumerName(edit) ? edit.in(Section.NAME) : edit));
+            String consumer =
+                    before.traits().idTable().map(IdTable::consumerOption).orElse("");
+            // If the edit begins with another option, the ids change too, which the steps of a renaming don't cover.
+            ofOptions.forEach(edit -> edits.add(edit.options().get(0).equals(consumer) ? edit.in(Section.NAME) : edit));
         }
         edits.addAll(ask(positions.optionsOfTopics(), positions::ofTopics));
         // Records would only show again what an option has shown, and under the wrong option.
@@ -59,14 +64,10 @@ public record Replacement(Connector deployed, Sink file) {
         if (ofOptions.isEmpty()) {
             edits.addAll(ask(records.optionsOfServer(), records::ofServer));
         }
-        if (before.has(QUEUE) && !before.resolved(QUEUE).equals(after.resolved(QUEUE))) {
-            edits.addAll(ask(List.of(QUEUE), () -> ofQueue(before, after)));
+        if (before.settings().has(QUEUE)) {
+            edits.addAll(ask(before.differences(after, List.of(QUEUE)), () -> ofQueue(before, after)));
         }
         return edits;
-    }
-
-    private static boolean isConsumerName(HarmfulEdit edit) {
-        return edit.edit().matches("(?s)(dedupe|delivery)\\.consumer .*");
     }
 
     private HarmfulEdit ofName(PositionEdits positions) {
@@ -74,15 +75,16 @@ public record Replacement(Connector deployed, Sink file) {
                 .map(moved -> ", and " + moved)
                 .orElse("");
         return new HarmfulEdit(
+                List.of("name"),
                 "name from '" + deployed.name() + "' to '" + file.name() + "'",
                 "Connect creates a second connector for the same events and the same target" + offsets,
                 Section.NAME);
     }
 
     /** A queue that has never had a dead letter leaves nothing behind. */
-    private static List<HarmfulEdit> ofQueue(SinkOptions before, SinkOptions after) {
-        return DeadLetterQueue.ranges(before.sink()).stream().anyMatch(range -> range.until() > 0)
-                ? List.of(Harm.OTHER_QUEUE.of(OptionEdits.describe(QUEUE, before, after)))
+    private static List<HarmfulEdit> ofQueue(Sink before, Sink after) {
+        return DeadLetterQueue.ranges(before).stream().anyMatch(range -> range.until() > 0)
+                ? List.of(HarmfulEdit.withValues(Harm.OTHER_QUEUE, List.of(QUEUE), before, after))
                 : List.of();
     }
 
@@ -98,7 +100,6 @@ public record Replacement(Connector deployed, Sink file) {
     }
 
     private static List<HarmfulEdit> unchecked(List<String> options, String reason) {
-        return List.of(new HarmfulEdit(
-                String.join(" and ", options), "this edit can't be checked here (" + reason + ")", Section.CHECKS));
+        return List.of(new HarmfulEdit(options, "this edit can't be checked here (" + reason + ")", Section.CHECKS));
     }
 }

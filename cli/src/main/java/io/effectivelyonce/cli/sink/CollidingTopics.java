@@ -3,9 +3,7 @@ package io.effectivelyonce.cli.sink;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.sink.collision.TopicCollisions;
 import io.effectivelyonce.sink.task.SinkOptions;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -21,10 +19,7 @@ public record CollidingTopics(List<String> findings, boolean urgent, Optional<St
     /** Needs none of the sink's secrets, and asks Kafka only for a pattern of a sink that uses offsets. */
     public static CollidingTopics of(Sink sink) {
         SinkOptions options = sink.connector().kind().sink().orElseThrow().options();
-        Map<String, String> config = new HashMap<>(sink.connector().config());
-        // A reference that has no value on this machine stays as it is written.
-        config.replaceAll((option, written) -> CommandException.valueOr(() -> sink.option(option), written));
-        TopicCollisions collisions = options.collisions(config);
+        TopicCollisions collisions = options.collisions(sink.settings().comparable());
         if (!collisions.arePossible()) {
             return new CollidingTopics(List.of(), false, Optional.empty());
         }

@@ -4,6 +4,7 @@ import io.effectivelyonce.cli.connect.ConnectClient;
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.ConnectorKind;
 import io.effectivelyonce.cli.connect.PluginVersions;
+import io.effectivelyonce.cli.connect.Settings;
 import io.effectivelyonce.cli.connect.WorkerConfig;
 import io.effectivelyonce.cli.kafka.ClientSettings;
 import io.effectivelyonce.cli.kafka.KafkaAdmin;
@@ -15,6 +16,9 @@ import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.sink.inspect.InspectorProvider;
 import io.effectivelyonce.sink.inspect.SinkInspector;
 import io.effectivelyonce.sink.inspect.TestTarget;
+import io.effectivelyonce.sink.traits.SinkTraits;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,6 +43,7 @@ public final class Sink implements AutoCloseable {
     private final Connector connector;
     private final InspectorProvider provider;
     private final Cluster cluster;
+    private final Settings settings;
     private SinkInspector<?> inspector;
     private WorkersPlugins plugins;
     private SecretMasker secrets;
@@ -48,6 +53,7 @@ public final class Sink implements AutoCloseable {
         this.connector = connector;
         this.provider = provider;
         this.cluster = cluster;
+        this.settings = new Settings(connector, cluster.worker());
     }
 
     public String name() {
@@ -66,9 +72,37 @@ public final class Sink implements AutoCloseable {
         return cluster.worker();
     }
 
-    /** Returns the option's value with config providers resolved, or an empty text if the option isn't set. */
+    public Settings settings() {
+        return settings;
+    }
+
+    public SinkTraits traits() {
+        return settings.traits();
+    }
+
+    /** Returns the option's {@linkplain Settings#value value}. */
     public String option(String key) {
-        return worker().resolve(key, connector.written(key));
+        return settings.value(key);
+    }
+
+    /** Returns those of the options that have another value in the other sink. */
+    public List<String> differences(Sink other, Collection<String> options) {
+        return options.stream()
+                .filter(option -> !settings.comparable(option).equals(other.settings.comparable(option)))
+                .toList();
+    }
+
+    public boolean writesIndex() {
+        return connector.kind() == ConnectorKind.ELASTICSEARCH_SINK;
+    }
+
+    /** Returns the parts of the name of the table or index that gets all of a topic's records, if there is one. */
+    public Optional<List<String>> targetOf(String topic) {
+        try {
+            return traits().targetNames().flatMap(names -> names.ofTopic().apply(topic));
+        } catch (IllegalArgumentException e) {
+            throw new CommandException(name() + " has no valid table or index for " + topic + "; preview says why");
+        }
     }
 
     /** Returns what the sink sends if it has a delivery table. This needs none of its secrets. */
@@ -134,11 +168,18 @@ public final class Sink implements AutoCloseable {
     public List<String> topics() {
         String pattern = option("topics.regex");
         return pattern.isEmpty()
-                ? RawOptions.list(Map.of("topics", option("topics")), "topics")
+                ? RawOptions.split(option("topics"))
                 : admin().topics().stream()
                         .filter(Pattern.compile(pattern).asMatchPredicate())
                         .sorted()
                         .toList();
+    }
+
+    /** Returns false only if the two sinks are known to read different topics. */
+    public boolean mayShareTopic(Sink other) {
+        return (settings.has("topics.regex")
+                        && differences(other, List.of("topics.regex")).isEmpty())
+                || CommandException.valueOr(() -> !Collections.disjoint(topics(), other.topics()), true);
     }
 
     /** Returns the offsets that each partition of the sink's topics has now. */
@@ -156,7 +197,7 @@ public final class Sink implements AutoCloseable {
      */
     public List<String> claimsAddress() {
         return Stream.of("connection.url", "delivery.connection.url", "dedupe.table.name", "delivery.table")
-                .map(key -> option(key).replaceFirst("\\?.*", ""))
+                .map(key -> worker().resolve(key, connector.written(key)).replaceFirst("\\?.*", ""))
                 .toList();
     }
 
@@ -171,7 +212,7 @@ public final class Sink implements AutoCloseable {
     }
 
     public String group() {
-        return worker().resolve("group.id", connector.group());
+        return option(Connector.GROUP);
     }
 
     /** Reads the sink's committed offsets from Kafka. */

@@ -142,8 +142,7 @@ record FollowedTable(
 
     /** Returns whether the sink takes its versions from the records' contents, so that a snapshot may repeat them. */
     boolean hasVersionsOfSource() {
-        return !sink.option("version.from").matches("|offset|timestamp")
-                || !sink.option("external.version.header").isEmpty();
+        return sink.traits().hasVersionsOfProducer();
     }
 
     /**

@@ -48,13 +48,12 @@ final class IndexCopyReader implements CopyReader {
     IndexCopyReader(FollowedTable followed, SearchCluster cluster, List<Column> key) {
         this.sink = followed.sink();
         this.cluster = cluster;
-        this.index = sink.inspector()
-                .targetOf(followed.routed())
+        this.index = sink.targetOf(followed.routed())
                 .orElseThrow(() -> FollowedTable.refusal("index.name.format depends on the record"))
                 .get(0);
         this.key = key;
         this.idParts = key.stream().sorted(Comparator.comparing(Column::name)).toList();
-        if (!sink.option("document.id.from").matches("|key") || Boolean.parseBoolean(sink.option("key.ignore"))) {
+        if (!sink.option("document.id.from").equals("key") || Boolean.parseBoolean(sink.option("key.ignore"))) {
             throw FollowedTable.refusal("the ids of its documents aren't the records' keys");
         }
         for (Column column : key) {

@@ -38,7 +38,7 @@ final class TableCopyReader implements CopyReader {
                 : fields.equals(sourceKey.stream().map(Column::name).collect(Collectors.toSet()));
         FollowedTable.refuseIf(!hasSourceKey, "pk.mode and pk.fields don't name the source's primary key");
         // The inspector comes first, because it masks the secrets in the error for an invalid option.
-        List<String> name = sink.inspector().targetOf(followed.routed()).orElseThrow();
+        List<String> name = sink.targetOf(followed.routed()).orElseThrow();
         ConnectionConfig login = login(sink);
         this.database = new OnDemandConnection(login);
         this.table = new SqlTable(database, new TableName(name, login.database().identifiers()));

@@ -7,6 +7,7 @@ import io.effectivelyonce.cli.connect.ConnectorKind;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.ClusterOptions;
+import io.effectivelyonce.sink.traits.Harm;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -104,7 +105,7 @@ class OptionEditsTest {
         assertThat(lines(sink, deployed, edit))
                 .singleElement()
                 .asString()
-                .endsWith(harm.of("").toString())
+                .endsWith(harm.consequence + "; see " + harm.section.link)
                 .doesNotContain("PRIVATE");
     }
 
@@ -147,7 +148,13 @@ class OptionEditsTest {
         Path file =
                 Path.of(System.getProperty("project.root"), "cli/src/test/resources/edits/options-without-rule.txt");
         List<String> patterns = Files.readAllLines(file);
-        List<String> withRule = OptionEdits.options().distinct().toList();
+        List<String> withRule = Stream.of(ConnectorKind.values())
+                .flatMap(kind -> kind.sink().stream())
+                .map(sink -> sink.options().traits(Map.of()))
+                .flatMap(traits -> traits.editRules(traits, true).stream())
+                .flatMap(rule -> rule.options().stream())
+                .distinct()
+                .toList();
 
         List<String> others = Stream.of(ConnectorKind.values())
                 .flatMap(kind -> kind.options().names().stream())
@@ -156,7 +163,7 @@ class OptionEditsTest {
                 .toList();
 
         assertThat(others)
-                .as("Give a new option a rule in OptionEdits, or a line in " + file)
+                .as("Give a new option a rule in its sink's traits, or a line in " + file)
                 .containsExactlyInAnyOrderElementsOf(withRule);
     }
 

@@ -50,6 +50,15 @@ public record TableName(List<String> parts, IdentifierSyntax syntax) {
                 "must be table or schema.table; put names with special characters in" + " double quotes");
     }
 
+    /** Returns the parts of a name in the database of this URL, or the whole text if it isn't a valid name. */
+    public static List<String> partsOf(String text, String url) {
+        try {
+            return parse(text, Database.of(url).identifiers()).parts();
+        } catch (IllegalArgumentException e) {
+            return List.of(text);
+        }
+    }
+
     private static String withoutQuotes(String part) {
         String quote = part.substring(0, 1);
         return part.substring(1, part.length() - 1).replace(quote + quote, quote);

@@ -8,6 +8,7 @@ import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.sink.collision.OffsetUse;
 import io.effectivelyonce.sink.event.EventIdOptions;
 import io.effectivelyonce.sink.task.SinkOptions;
+import io.effectivelyonce.sink.traits.SinkTraits;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -51,6 +52,11 @@ public final class JdbcSinkOptions extends SinkOptions {
     @Override
     public ForeignOptions foreign() {
         return OtherSinkKeys.TABLE;
+    }
+
+    @Override
+    protected SinkTraits traits(OptionValues values) {
+        return new JdbcTraits(values);
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.effectivelyonce.jdbc.mode;
 
 import io.effectivelyonce.database.OnDemandConnection;
-import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.change.Change;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.config.StatementConfig;
@@ -116,10 +115,5 @@ final class StatementMode implements WriteMode {
     @Override
     public List<RowVersion> rowVersions(List<Change> changes, OnDemandConnection database) {
         return Collections.nCopies(changes.size(), new RowVersion.NotHigher());
-    }
-
-    @Override
-    public Optional<TableName> tableOf(String topic) {
-        return Optional.empty();
     }
 }

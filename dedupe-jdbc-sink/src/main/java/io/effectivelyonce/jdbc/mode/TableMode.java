@@ -4,7 +4,6 @@ import io.effectivelyonce.core.config.ChoiceValidator;
 import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.database.FailureCause;
 import io.effectivelyonce.database.OnDemandConnection;
-import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.change.Change;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.dialect.Dialect;
@@ -128,10 +127,5 @@ final class TableMode implements WriteMode {
                 : database.run(
                         "reading the versions of rows",
                         connection -> new RowVersionReader(others -> dialect.tables(connection, others)).read(rows));
-    }
-
-    @Override
-    public Optional<TableName> tableOf(String topic) {
-        return Optional.of(config.tables().of(topic));
     }
 }

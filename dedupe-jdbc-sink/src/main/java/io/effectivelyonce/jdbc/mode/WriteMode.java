@@ -1,7 +1,6 @@
 package io.effectivelyonce.jdbc.mode;
 
 import io.effectivelyonce.database.OnDemandConnection;
-import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.change.Change;
 import io.effectivelyonce.jdbc.config.JdbcSinkConfig;
 import io.effectivelyonce.jdbc.dialect.Dialect;
@@ -36,7 +35,4 @@ public sealed interface WriteMode permits StatementMode, TableMode {
 
     /** Returns what the version of its row shows about each change. */
     List<RowVersion> rowVersions(List<Change> changes, OnDemandConnection database);
-
-    /** Returns the table of a topic's records, if the topic alone determines it. */
-    Optional<TableName> tableOf(String topic);
 }

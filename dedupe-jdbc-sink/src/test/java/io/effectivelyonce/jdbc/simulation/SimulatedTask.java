@@ -13,6 +13,7 @@ import io.effectivelyonce.sink.collision.OffsetUse;
 import io.effectivelyonce.sink.simulation.SimulatedScheduler;
 import io.effectivelyonce.sink.task.AbstractSinkTask;
 import io.effectivelyonce.sink.task.SinkOptions;
+import io.effectivelyonce.sink.traits.SinkTraits;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +27,11 @@ import java.util.function.Supplier;
  */
 final class SimulatedTask extends AbstractSinkTask<JdbcEvent> {
     private static final SinkOptions OF_EVERY_SINK = new SinkOptions(own -> {}) {
+        @Override
+        protected SinkTraits traits(OptionValues values) {
+            throw new UnsupportedOperationException("only the CLI asks for traits");
+        }
+
         @Override
         protected List<OffsetUse> offsetUses(OptionValues values) {
             return List.of();

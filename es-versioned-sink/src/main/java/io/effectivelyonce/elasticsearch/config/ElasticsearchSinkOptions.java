@@ -9,6 +9,7 @@ import io.effectivelyonce.elasticsearch.index.IndexOptions;
 import io.effectivelyonce.sink.collision.OffsetUse;
 import io.effectivelyonce.sink.selector.ForeignPlaceholders;
 import io.effectivelyonce.sink.task.SinkOptions;
+import io.effectivelyonce.sink.traits.SinkTraits;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.config.ConfigDef;
@@ -37,6 +38,11 @@ public final class ElasticsearchSinkOptions extends SinkOptions {
     @Override
     public ForeignOptions foreign() {
         return ConfluentKeys.TABLE;
+    }
+
+    @Override
+    protected SinkTraits traits(OptionValues values) {
+        return new ElasticsearchTraits(values);
     }
 
     @Override

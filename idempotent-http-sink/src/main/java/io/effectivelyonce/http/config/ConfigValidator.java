@@ -3,7 +3,6 @@ package io.effectivelyonce.http.config;
 import static io.effectivelyonce.delivery.config.DeliveryOptions.ON_UNKNOWN;
 import static io.effectivelyonce.delivery.config.DeliveryOptions.TABLE;
 import static io.effectivelyonce.http.auth.CredentialOptions.API_KEY_NAME;
-import static io.effectivelyonce.http.auth.CredentialOptions.WEBHOOK_SECRETS;
 import static io.effectivelyonce.http.config.IdempotencyOptions.BODY_FIELD;
 import static io.effectivelyonce.http.config.RequestOptions.BODY;
 import static io.effectivelyonce.http.config.RequestOptions.BODY_FORMAT;
@@ -83,9 +82,7 @@ final class ConfigValidator {
         if (values.isSet(BODY_FIELD) && values.is(BODY_FORMAT, "string")) {
             rules.refuse(BODY_FIELD, "needs a body with fields; set " + BODY_FORMAT + "=json or form");
         }
-        boolean sendsKey =
-                values.isSet(IdempotencyOptions.HEADER) || values.isSet(BODY_FIELD) || values.isSet(WEBHOOK_SECRETS);
-        if (values.isSet(IdempotencyOptions.PREFIX) && !sendsKey) {
+        if (values.isSet(IdempotencyOptions.PREFIX) && !new HttpTraits(values).sendsKeys()) {
             rules.refuse(
                     IdempotencyOptions.PREFIX,
                     "has no effect without a key; set " + IdempotencyOptions.HEADER

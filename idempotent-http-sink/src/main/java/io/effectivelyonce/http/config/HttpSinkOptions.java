@@ -4,16 +4,15 @@ import io.effectivelyonce.core.config.ForeignOptions;
 import io.effectivelyonce.core.config.OptionGroup;
 import io.effectivelyonce.core.config.OptionRules;
 import io.effectivelyonce.core.config.OptionValues;
-import io.effectivelyonce.delivery.config.DeliveryOptions;
 import io.effectivelyonce.delivery.template.FormatOptions;
 import io.effectivelyonce.delivery.template.LocalizedOption;
 import io.effectivelyonce.delivery.template.Markup;
 import io.effectivelyonce.http.auth.CredentialOptions;
 import io.effectivelyonce.sink.collision.OffsetUse;
 import io.effectivelyonce.sink.task.SinkOptions;
+import io.effectivelyonce.sink.traits.SinkTraits;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigDef;
 
 /** All options with their defaults, validators and documentation. */
@@ -50,6 +49,11 @@ public final class HttpSinkOptions extends SinkOptions {
     }
 
     @Override
+    protected SinkTraits traits(OptionValues values) {
+        return new HttpTraits(values);
+    }
+
+    @Override
     protected void checkOwn(OptionValues values, OptionRules rules) {
         ConfigValidator.check(values, rules);
     }
@@ -57,12 +61,7 @@ public final class HttpSinkOptions extends SinkOptions {
     /** Without keys, signatures and a delivery table, nothing compares the ids of events. */
     @Override
     protected List<OffsetUse> offsetUses(OptionValues values) {
-        boolean comparesIds = Stream.of(
-                        IdempotencyOptions.HEADER,
-                        IdempotencyOptions.BODY_FIELD,
-                        CredentialOptions.WEBHOOK_SECRETS,
-                        DeliveryOptions.TABLE)
-                .anyMatch(values::isSet);
+        boolean comparesIds = traits(values).comparesIds();
         return comparesIds ? OffsetUse.asEventIds(values, "").stream().toList() : List.of();
     }
 

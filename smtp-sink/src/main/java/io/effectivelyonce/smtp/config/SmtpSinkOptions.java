@@ -16,6 +16,7 @@ import io.effectivelyonce.sink.collision.OffsetUse;
 import io.effectivelyonce.sink.event.EventIdOptions;
 import io.effectivelyonce.sink.selector.ForeignPlaceholders;
 import io.effectivelyonce.sink.task.SinkOptions;
+import io.effectivelyonce.sink.traits.SinkTraits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -66,6 +67,11 @@ public final class SmtpSinkOptions extends SinkOptions {
     @Override
     protected boolean reads(String key) {
         return key.matches("mail\\.attachments\\.[^.]+\\.(content|name|type|inline)");
+    }
+
+    @Override
+    protected SinkTraits traits(OptionValues values) {
+        return new SmtpTraits(values);
     }
 
     @Override

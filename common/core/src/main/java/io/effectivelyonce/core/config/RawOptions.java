@@ -18,7 +18,7 @@ public final class RawOptions {
         return split(text(props, key));
     }
 
-    static List<String> split(String list) {
+    public static List<String> split(String list) {
         return Stream.of(list.split(","))
                 .map(String::trim)
                 .filter(element -> !element.isEmpty())

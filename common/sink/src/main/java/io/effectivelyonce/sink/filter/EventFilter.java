@@ -14,7 +14,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 
 /** Passes only the records that {@code when.in} chooses to a sink's converter. */
 public final class EventFilter<E> implements RecordConverter<E> {
-    static final String FROM = "when.from";
+    public static final String FROM = "when.from";
     public static final String IN = "when.in";
     static final String DEFAULT_FROM = "header.eventType";
 

@@ -108,14 +108,6 @@ public abstract class SinkInspector<E> implements AutoCloseable {
         return Optional.empty();
     }
 
-    /**
-     * Returns the parts of the qualified name of the table or index that gets all of a topic's records, or empty if
-     * there is none.
-     */
-    public Optional<List<String>> targetOf(String topic) {
-        return Optional.empty();
-    }
-
     public Optional<SearchCluster> cluster() {
         return Optional.empty();
     }

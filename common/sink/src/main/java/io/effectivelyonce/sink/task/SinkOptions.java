@@ -11,7 +11,9 @@ import io.effectivelyonce.sink.collision.TopicCollisions;
 import io.effectivelyonce.sink.config.RedriveOptions;
 import io.effectivelyonce.sink.filter.EventFilter;
 import io.effectivelyonce.sink.filter.TypeLists;
+import io.effectivelyonce.sink.traits.SinkTraits;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -57,6 +59,15 @@ public abstract class SinkOptions extends ConnectorOptions {
 
     /** Returns the options by which the sink makes ids or versions from offsets. Some of the values may be invalid. */
     protected abstract List<OffsetUse> offsetUses(OptionValues values);
+
+    protected abstract SinkTraits traits(OptionValues values);
+
+    /** Returns what a configuration means. It may be invalid, and its secrets may be unresolved. */
+    public final SinkTraits traits(Map<String, String> configured) {
+        Map<String, String> set = new HashMap<>(configured);
+        set.values().removeIf(String::isBlank);
+        return traits(unchecked(set));
+    }
 
     /** Returns the check for colliding topics. The configuration may be invalid, and its secrets may be unresolved. */
     public final TopicCollisions collisions(Map<String, String> configured) {

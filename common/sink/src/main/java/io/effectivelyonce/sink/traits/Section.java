@@ -1,7 +1,7 @@
-package io.effectivelyonce.cli.edits;
+package io.effectivelyonce.sink.traits;
 
 /** The sections of the manual that have the steps for an edit. */
-enum Section {
+public enum Section {
     CHECKS("docs/reference/cli.md#preview"),
     EVENT_ID("docs/guides/changes.md#change-the-event-id"),
     VERSION("docs/guides/changes.md#change-the-version"),
@@ -14,7 +14,7 @@ enum Section {
     KAFKA_CLUSTER("docs/runbook/another-cluster.md"),
     MIGRATION("docs/guides/migrating.md");
 
-    final String link;
+    public final String link;
 
     Section(String link) {
         this.link = link;

@@ -1,4 +1,4 @@
-package io.effectivelyonce.cli.advice;
+package io.effectivelyonce.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,6 +6,7 @@ import io.effectivelyonce.cli.connect.ConfigFiles;
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.Settings;
 import io.effectivelyonce.cli.connect.WorkerConfig;
+import io.effectivelyonce.sink.traits.SinkTraits;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class EventCoverageTest {
+class SinkTraitsTest {
     private static final Path SAMPLES = Path.of(System.getProperty("project.root"), "connect-configs");
 
     @ParameterizedTest
@@ -71,7 +72,11 @@ class EventCoverageTest {
     }
 
     private static boolean needsEveryEvent(Map<String, String> options) {
-        return EventCoverage.needsEveryEvent(new Settings(
-                new Connector(options, Optional.empty()), new WorkerConfig(Optional.empty(), Map.of(), List.of())));
+        return traits(options).needsEveryEvent();
+    }
+
+    private static SinkTraits traits(Map<String, String> options) {
+        WorkerConfig unknown = new WorkerConfig(Optional.empty(), Map.of(), List.of());
+        return new Settings(new Connector(options, Optional.empty()), unknown).traits();
     }
 }

@@ -1,7 +1,7 @@
-package io.effectivelyonce.cli.edits;
+package io.effectivelyonce.sink.traits;
 
 /** What an edit does to a sink that has already written, and the section of the manual that prevents it. */
-enum Harm {
+public enum Harm {
     OTHER_IDS(
             "the sink no longer recognises earlier events, so each one that is read or published again has a second"
                     + " effect",
@@ -42,15 +42,11 @@ enum Harm {
             "the new sink doesn't know what the deployed connector has written, so it can repeat or undo events",
             Section.MIGRATION);
 
-    private final String consequence;
-    private final Section section;
+    public final String consequence;
+    public final Section section;
 
     Harm(String consequence, Section section) {
         this.consequence = consequence;
         this.section = section;
-    }
-
-    HarmfulEdit of(String edit) {
-        return new HarmfulEdit(edit, consequence, section);
     }
 }

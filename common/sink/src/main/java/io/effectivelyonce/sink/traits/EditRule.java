@@ -1,0 +1,15 @@
+package io.effectivelyonce.sink.traits;
+
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Names options that decide the identity of events, their versions, or the address of what a sink has stored.
+ *
+ * @param applies tells whether an edit of one of the options does the harm; it is asked only after such an edit
+ */
+public record EditRule(Harm harm, BooleanSupplier applies, List<String> options) {
+    public EditRule(Harm harm, BooleanSupplier applies, String... options) {
+        this(harm, applies, List.of(options));
+    }
+}

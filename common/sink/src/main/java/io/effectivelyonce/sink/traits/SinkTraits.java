@@ -1,0 +1,104 @@
+package io.effectivelyonce.sink.traits;
+
+import io.effectivelyonce.core.config.OptionValues;
+import io.effectivelyonce.core.config.RawOptions;
+import io.effectivelyonce.sink.filter.EventFilter;
+import io.effectivelyonce.sink.selector.Selector;
+import io.effectivelyonce.sink.selector.SelectorSyntaxException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * What one configuration of a sink means. No method contacts a server. The configuration may be invalid, and its
+ * references may be unresolved. A result that has a value of an option can hold a secret.
+ */
+public abstract class SinkTraits {
+    protected final OptionValues values;
+
+    protected SinkTraits(OptionValues values) {
+        this.values = values;
+    }
+
+    /** Returns the value of an option, or what the sink uses if the option isn't set. */
+    public String text(String option) {
+        boolean namesConsumer = idTable().map(IdTable::consumerOption).equals(Optional.of(option));
+        return values.text(namesConsumer && !values.isSet(option) ? "name" : option);
+    }
+
+    /** Returns a text that is equal for all spellings of the option's value. */
+    public String meaning(String option) {
+        if (option.equals(EventFilter.IN)) {
+            return sorted(option);
+        }
+        return option.endsWith(".from") ? canonical(text(option)) : text(option);
+    }
+
+    protected final String sorted(String listOption) {
+        return values.getList(listOption).stream().sorted().collect(Collectors.joining(","));
+    }
+
+    private static String canonical(String selectors) {
+        try {
+            return RawOptions.split(selectors).stream()
+                    .map(each -> Selector.parse(each).canonical())
+                    .collect(Collectors.joining(","));
+        } catch (SelectorSyntaxException e) {
+            return selectors;
+        }
+    }
+
+    /** Returns the options of the table in which the sink records the ids of events, if it has one. */
+    public abstract Optional<IdTable> idTable();
+
+    /** Returns whether the sink or its receiver recognises a repeated event by {@code event.id.from}. */
+    public boolean comparesIds() {
+        return idTable().isPresent();
+    }
+
+    /**
+     * Returns false if the sink only overwrites or deletes a row, a document or a resource. The options don't show
+     * whether a field that identifies the row equals the record's key, so that is taken for granted.
+     */
+    public abstract boolean needsEveryEvent();
+
+    /** Returns the selector of the versions that the sink stores, if it stores any. */
+    public Optional<String> versionSource() {
+        return Optional.empty();
+    }
+
+    public final boolean hasVersions() {
+        return versionSource().isPresent();
+    }
+
+    /** An event that is published again gets a new offset and timestamp, but keeps a version from its producer. */
+    public final boolean hasVersionsOfProducer() {
+        return hasVersions()
+                && !List.of("offset", "timestamp").contains(versionSource().orElseThrow());
+    }
+
+    /** Returns the options that let the sink create the tables of its own that it uses. */
+    public abstract List<String> tableCreationOptions();
+
+    /** Returns the server on which the sink stores something. */
+    public abstract ServerAddress address();
+
+    public abstract List<String> addressOptions();
+
+    /** Returns how topics become tables or indices; empty for a sink that runs statements or sends something. */
+    public Optional<TargetNames> targetNames() {
+        return Optional.empty();
+    }
+
+    /** Returns where the effects go, apart from the {@link #targetNames}. The elements are only for comparing. */
+    public abstract List<?> destinations();
+
+    /**
+     * Returns the rules for replacing this configuration. A protection that it doesn't have can't be lost, so adding
+     * one is never harmful.
+     *
+     * @param edited the later configuration, which must be one of the same sink
+     * @param keepsTargets whether each topic is known to keep its table or index
+     */
+    public abstract List<EditRule> editRules(SinkTraits edited, boolean keepsTargets);
+}

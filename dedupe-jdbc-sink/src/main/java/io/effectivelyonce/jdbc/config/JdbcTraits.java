@@ -1,0 +1,165 @@
+package io.effectivelyonce.jdbc.config;
+
+import static io.effectivelyonce.jdbc.config.TableModeOptions.DELETE_COLUMN;
+import static io.effectivelyonce.jdbc.config.TableModeOptions.DELETE_ENABLED;
+import static io.effectivelyonce.jdbc.config.TableModeOptions.DELETE_MODE;
+import static io.effectivelyonce.jdbc.config.TableModeOptions.GUARD_CREATE;
+import static io.effectivelyonce.jdbc.config.TableModeOptions.GUARD_TABLE;
+import static io.effectivelyonce.jdbc.config.TableModeOptions.INSERT_MODE;
+import static io.effectivelyonce.jdbc.config.TableModeOptions.PK_FIELDS;
+import static io.effectivelyonce.jdbc.config.TableModeOptions.PK_MODE;
+import static io.effectivelyonce.jdbc.config.TableModeOptions.QUOTE;
+import static io.effectivelyonce.jdbc.config.TableModeOptions.TABLE_NAME_FORMAT;
+import static io.effectivelyonce.jdbc.config.TableModeOptions.VERSION_COLUMN;
+import static io.effectivelyonce.jdbc.config.TableModeOptions.VERSION_FROM;
+
+import io.effectivelyonce.core.config.OptionValues;
+import io.effectivelyonce.database.DatabaseOptions;
+import io.effectivelyonce.database.IdentifierSyntax;
+import io.effectivelyonce.database.TableName;
+import io.effectivelyonce.jdbc.sql.StatementEffect;
+import io.effectivelyonce.sink.event.EventIdOptions;
+import io.effectivelyonce.sink.traits.EditRule;
+import io.effectivelyonce.sink.traits.Harm;
+import io.effectivelyonce.sink.traits.IdTable;
+import io.effectivelyonce.sink.traits.ServerAddress;
+import io.effectivelyonce.sink.traits.SinkTraits;
+import io.effectivelyonce.sink.traits.TargetNames;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** What a configuration of the JDBC sink means. */
+final class JdbcTraits extends SinkTraits {
+    private static final IdTable CLAIMS =
+            new IdTable(DedupeOptions.TABLE, DedupeOptions.CONSUMER, RetentionOptions.KEEP);
+    private static final List<String> TARGET_OPTIONS = List.of(TABLE_NAME_FORMAT, QUOTE);
+    private static final String SCHEMA = DatabaseOptions.PREFIX + "currentSchema";
+
+    private final String url = values.text(DatabaseOptions.URL);
+    private final IdentifierSyntax syntax = StatementOptions.syntax(values.configured());
+    private final List<String> statements = values.getList(StatementOptions.STATEMENTS);
+    private final boolean isTableMode = statements.isEmpty();
+    private final boolean hasClaims = !values.is(DedupeOptions.MODE, "none");
+    private final boolean deletes = isTableMode && values.getBoolean(DELETE_ENABLED);
+    private final boolean deletesSoftly = deletes && values.is(DELETE_MODE, "soft");
+
+    /** A hard delete leaves nothing behind, unless the table of deleted rows keeps its version. */
+    private final boolean guardsDeletes = deletes && !deletesSoftly && values.isSet(VERSION_FROM);
+
+    JdbcTraits(OptionValues values) {
+        super(values);
+    }
+
+    @Override
+    public String meaning(String option) {
+        boolean ignoresCase = syntax == IdentifierSyntax.MYSQL || values.is(QUOTE, "never");
+        return switch (option) {
+            case PK_FIELDS -> sorted(option);
+            case DedupeOptions.TABLE, GUARD_TABLE -> address().shortName(TableName.partsOf(text(option), url));
+            // One server can have several names, so only the name of the database proves a difference.
+            case DatabaseOptions.URL -> address().database();
+            case VERSION_COLUMN, DELETE_COLUMN -> ignoresCase ? text(option).toLowerCase(Locale.ROOT) : text(option);
+            default -> super.meaning(option);
+        };
+    }
+
+    @Override
+    public Optional<IdTable> idTable() {
+        return hasClaims ? Optional.of(CLAIMS) : Optional.empty();
+    }
+
+    @Override
+    public boolean needsEveryEvent() {
+        if (!isTableMode) {
+            return !statements.stream().map(this::effectOf).allMatch(StatementEffect::onlyOverwrites);
+        }
+        return values.is(INSERT_MODE, "insert")
+                || values.is(PK_MODE, "kafka")
+                || (values.is(PK_MODE, "record_header") && values.is(PK_FIELDS, "id"));
+    }
+
+    private StatementEffect effectOf(String statement) {
+        return StatementEffect.of(text(StatementOptions.sqlOf(statement)));
+    }
+
+    @Override
+    public Optional<String> versionSource() {
+        return isTableMode ? values.optional(VERSION_FROM) : Optional.empty();
+    }
+
+    @Override
+    public List<String> tableCreationOptions() {
+        List<String> options = new ArrayList<>();
+        if (hasClaims) {
+            options.add(DedupeOptions.CREATE);
+        }
+        if (!values.is(OffsetOptions.MODE, "none")) {
+            options.add(OffsetOptions.CREATE);
+        }
+        if (guardsDeletes) {
+            options.add(GUARD_CREATE);
+        }
+        return options;
+    }
+
+    @Override
+    public ServerAddress address() {
+        return ServerAddress.ofDatabase(url, values.optional(SCHEMA));
+    }
+
+    @Override
+    public List<String> addressOptions() {
+        return List.of(DatabaseOptions.URL, SCHEMA);
+    }
+
+    @Override
+    public Optional<TargetNames> targetNames() {
+        TargetNames tables = new TargetNames(TARGET_OPTIONS, text(TABLE_NAME_FORMAT), List.of(), this::tableOf);
+        return isTableMode ? Optional.of(tables) : Optional.empty();
+    }
+
+    private Optional<List<String>> tableOf(String topic) {
+        return Optional.of(TableModeOptions.tables(values).of(topic).parts());
+    }
+
+    /** A statement has a destination for each type of event for which it runs. */
+    @Override
+    public List<?> destinations() {
+        List<Object> all = new ArrayList<>();
+        for (String name : statements) {
+            StatementEffect effect = effectOf(name);
+            for (String type : text(StatementOptions.whenInOf(name)).split(",", -1)) {
+                all.add(List.of(address(), type, effect.action()));
+            }
+        }
+        return isTableMode ? List.of(address()) : all;
+    }
+
+    @Override
+    public List<EditRule> editRules(SinkTraits edited, boolean keepsTargets) {
+        JdbcTraits later = (JdbcTraits) edited;
+        // The time of an event can decide where its claim is, or when the claim is deleted.
+        boolean storesTimes = values.is(RetentionOptions.LAYOUT, "daily") || !values.is(RetentionOptions.KEEP, "-1");
+        boolean writesByKey = isTableMode && later.isTableMode && !values.is(PK_MODE, "none");
+        return List.of(
+                new EditRule(Harm.OTHER_IDS, () -> hasClaims, EventIdOptions.FROM, EventIdOptions.TYPE),
+                new EditRule(Harm.OTHER_IDS, () -> hasClaims && !later.hasVersionsOfProducer(), DedupeOptions.MODE),
+                new EditRule(
+                        Harm.OTHER_IDS,
+                        () -> hasClaims && later.hasClaims,
+                        DedupeOptions.CONSUMER,
+                        DedupeOptions.TABLE),
+                new EditRule(Harm.OTHER_IDS, () -> hasClaims && storesTimes, RetentionOptions.TIME_FROM),
+                // A table with a new name may be the old one, renamed, and so may have versions.
+                new EditRule(Harm.OTHER_VERSIONS, this::hasVersions, VERSION_FROM),
+                new EditRule(Harm.OTHER_TABLE, () -> !keepsTargets, TARGET_OPTIONS),
+                new EditRule(Harm.OTHER_PLACE_OF_VERSIONS, () -> hasVersions() && later.hasVersions(), VERSION_COLUMN),
+                new EditRule(Harm.OTHER_PLACE_OF_VERSIONS, () -> guardsDeletes, GUARD_TABLE),
+                new EditRule(Harm.OTHER_PLACE_OF_VERSIONS, () -> deletesSoftly && later.deletesSoftly, DELETE_COLUMN),
+                new EditRule(Harm.OTHER_KEY, () -> writesByKey, PK_MODE, PK_FIELDS),
+                new EditRule(Harm.OTHER_DELETES, () -> deletesSoftly || guardsDeletes, DELETE_MODE),
+                new EditRule(Harm.OTHER_DATABASE, () -> true, DatabaseOptions.URL));
+    }
+}

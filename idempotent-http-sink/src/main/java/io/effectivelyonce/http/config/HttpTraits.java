@@ -1,0 +1,67 @@
+package io.effectivelyonce.http.config;
+
+import static io.effectivelyonce.http.auth.CredentialOptions.WEBHOOK_PREFIX;
+import static io.effectivelyonce.http.auth.CredentialOptions.WEBHOOK_SECRETS;
+import static io.effectivelyonce.http.config.IdempotencyOptions.BODY_FIELD;
+import static io.effectivelyonce.http.config.IdempotencyOptions.FORMAT;
+import static io.effectivelyonce.http.config.IdempotencyOptions.HEADER;
+import static io.effectivelyonce.http.config.IdempotencyOptions.PREFIX;
+
+import io.effectivelyonce.core.config.OptionValues;
+import io.effectivelyonce.delivery.config.DeliveryTraits;
+import io.effectivelyonce.sink.traits.EditRule;
+import io.effectivelyonce.sink.traits.Harm;
+import io.effectivelyonce.sink.traits.SinkTraits;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** What a configuration of the HTTP sink means. */
+final class HttpTraits extends DeliveryTraits {
+    HttpTraits(OptionValues values) {
+        super(values);
+    }
+
+    @Override
+    public String meaning(String option) {
+        return option.equals(HEADER) ? text(option).toLowerCase(Locale.ROOT) : super.meaning(option);
+    }
+
+    @Override
+    public boolean comparesIds() {
+        return super.comparesIds() || sendsKeys();
+    }
+
+    /** The id of a signed webhook serves as an idempotency key. */
+    boolean sendsKeys() {
+        return values.isSet(HEADER) || values.isSet(BODY_FIELD) || signs();
+    }
+
+    private boolean signs() {
+        return values.isSet(WEBHOOK_SECRETS);
+    }
+
+    @Override
+    public boolean needsEveryEvent() {
+        return !values.is(RequestOptions.METHOD, "PUT", "DELETE");
+    }
+
+    @Override
+    public List<?> destinations() {
+        return List.of(List.of(text(RequestOptions.METHOD), text(RequestOptions.URL)));
+    }
+
+    @Override
+    public List<EditRule> editRules(SinkTraits edited, boolean keepsTargets) {
+        HttpTraits later = (HttpTraits) edited;
+        Harm harm = Harm.OTHER_IDEMPOTENCY_KEYS;
+        List<EditRule> rules = new ArrayList<>(super.editRules(later, keepsTargets));
+        rules.add(new EditRule(harm, this::sendsKeys, PREFIX));
+        rules.add(new EditRule(harm, () -> values.isSet(HEADER), HEADER, FORMAT));
+        rules.add(new EditRule(harm, () -> values.isSet(BODY_FIELD), BODY_FIELD));
+        // A new secret is harmless, but without any the requests lose the id that comes with their signature.
+        rules.add(new EditRule(harm, () -> !later.signs() && signs(), WEBHOOK_SECRETS));
+        rules.add(new EditRule(harm, this::signs, WEBHOOK_PREFIX));
+        return rules;
+    }
+}
