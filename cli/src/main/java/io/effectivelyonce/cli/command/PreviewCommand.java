@@ -2,35 +2,30 @@ package io.effectivelyonce.cli.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.effectivelyonce.cli.advice.CopiedSinkCheck;
 import io.effectivelyonce.cli.advice.RefusedOptions;
-import io.effectivelyonce.cli.advice.TopicAdvice;
 import io.effectivelyonce.cli.advice.UnsafeSettings;
 import io.effectivelyonce.cli.connect.ConfigFiles;
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.deadletters.DroppedRecords;
-import io.effectivelyonce.cli.edits.Replacement;
-import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.output.Texts;
+import io.effectivelyonce.cli.preview.ConfigReview;
+import io.effectivelyonce.cli.preview.RecordPreview;
+import io.effectivelyonce.cli.preview.RecordPreview.Outcome;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.CollidingTopics;
-import io.effectivelyonce.cli.sink.Preview;
 import io.effectivelyonce.cli.sink.Sink;
-import io.effectivelyonce.sink.RecordException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.header.Header;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -45,8 +40,6 @@ import picocli.CommandLine.Parameters;
             "  effectively-once preview payments.json --value-file paid.json \\%n    --header eventType=OrderPaid"
         })
 final class PreviewCommand extends AbstractCommand {
-    /** The newest record is sought in this many last offsets, because transaction markers take up offsets too. */
-    private static final int TAIL = 100;
 
     @Parameters(paramLabel = "CONNECTOR", description = NAME_OR_FILE)
     String connector;
@@ -76,129 +69,77 @@ final class PreviewCommand extends AbstractCommand {
             throw CommandException.usage("--key and --header need --value-file; trace finds the records of a key");
         }
         Connector chosen = cluster.connectors(List.of(connector)).get(0);
-        Connector inUse = chosen;
-        // This stays empty unless the file was compared, so that a script can't mistake an outage for no edits.
-        Optional<List<String>> changed = Optional.empty();
+        if (chosen.kind().sink().isEmpty()) {
+            // A source gets its advice before it is refused.
+            report.sentences("advice", UnsafeSettings.of(chosen, cluster.worker()));
+        }
+        Sink sink = cluster.requireSink(chosen);
+        ConfigReview review = ConfigReview.of(sink, valueFile.map(file -> () -> fromFile(sink, file)));
+        review.shared().forEach(report::warn);
+        if (!review.shared().isEmpty()) {
+            report.json("shared", String.join(". ", review.shared()));
+        }
         try {
-            Sink sink = cluster.requireSink(chosen);
-            List<String> refused = List.of();
-            if (chosen.isFromFile()) {
-                Optional<List<Connector>> deployed = deployed(cluster, report);
-                if (deployed.isPresent()) {
-                    warnOfTakenEvents(sink, deployed.get(), report);
-                    Optional<Replacement> replacement = Replacement.by(sink, deployed.get());
-                    inUse = replacement.map(Replacement::deployed).orElse(chosen);
-                    changed = Optional.of(replacement.map(this::harmfulEdits).orElse(List.of()));
-                }
-                refused = validate(sink, report);
-            }
-            boolean collides = reportCollisions(sink, refused, report);
-            int exitCode = preview(sink, report);
-            return refused.isEmpty() && !collides ? exitCode : ExitCodes.ATTENTION;
+            return preview(sink, report);
         } finally {
-            changed.ifPresent(lines -> report.lines("changed", lines));
-            if (chosen.kind().sink().isPresent()) {
-                report.sentences(
-                        "dropped", DroppedRecords.warning(chosen).stream().toList());
-            }
-            // The advice needs no record, and the topic of a new pipeline has none.
-            List<String> advice = new ArrayList<>();
-            // Whoever previews two files without Connect works offline, and must not wait for Kafka as well.
-            if (valueFile.isEmpty() || chosen.isDeployed() || changed.isPresent()) {
-                cluster.asSink(chosen).map(TopicAdvice::of).ifPresent(advice::addAll);
-            }
-            advice.addAll(UnsafeSettings.of(chosen, inUse, cluster.worker()));
-            report.sentences("advice", advice);
+            // These findings also hold if no record can be previewed.
+            review.changed().ifPresent(lines -> report.lines("changed", lines));
+            report.sentences("dropped", DroppedRecords.warning(chosen).stream().toList());
+            report.sentences("advice", review.advice());
         }
     }
 
-    private List<String> harmfulEdits(Replacement replacement) {
-        // The preview itself reports a value that can't be read.
-        return replacement.harmfulEdits(CommandException.valueOr(
-                () -> valueFile.map(value -> fromFile(replacement.file(), value)).stream()
-                        .toList(),
-                List.of()));
-    }
-
-    /** Prints and returns the reasons for which Connect would refuse the file. */
-    private static List<String> validate(Sink file, Report report) {
-        List<String> refused = RefusedOptions.of(file);
+    /** Prints each result as soon as it is known, because the next question can fail. */
+    private int preview(Sink sink, Report report) {
+        List<String> refused = sink.connector().isFromFile() ? RefusedOptions.of(sink) : List.of();
         report.sentences("refused", refused);
-        if (!refused.isEmpty() && CommandException.fails(file::inspector)) {
+        if (!refused.isEmpty() && CommandException.fails(sink::inspector)) {
             throw new CommandException("no record can be previewed with these options; make the edits that the lines"
                     + " 'refused' name, and preview again");
         }
-        return refused;
-    }
-
-    /** Returns whether a collision is urgent, and prints each finding that validation hasn't already printed. */
-    private static boolean reportCollisions(Sink sink, List<String> refused, Report report) {
         CollidingTopics colliding = CollidingTopics.of(sink);
-        colliding.doubt().ifPresent(report::warn);
-        report.sentences(
-                "collision",
-                colliding.findings().stream()
-                        .filter(finding -> !refused.contains(finding))
-                        .toList());
-        return colliding.urgent();
-    }
-
-    /** A preview of a file works without Connect, but must not seem to have compared the file with other sinks. */
-    private static Optional<List<Connector>> deployed(Cluster cluster, Report report) {
-        try {
-            return Optional.of(cluster.connect().connectors());
-        } catch (CommandException | KafkaException e) {
-            report.warn("can't check whether this file would take a running sink's events, or has harmful edits,"
-                    + " because Connect wasn't reached; check --connect and its login");
-            return Optional.empty();
-        }
-    }
-
-    private static void warnOfTakenEvents(Sink file, List<Connector> deployed, Report report) {
-        List<String> warnings = CopiedSinkCheck.warnings(file, deployed);
-        warnings.forEach(report::warn);
-        if (!warnings.isEmpty()) {
-            report.json("shared", String.join(". ", warnings));
-        }
-    }
-
-    private int preview(Sink sink, Report report) {
+        print(colliding, refused, report);
         ConsumerRecord<byte[], byte[]> record = valueFile
                 .map(file -> fromFile(sink, file))
                 .or(() -> position.map(sink.reader()::at))
-                .orElseGet(() -> newest(sink));
+                .orElseGet(() -> RecordPreview.newest(sink));
         // Validation logs the warnings about the configuration.
         sink.problems(false);
         report.field("record", RecordPosition.of(record));
         report.field("id", sink.records().id(record));
-        try {
-            Optional<List<ReportRow>> effects = new Preview(sink, true).of(record);
-            report.field("outcome", effects.isPresent() ? "accepted" : "filtered");
-            report.table("effects", effects.orElse(List.of()));
-            if (effects.isEmpty()) {
-                report.field("why", whyFiltered(sink, record));
-                List<Header> all = List.of(record.headers().toArray());
-                report.table("headers", all.stream().map(PreviewCommand::row).toList());
-            }
-            return ExitCodes.OK;
-        } catch (RecordException e) {
-            report.field("outcome", "invalid");
-            report.field("why", sink.secrets().mask(e.getMessage()));
+        RecordPreview preview = RecordPreview.of(sink, record);
+        print(preview, List.of(record.headers().toArray()), report);
+        return ExitCodes.okIf(refused.isEmpty() && !colliding.urgent() && preview.outcome() != Outcome.INVALID);
+    }
+
+    /** Leaves out the findings that validation has already named. */
+    private static void print(CollidingTopics colliding, List<String> refused, Report report) {
+        colliding.doubt().ifPresent(report::warn);
+        List<String> findings = new ArrayList<>(colliding.findings());
+        findings.removeAll(refused);
+        report.sentences("collision", findings);
+    }
+
+    private void print(RecordPreview preview, List<Header> ofRecord, Report report) {
+        report.field("outcome", preview.outcome());
+        if (preview.outcome() == Outcome.INVALID) {
+            report.field("why", preview.why());
             if (valueFile.isPresent() && (key.isEmpty() || headers.isEmpty())) {
                 report.note(
                         "The file is only the value. If the sink needs more, add --key TEXT or --header NAME=TEXT.");
             }
-            return ExitCodes.ATTENTION;
+            return;
+        }
+        report.table("effects", preview.effects());
+        if (preview.outcome() == Outcome.FILTERED) {
+            report.field("why", preview.why());
+            report.table("headers", ofRecord.stream().map(PreviewCommand::row).toList());
         }
     }
 
     @Override
     boolean showsWarningsOfSinks() {
         return true;
-    }
-
-    private static String whyFiltered(Sink sink, ConsumerRecord<byte[], byte[]> record) {
-        return sink.records().decode(record).map(sink.inspector()::whyFiltered).orElse("a transform drops it");
     }
 
     private static ReportRow row(Header header) {
@@ -216,17 +157,5 @@ final class PreviewCommand extends AbstractCommand {
         headers.forEach((name, text) -> record.headers().add(name, text.getBytes(UTF_8)));
         sink.records().requireFormatOfTopic(file.toString(), record, false);
         return record;
-    }
-
-    private static ConsumerRecord<byte[], byte[]> newest(Sink sink) {
-        List<ConsumerRecord<byte[], byte[]>> last = new ArrayList<>();
-        List<OffsetRange> tails = sink.ranges().stream()
-                .map(range -> range.notBefore(range.until() - TAIL))
-                .toList();
-        sink.reader().read(tails, batch -> last.add(batch.get(batch.size() - 1)));
-        return last.stream()
-                .max(Comparator.comparingLong(ConsumerRecord::timestamp))
-                .orElseThrow(() ->
-                        new CommandException(sink.topics() + " has no recent record; give --record or --value-file"));
     }
 }

@@ -16,12 +16,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.function.Consumer;
 import org.apache.kafka.common.KafkaException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -36,7 +31,6 @@ import picocli.CommandLine.Parameters;
             "  effectively-once status sink-business --json"
         })
 final class StatusCommand extends AbstractCommand {
-    private static final int AT_ONCE = 8;
     private static final Duration PAUSE = Duration.ofSeconds(5);
     private static final String CLEAR_SCREEN = "\033[H\033[2J";
 
@@ -54,7 +48,7 @@ final class StatusCommand extends AbstractCommand {
         if (prometheus && (json || watch)) {
             throw CommandException.usage("--prometheus prints once, in its own format; leave out --json and --watch");
         }
-        return watch ? watch(cluster) : print(cluster, report);
+        return watch ? watch(cluster) : runOnce(cluster, report);
     }
 
     /** Keeps querying while Connect or Kafka is unavailable, because that is when operators watch. */
@@ -91,7 +85,7 @@ final class StatusCommand extends AbstractCommand {
 
     private int printRound(Cluster cluster, Report report) {
         try {
-            return print(cluster, report);
+            return runOnce(cluster, report);
         } catch (CommandException | KafkaException e) {
             if (e instanceof CommandException failure && failure.exitCode() == ExitCodes.USAGE) {
                 throw e;
@@ -103,9 +97,18 @@ final class StatusCommand extends AbstractCommand {
         }
     }
 
-    private int print(Cluster cluster, Report report) {
+    private int runOnce(Cluster cluster, Report report) {
         List<RuntimeException> failures = new CopyOnWriteArrayList<>();
-        List<ConnectorStatus> all = query(cluster, failures::add);
+        List<Connector> chosen = cluster.connectors(connectors);
+        List<ConnectorStatus> all = new StatusQuery(cluster, failures::add).of(chosen);
+        print(all, report);
+        if (!failures.isEmpty()) {
+            throw failures.get(0);
+        }
+        return ExitCodes.okIf(all.stream().allMatch(ConnectorStatus::isFine));
+    }
+
+    private void print(List<ConnectorStatus> all, Report report) {
         PrintWriter out = spec.commandLine().getOut();
         if (watch && !json) {
             out.println((isTerminal() ? CLEAR_SCREEN : "") + Instant.now().truncatedTo(ChronoUnit.SECONDS));
@@ -121,27 +124,6 @@ final class StatusCommand extends AbstractCommand {
             } else if (!json && !verbose && all.stream().anyMatch(ConnectorStatus::hasAdvice)) {
                 report.note("There is advice for production; add --verbose to see it.");
             }
-        }
-        if (!failures.isEmpty()) {
-            throw failures.get(0);
-        }
-        return ExitCodes.okIf(all.stream().allMatch(ConnectorStatus::isFine));
-    }
-
-    /** Queries several connectors in parallel, so that the waits for their servers don't add up. */
-    private List<ConnectorStatus> query(Cluster cluster, Consumer<RuntimeException> onFailure) {
-        ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE);
-        try {
-            List<Connector> chosen = cluster.connectors(connectors);
-            StatusQuery query = new StatusQuery(cluster, onFailure);
-            List<CompletableFuture<ConnectorStatus>> results = chosen.stream()
-                    .map(each -> CompletableFuture.supplyAsync(() -> query.of(each), threads))
-                    .toList();
-            return results.stream().map(CompletableFuture::join).toList();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof RuntimeException cause ? cause : e;
-        } finally {
-            threads.shutdownNow();
         }
     }
 }

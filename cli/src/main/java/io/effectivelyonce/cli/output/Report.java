@@ -13,7 +13,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,7 +23,9 @@ import java.util.stream.Stream;
 public final class Report implements AutoCloseable {
     private static final Duration PROGRESS_EVERY = Duration.ofSeconds(3);
     private static final int SUMMARY_ROWS = 20;
-    private static final Pattern SENTENCE = Pattern.compile("  (why|would|risk|invalid|decisions|note): ");
+
+    /** The lines with these names are prose, which may be wrapped. Other lines may have to be pasted. */
+    private static final Set<String> PROSE = Set.of("why", "would", "risk", "invalid", "decisions", "note");
 
     private final PrintWriter out;
     private final PrintWriter err;
@@ -110,9 +111,7 @@ public final class Report implements AutoCloseable {
         print(format.formatted(headings.toArray()).stripTrailing());
         for (ReportRow row : rows) {
             print(format.formatted(row.texts().toArray()).stripTrailing());
-            row.linesBelow()
-                    .forEach(line ->
-                            printWrapped(line, "    ", SENTENCE.matcher(line).lookingAt()));
+            row.forEachLineBelow((name, line) -> printWrapped(line, "    ", PROSE.contains(name)));
         }
     }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 
 /**
  * One row of the CLI's output. It is printed as a line of a table with further lines below it, or as an object in the
@@ -62,17 +63,16 @@ public final class ReportRow {
                 .toList();
     }
 
-    List<String> linesBelow() {
-        List<String> lines = new ArrayList<>();
+    /** Gives the printer each line together with the name under which it was added. */
+    void forEachLineBelow(BiConsumer<String, String> printer) {
         below.forEach((name, value) -> {
             if (value instanceof Map<?, ?> entries) {
-                entries.forEach((key, each) -> lines.add("    " + key + " = " + each));
+                entries.forEach((key, each) -> printer.accept(name, "    " + key + " = " + each));
             } else if (value != null && !value.toString().isEmpty()) {
-                lines.add("  " + name + ": " + value);
+                printer.accept(name, "  " + name + ": " + value);
             }
         });
-        lines.addAll(lastLines);
-        return lines;
+        lastLines.forEach(line -> printer.accept("", line));
     }
 
     public Map<String, Object> json() {

@@ -1,22 +1,16 @@
 package io.effectivelyonce.cli.status;
 
-import io.effectivelyonce.cli.advice.UnsafeSettings;
 import io.effectivelyonce.cli.connect.Connector;
-import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.output.Texts;
-import io.effectivelyonce.cli.sink.Cluster;
-import io.effectivelyonce.cli.sink.Sink;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
-import org.apache.kafka.common.KafkaException;
 
-/** Collects the findings of {@code status} about one connector: its health, its lag, further notices and metrics. */
+/** Holds the findings of {@link StatusQuery} about one connector: its health, its lag, further notices and metrics. */
 public final class ConnectorStatus {
     /**
      * The gauges that are known for some connectors. The constants' names appear in the JSON and in the Prometheus
@@ -34,31 +28,11 @@ public final class ConnectorStatus {
     final Map<Notice.Kind, Notice> notices = new EnumMap<>(Notice.Kind.class);
     final Map<Gauge, Long> gauges = new EnumMap<>(Gauge.class);
     final List<String> advice = new ArrayList<>();
-    final Health health;
+    Health health;
     Optional<Long> lag = Optional.empty();
 
-    /** Queries the connector's servers once. */
-    ConnectorStatus(Cluster cluster, Connector connector, Consumer<RuntimeException> onFailure) {
+    ConnectorStatus(Connector connector) {
         this.connector = connector;
-        this.health = diagnose(cluster, onFailure);
-        advice.addAll(UnsafeSettings.of(connector, cluster.worker()));
-    }
-
-    private Health diagnose(Cluster cluster, Consumer<RuntimeException> onFailure) {
-        try {
-            return cluster.asSink(connector).map(this::check).orElseGet(() -> SourceHealth.of(this, cluster));
-        } catch (CommandException | KafkaException e) {
-            onFailure.accept(e);
-            return ConnectHealth.of(connector)
-                    .orElse(new Health(Health.State.CANNOT_KNOW, Texts.messageOf(e), "repair that, and ask again"));
-        }
-    }
-
-    /** Closes the sink's connections at once, because a query can check the same sink many times. */
-    private Health check(Sink sink) {
-        try (sink) {
-            return new SinkStatus(sink, this).check();
-        }
     }
 
     /** Returns whether the connector should run, and has a task that runs on no worker. */

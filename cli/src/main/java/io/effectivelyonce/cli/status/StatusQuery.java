@@ -1,12 +1,22 @@
 package io.effectivelyonce.cli.status;
 
+import io.effectivelyonce.cli.advice.UnsafeSettings;
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.Polling;
+import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Cluster;
+import io.effectivelyonce.cli.sink.Sink;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.Consumer;
+import org.apache.kafka.common.KafkaException;
 
 /**
  * Asks for the status of connectors, and asks again while their tasks may only be on the way to another worker. All
@@ -16,6 +26,7 @@ public final class StatusQuery {
     /** A task that has no worker for longer than this is not in an ordinary rebalance. */
     private static final Duration REBALANCE = Duration.ofSeconds(30);
 
+    private static final int AT_ONCE = 8;
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     private final Cluster cluster;
@@ -28,8 +39,23 @@ public final class StatusQuery {
         this.onFailure = onFailure;
     }
 
-    public ConnectorStatus of(Connector connector) {
-        ConnectorStatus status = new ConnectorStatus(cluster, connector, onFailure);
+    /** Queries the connectors in parallel, so that the waits for their servers don't add up. */
+    public List<ConnectorStatus> of(List<Connector> connectors) {
+        ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE);
+        try {
+            List<CompletableFuture<ConnectorStatus>> results = connectors.stream()
+                    .map(each -> CompletableFuture.supplyAsync(() -> of(each), threads))
+                    .toList();
+            return results.stream().map(CompletableFuture::join).toList();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    ConnectorStatus of(Connector connector) {
+        ConnectorStatus status = askOnce(connector);
         boolean isRebalancing = status.lacksWorker();
         while (isRebalancing && Instant.now().isBefore(end)) {
             Polling.pause(PAUSE);
@@ -39,10 +65,32 @@ public final class StatusQuery {
             if (now.isEmpty()) {
                 break;
             }
-            status = new ConnectorStatus(cluster, now.get(), onFailure);
+            status = askOnce(now.get());
             // A sink that has found a worker is behind until its first commit there.
             isRebalancing = status.lacksWorker() || status.health.state() == Health.State.BEHIND;
         }
         return status;
+    }
+
+    private ConnectorStatus askOnce(Connector connector) {
+        ConnectorStatus status = new ConnectorStatus(connector);
+        try {
+            status.health = cluster.asSink(connector)
+                    .map(sink -> check(sink, status))
+                    .orElseGet(() -> SourceHealth.of(status, cluster));
+        } catch (CommandException | KafkaException e) {
+            onFailure.accept(e);
+            status.health = ConnectHealth.of(connector)
+                    .orElse(new Health(Health.State.CANNOT_KNOW, Texts.messageOf(e), "repair that, and ask again"));
+        }
+        status.advice.addAll(UnsafeSettings.of(connector, cluster.worker()));
+        return status;
+    }
+
+    /** Closes the sink's connections at once, because a query can check the same sink many times. */
+    private static Health check(Sink sink, ConnectorStatus status) {
+        try (sink) {
+            return new SinkStatus(sink, status).check();
+        }
     }
 }

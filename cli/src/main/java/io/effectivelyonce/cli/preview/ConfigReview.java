@@ -1,0 +1,67 @@
+package io.effectivelyonce.cli.preview;
+
+import io.effectivelyonce.cli.advice.CopiedSinkCheck;
+import io.effectivelyonce.cli.advice.TopicAdvice;
+import io.effectivelyonce.cli.advice.UnsafeSettings;
+import io.effectivelyonce.cli.connect.Connector;
+import io.effectivelyonce.cli.edits.Replacement;
+import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.sink.Sink;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.KafkaException;
+
+/**
+ * What {@code preview} learns from Connect and Kafka about a connector's options. That needs neither valid options nor
+ * a record, which the topic of a new pipeline lacks.
+ *
+ * @param shared a warning for each deployed sink whose events the file would take
+ * @param changed the harmful edits; empty unless a file was compared, so that no outage passes for a harmless file
+ */
+public record ConfigReview(List<String> shared, Optional<List<String>> changed, List<String> advice) {
+
+    /** @param given makes the record that the operator has supplied in a file, if there is one */
+    public static ConfigReview of(Sink sink, Optional<Supplier<ConsumerRecord<byte[], byte[]>>> given) {
+        if (sink.connector().isDeployed()) {
+            return withoutComparison(sink, TopicAdvice.of(sink));
+        }
+        List<Connector> deployed;
+        try {
+            deployed = sink.connect().connectors();
+        } catch (CommandException | KafkaException e) {
+            sink.cluster()
+                    .report()
+                    .warn("can't check whether this file would take a running sink's events, or has harmful edits,"
+                            + " because Connect wasn't reached; check --connect and its login");
+            // If both the options and the record come from files, the preview works without any server. Kafka is then
+            // probably as unreachable as Connect, and asking it for advice would only add a timeout.
+            return withoutComparison(sink, given.isPresent() ? List.of() : TopicAdvice.of(sink));
+        }
+        Optional<Replacement> replacement = Replacement.by(sink, deployed);
+        List<String> changed =
+                replacement.map(found -> found.harmfulEdits(ifReadable(given))).orElse(List.of());
+        Connector inUse = replacement.map(Replacement::deployed).orElse(sink.connector());
+        return new ConfigReview(
+                CopiedSinkCheck.warnings(sink, deployed),
+                Optional.of(changed),
+                advice(sink, inUse, TopicAdvice.of(sink)));
+    }
+
+    /** The preview of the record reports a value that can't be read. */
+    private static <T> List<T> ifReadable(Optional<Supplier<T>> record) {
+        return CommandException.valueOr(() -> record.stream().map(Supplier::get).toList(), List.of());
+    }
+
+    private static ConfigReview withoutComparison(Sink sink, List<String> topicAdvice) {
+        return new ConfigReview(List.of(), Optional.empty(), advice(sink, sink.connector(), topicAdvice));
+    }
+
+    private static List<String> advice(Sink sink, Connector inUse, List<String> topicAdvice) {
+        List<String> advice = new ArrayList<>(topicAdvice);
+        advice.addAll(UnsafeSettings.of(sink.connector(), inUse, sink.worker()));
+        return advice;
+    }
+}
