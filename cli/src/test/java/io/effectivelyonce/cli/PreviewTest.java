@@ -70,6 +70,14 @@ class PreviewTest {
     }
 
     @Test
+    void acceptsKeyPrefixWithSecretInFile() throws IOException {
+        Path file = Files.writeString(folder.resolve("credentials"), "webhook.secrets=whsec_" + "a".repeat(32));
+        String options = "idempotency.key.header=\nidempotency.key.prefix=shop-\ncredentials.file=";
+
+        preview(options + file.toString().replace('\\', '/')).exits(0).prints("webhook-id = shop-");
+    }
+
+    @Test
     void asksNoBrokerOffline() throws IOException {
         Path worker = Files.writeString(folder.resolve("worker.properties"), "bootstrap.servers=127.0.0.1:1");
 

@@ -4,22 +4,19 @@ import static io.effectivelyonce.cli.advice.Rule.adviseIf;
 import static io.effectivelyonce.cli.connect.ConnectorKind.HTTP_SINK;
 import static io.effectivelyonce.cli.connect.ConnectorKind.JDBC_SINK;
 
-import io.effectivelyonce.cli.connect.ConfigFiles;
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.Settings;
 import io.effectivelyonce.sink.json.ExactJsonConverter;
 import io.effectivelyonce.sink.traits.IdTable;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /** The {@link Rule rules} for sinks. */
 final class SinkRules {
     private static final String QUEUE = "errors.deadletterqueue.topic.name";
     private static final String DELIVERY_TABLE = "delivery.table";
-    private static final String WEBHOOK_SECRETS = "webhook.secrets";
+
     private static final String OUTSIDE_VALUE =
             "((header\\.[^,]+|key(\\.[^,]+)?|topic|partition|offset)\\s*(,\\s*|$))*";
 
@@ -96,17 +93,13 @@ final class SinkRules {
     }
 
     /**
-     * The id of a signed webhook serves as a key. A delivery table makes the sink read event ids, which its records may
-     * lack; offsets are ids that every record has.
+     * A delivery table makes the sink read event ids, which its records may lack; offsets are ids that every record
+     * has.
      */
     static Optional<String> unprotectedRequests(Settings sink) {
         boolean isProtected = sink.connector().kind() != HTTP_SINK
-                || Stream.of(DELIVERY_TABLE, "idempotency.key.header", "idempotency.key.body.field", WEBHOOK_SECRETS)
-                        .anyMatch(sink::has)
-                || sink.is("request.method", "PUT|DELETE")
-                || (sink.has("credentials.file")
-                        && ConfigFiles.properties(Path.of(sink.value("credentials.file")))
-                                .containsKey(WEBHOOK_SECRETS));
+                || !sink.traits().needsEveryEvent()
+                || sink.traits().comparesIds();
         return adviseIf(
                 !isProtected,
                 "without idempotency keys or a delivery table, a crash or a replay repeats requests"

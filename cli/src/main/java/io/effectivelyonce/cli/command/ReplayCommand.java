@@ -148,7 +148,7 @@ final class ReplayCommand extends AbstractRepairCommand {
         edits.ifPresent(lines -> report.lines("changed", lines));
         if (edits.isEmpty()
                 && !sink.writesIndex()
-                && !sink.traits().comparesIds()
+                && sink.traits().idTable().isEmpty()
                 && sink.traits().hasVersions()) {
             report.warn("the workers' config topic can't be read, so the verdict assumes that version.from hasn't"
                     + " changed since --from; to check that, ask again with the worker's properties and login");

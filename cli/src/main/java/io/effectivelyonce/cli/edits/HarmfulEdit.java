@@ -22,6 +22,10 @@ record HarmfulEdit(List<String> options, String edit, String consequence, Sectio
         return new HarmfulEdit(options, String.join(" and ", options) + evidence, harm.consequence, harm.section);
     }
 
+    static HarmfulEdit unchecked(List<String> options, String reason) {
+        return new HarmfulEdit(options, "this edit can't be checked here (" + reason + ")", Section.CHECKS);
+    }
+
     static HarmfulEdit withValues(Harm harm, List<String> options, Sink before, Sink after) {
         List<String> edits =
                 options.stream().map(option -> describe(option, before, after)).toList();

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.config.ConfigException;
 
 /** The harmful edits that the options of two sinks show by themselves, by the rules that the sink declares. */
 public final class OptionEdits {
@@ -29,10 +30,14 @@ public final class OptionEdits {
         List<String> edited = rule.options().stream()
                 .filter(option -> !before.meaning(option).equals(after.meaning(option)))
                 .toList();
-        if (!edited.isEmpty() && rule.applies().getAsBoolean()) {
-            optionsByHarm
-                    .computeIfAbsent(rule.harm(), first -> new ArrayList<>())
-                    .addAll(edited);
+        try {
+            if (!edited.isEmpty() && rule.applies().getAsBoolean()) {
+                optionsByHarm
+                        .computeIfAbsent(rule.harm(), first -> new ArrayList<>())
+                        .addAll(edited);
+            }
+        } catch (ConfigException e) {
+            edits.add(HarmfulEdit.unchecked(edited, e.getMessage()));
         }
     }
 

@@ -92,14 +92,8 @@ public record Replacement(Connector deployed, Sink file) {
     private static List<HarmfulEdit> ask(List<String> editedOptions, Supplier<List<HarmfulEdit>> comparison) {
         try {
             return editedOptions.isEmpty() ? List.of() : comparison.get();
-        } catch (CommandException e) {
-            return unchecked(editedOptions, e.getMessage());
-        } catch (KafkaException e) {
-            return unchecked(editedOptions, Texts.reasonOf(e));
+        } catch (CommandException | KafkaException e) {
+            return List.of(HarmfulEdit.unchecked(editedOptions, Texts.reasonOf(e)));
         }
-    }
-
-    private static List<HarmfulEdit> unchecked(List<String> options, String reason) {
-        return List.of(new HarmfulEdit(options, "this edit can't be checked here (" + reason + ")", Section.CHECKS));
     }
 }

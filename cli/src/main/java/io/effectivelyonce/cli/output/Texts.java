@@ -41,7 +41,7 @@ public final class Texts {
      * Returns the message of the innermost Kafka exception, because Kafka's clients wrap the reason in "Failed to
      * construct". Other causes, such as those about sasl.jaas.config, are left out, because they may quote a password.
      */
-    public static String reasonOf(KafkaException e) {
+    public static String reasonOf(RuntimeException e) {
         return !(e instanceof ConnectException) && e.getCause() instanceof KafkaException cause
                 ? reasonOf(cause)
                 : messageOf(e);

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -144,6 +145,26 @@ class OptionEditsTest {
     }
 
     @Test
+    void findsWebhookSecretInFile(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("credentials"), "webhook.secrets=PRIVATE");
+        String inFile = "credentials.file=" + file;
+
+        assertThat(lines("bare", "webhook.secrets=PRIVATE", "webhook.secrets= " + inFile))
+                .isEmpty();
+        assertThat(lines("bare", inFile, "event.id.from=key")).asString().contains(Harm.OTHER_IDS.consequence);
+        assertThat(lines("bare", inFile, "credentials.file="))
+                .asString()
+                .contains(Harm.OTHER_IDEMPOTENCY_KEYS.consequence);
+
+        Files.writeString(file, "bearer.token=PRIVATE");
+        assertThat(lines("bare", inFile, "event.id.from=key")).isEmpty();
+
+        Files.delete(file);
+        assertThat(lines("bare", inFile, "event.id.from=key")).asString().contains("can't be checked");
+        assertThat(lines("bare", inFile, "tasks.max=2")).isEmpty();
+    }
+
+    @Test
     void classifiesEveryOption() throws IOException {
         Path file =
                 Path.of(System.getProperty("project.root"), "cli/src/test/resources/edits/options-without-rule.txt");
@@ -176,7 +197,7 @@ class OptionEditsTest {
 
     private static Connector connector(String options) {
         Map<String, String> config = new HashMap<>();
-        for (String option : options.strip().split(" +", -1)) {
+        for (String option : options.strip().split(" +(?=[\\w.]+=)", -1)) {
             String[] parts = option.split("=", 2);
             config.put(parts[0], parts[1]);
         }

@@ -38,7 +38,7 @@ public record CredentialsConfig(
         for (String option : CredentialOptions.IN_FILE) {
             secrets.put(option, values.text(option));
         }
-        String file = values.text(CredentialOptions.FILE);
+
         return new CredentialsConfig(
                 type,
                 secrets,
@@ -46,16 +46,22 @@ public record CredentialsConfig(
                 values.text(CredentialOptions.API_KEY_NAME),
                 type == AuthType.OAUTH2 ? Optional.of(OAuthConfig.of(values)) : Optional.empty(),
                 StatusCodes.parse(values.text(CredentialOptions.RENEW_ON)),
-                signs(secrets, file) ? Optional.of(values.text(CredentialOptions.WEBHOOK_PREFIX)) : Optional.empty(),
+                signs(values) ? Optional.of(values.text(CredentialOptions.WEBHOOK_PREFIX)) : Optional.empty(),
                 HmacConfig.of(values));
     }
 
-    private static boolean signs(Map<String, String> secrets, String file) {
+    /**
+     * Returns whether the sink signs its requests as webhooks.
+     *
+     * @throws ConfigException if that depends on a credentials file that can't be read
+     */
+    public static boolean signs(OptionValues values) {
+        String file = values.text(CredentialOptions.FILE);
         try {
-            return !secrets.get(CredentialOptions.WEBHOOK_SECRETS).isEmpty()
+            return values.isSet(CredentialOptions.WEBHOOK_SECRETS)
                     || (!file.isEmpty()
                             && CredentialsFile.read(Path.of(file)).containsKey(CredentialOptions.WEBHOOK_SECRETS));
-        } catch (IOException e) {
+        } catch (IOException | IllegalArgumentException e) {
             throw new ConfigException(CredentialOptions.FILE + ": must be a readable properties file on every worker");
         }
     }

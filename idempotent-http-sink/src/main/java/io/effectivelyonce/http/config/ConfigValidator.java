@@ -82,7 +82,9 @@ final class ConfigValidator {
         if (values.isSet(BODY_FIELD) && values.is(BODY_FORMAT, "string")) {
             rules.refuse(BODY_FIELD, "needs a body with fields; set " + BODY_FORMAT + "=json or form");
         }
-        if (values.isSet(IdempotencyOptions.PREFIX) && !new HttpTraits(values).sendsKeys()) {
+        if (values.isSet(IdempotencyOptions.PREFIX)
+                && rules.areValid(CredentialOptions.FILE)
+                && !new HttpTraits(values).sendsKeys()) {
             rules.refuse(
                     IdempotencyOptions.PREFIX,
                     "has no effect without a key; set " + IdempotencyOptions.HEADER

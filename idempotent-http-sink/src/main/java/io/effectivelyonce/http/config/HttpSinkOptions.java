@@ -14,6 +14,7 @@ import io.effectivelyonce.sink.traits.SinkTraits;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigException;
 
 /** All options with their defaults, validators and documentation. */
 public final class HttpSinkOptions extends SinkOptions {
@@ -61,8 +62,14 @@ public final class HttpSinkOptions extends SinkOptions {
     /** Without keys, signatures and a delivery table, nothing compares the ids of events. */
     @Override
     protected List<OffsetUse> offsetUses(OptionValues values) {
-        boolean comparesIds = traits(values).comparesIds();
-        return comparesIds ? OffsetUse.asEventIds(values, "").stream().toList() : List.of();
+        try {
+            return traits(values).comparesIds()
+                    ? OffsetUse.asEventIds(values, "").stream().toList()
+                    : List.of();
+        } catch (ConfigException e) {
+            // Validation refuses a credentials file that can't be read.
+            return List.of();
+        }
     }
 
     @Override

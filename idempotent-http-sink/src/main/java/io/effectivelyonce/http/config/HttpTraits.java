@@ -9,6 +9,8 @@ import static io.effectivelyonce.http.config.IdempotencyOptions.PREFIX;
 
 import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.delivery.config.DeliveryTraits;
+import io.effectivelyonce.http.auth.CredentialOptions;
+import io.effectivelyonce.http.auth.CredentialsConfig;
 import io.effectivelyonce.sink.traits.EditRule;
 import io.effectivelyonce.sink.traits.Harm;
 import io.effectivelyonce.sink.traits.SinkTraits;
@@ -38,7 +40,7 @@ final class HttpTraits extends DeliveryTraits {
     }
 
     private boolean signs() {
-        return values.isSet(WEBHOOK_SECRETS);
+        return CredentialsConfig.signs(values);
     }
 
     @Override
@@ -60,7 +62,7 @@ final class HttpTraits extends DeliveryTraits {
         rules.add(new EditRule(harm, () -> values.isSet(HEADER), HEADER, FORMAT));
         rules.add(new EditRule(harm, () -> values.isSet(BODY_FIELD), BODY_FIELD));
         // A new secret is harmless, but without any the requests lose the id that comes with their signature.
-        rules.add(new EditRule(harm, () -> !later.signs() && signs(), WEBHOOK_SECRETS));
+        rules.add(new EditRule(harm, () -> !later.signs() && signs(), WEBHOOK_SECRETS, CredentialOptions.FILE));
         rules.add(new EditRule(harm, this::signs, WEBHOOK_PREFIX));
         return rules;
     }

@@ -51,7 +51,11 @@ public abstract class SinkTraits {
     /** Returns the options of the table in which the sink records the ids of events, if it has one. */
     public abstract Optional<IdTable> idTable();
 
-    /** Returns whether the sink or its receiver recognises a repeated event by {@code event.id.from}. */
+    /**
+     * Returns whether the sink or its receiver recognises a repeated event by {@code event.id.from}.
+     *
+     * @throws org.apache.kafka.common.config.ConfigException if that depends on a file that can't be read here
+     */
     public boolean comparesIds() {
         return idTable().isPresent();
     }
