@@ -60,6 +60,17 @@ class SinkTraitsTest {
             true  | insert into t values (:event.id, :n) on conflict (id) do update set n = excluded.n
             true  | update t set n = n + :n where k = :key
             true  | call pay(:key, :n)
+            false | update t as o set n = :n where o.k = :key
+            false | /* The newest wins. */ update t set n = :n -- not :event.id
+            false | update t set n = cast(:n as numeric(9, 2)), at = :at::timestamp with time zone where k = :key
+            false | update t set n = :n where k in (select k from u where v = :key) returning k
+            false | insert into t select :key, :n on conflict (k) do update set n = excluded.n
+            false | insert into t values (:key, :n) as fresh on duplicate key update n = fresh.n
+            true  | update t as new set n = new.n + 1 where k = :key
+            true  | update t set n = :n::int + n where k = :key
+            true  | update t set n = next_of(:key)
+            true  | insert into t values (:key, :n) -- on conflict (k) do update set n = 1
+            true  | ${file:/absent:sql}
             """)
     void judgesStatement(boolean needsEveryEvent, String sql) {
         Map<String, String> options = Map.of(
@@ -69,6 +80,25 @@ class SinkTraitsTest {
                 "statements.one.sql", sql);
 
         assertThat(needsEveryEvent(options)).isEqualTo(needsEveryEvent);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            true  | update t set n = :n              | /* update prices */ UPDATE ONLY public."t" o SET n = :n
+            true  | insert into t values (:n)        | with a as (insert into t(n) values (:n)) select 1
+            true  | select app.pay(:n)               | /* Pays. */ select app.pay(:n, :key)
+            false | select app.pay(:n)               | select app.refund(:n)
+            false | update only t set n = :n         | update only u set n = :n
+            false | /* update stock */ call take(:n) | /* update stock */ call give(:n)
+            false | insert into t values (:n)        | delete from t where n = :n
+            """)
+    void comparesTargetsOfStatements(boolean same, String one, String other) {
+        assertThat(destinations(one).equals(destinations(other))).isEqualTo(same);
+    }
+
+    private static List<?> destinations(String sql) {
+        return traits(Map.of("connector.class", "DedupeJdbcSink", "statements", "one", "statements.one.sql", sql))
+                .destinations();
     }
 
     private static boolean needsEveryEvent(Map<String, String> options) {

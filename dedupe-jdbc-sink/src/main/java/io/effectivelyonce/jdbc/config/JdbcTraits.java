@@ -81,7 +81,7 @@ final class JdbcTraits extends SinkTraits {
     }
 
     private StatementEffect effectOf(String statement) {
-        return StatementEffect.of(text(StatementOptions.sqlOf(statement)));
+        return StatementEffect.of(text(StatementOptions.sqlOf(statement)), syntax);
     }
 
     @Override
@@ -131,7 +131,7 @@ final class JdbcTraits extends SinkTraits {
         for (String name : statements) {
             StatementEffect effect = effectOf(name);
             for (String type : text(StatementOptions.whenInOf(name)).split(",", -1)) {
-                all.add(List.of(address(), type, effect.action()));
+                all.add(List.of(address(), type, effect.verb(), address().shortName(effect.target())));
             }
         }
         return isTableMode ? List.of(address()) : all;
