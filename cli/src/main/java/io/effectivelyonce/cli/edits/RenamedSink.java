@@ -9,12 +9,15 @@ import io.effectivelyonce.sink.traits.SinkTraits;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Recognises a deployed sink in a file that has a new name: both read a topic, and write the same types of its events
  * to the same table, index, URL or recipient. What they write may differ, because a renaming often comes with another
- * edit. Any other file is a further consumer of that topic.
+ * edit. A file with both other contents and a consumer name of its own, like any other file, is a further consumer of
+ * that topic.
  */
 final class RenamedSink {
     private RenamedSink() {}
@@ -31,9 +34,23 @@ final class RenamedSink {
         SinkTraits second = other.traits();
         return Stream.of(EventFilter.FROM, EventFilter.IN)
                         .allMatch(option -> first.meaning(option).equals(second.meaning(option)))
+                && !isFurtherConsumer(one, other)
                 && !Collections.disjoint(first.destinations(), second.destinations())
                 && (!Targets.areNamedBy(one, other) || haveSameNames(one, other))
                 && one.mayShareTopic(other);
+    }
+
+    private static boolean isFurtherConsumer(Sink deployed, Sink file) {
+        List<String> named = file.traits().consumerOption().filter(file.settings()::has).stream()
+                .toList();
+        return !file.differences(deployed, named).isEmpty() && !contents(file).equals(contents(deployed));
+    }
+
+    private static Set<String> contents(Sink sink) {
+        return sink.connector().config().keySet().stream()
+                .filter(sink.traits()::definesContent)
+                .map(sink.settings()::comparable)
+                .collect(Collectors.toSet());
     }
 
     /** Returns false if the options or a router send the topics to other tables or indices. */

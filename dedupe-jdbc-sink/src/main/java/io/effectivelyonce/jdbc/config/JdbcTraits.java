@@ -71,6 +71,11 @@ final class JdbcTraits extends SinkTraits {
     }
 
     @Override
+    public boolean definesContent(String option) {
+        return option.endsWith(".sql") || option.equals(TableModeOptions.FIELDS_WHITELIST);
+    }
+
+    @Override
     public boolean needsEveryEvent() {
         if (!isTableMode) {
             return !statements.stream().map(this::effectOf).allMatch(StatementEffect::onlyOverwrites);

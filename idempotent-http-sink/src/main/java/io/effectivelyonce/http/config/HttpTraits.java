@@ -9,6 +9,7 @@ import static io.effectivelyonce.http.config.IdempotencyOptions.PREFIX;
 
 import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.delivery.config.DeliveryTraits;
+import io.effectivelyonce.delivery.template.Markup;
 import io.effectivelyonce.http.auth.CredentialOptions;
 import io.effectivelyonce.http.auth.CredentialsConfig;
 import io.effectivelyonce.sink.traits.EditRule;
@@ -17,6 +18,8 @@ import io.effectivelyonce.sink.traits.SinkTraits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What a configuration of the HTTP sink means. */
 final class HttpTraits extends DeliveryTraits {
@@ -41,6 +44,17 @@ final class HttpTraits extends DeliveryTraits {
 
     private boolean signs() {
         return CredentialsConfig.signs(values);
+    }
+
+    @Override
+    public Optional<String> consumerOption() {
+        return super.consumerOption().or(() -> Optional.of(PREFIX));
+    }
+
+    @Override
+    public boolean definesContent(String option) {
+        return option.equals(RequestOptions.BODY)
+                || Stream.of(Markup.values()).map(Markup::option).anyMatch(option::startsWith);
     }
 
     @Override

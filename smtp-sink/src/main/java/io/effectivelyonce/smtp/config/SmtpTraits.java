@@ -11,6 +11,12 @@ final class SmtpTraits extends DeliveryTraits {
     }
 
     @Override
+    public boolean definesContent(String option) {
+        return option.startsWith(MailOptions.SUBJECT)
+                || SmtpSinkConfig.BODIES.stream().anyMatch(option::startsWith);
+    }
+
+    @Override
     public boolean needsEveryEvent() {
         return true;
     }

@@ -51,6 +51,16 @@ public abstract class SinkTraits {
     /** Returns the options of the table in which the sink records the ids of events, if it has one. */
     public abstract Optional<IdTable> idTable();
 
+    /** Returns the option that keeps two sinks from taking each other's events for duplicates, if there is one. */
+    public Optional<String> consumerOption() {
+        return idTable().map(IdTable::consumerOption);
+    }
+
+    /** Returns whether the option says what a sink with a {@link #consumerOption} writes or sends. */
+    public boolean definesContent(String option) {
+        return false;
+    }
+
     /**
      * Returns whether the sink or its receiver recognises a repeated event by {@code event.id.from}.
      *

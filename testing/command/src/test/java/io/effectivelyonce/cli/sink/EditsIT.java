@@ -76,6 +76,9 @@ class EditsIT extends AbstractCommandIT {
                         "dedupe.consumer=NAME",
                         "statements.pay.sql=INSERT INTO NAME (amount) values (:amount)"),
                 "#rename-a-connector");
+        assertThat(changed("name=renamed", "dedupe.consumer=renamed")).hasSize(2);
+        assertHarmless(
+                "name=fees", "dedupe.consumer=fees", "statements.pay.sql=insert into NAME values (:amount / 10)");
         sql("create table NAME_copy (like NAME)");
         assertHarmless("name=second", "statements.pay.sql=insert into NAME_copy values (:amount)");
     }
@@ -121,6 +124,7 @@ class EditsIT extends AbstractCommandIT {
             connect().stop(name);
 
             assertNamed(changed("idempotency.key.prefix=shop-"), "the service no longer recognises");
+            assertHarmless("name=audit", "delivery.consumer=audit", "request.body={}");
             assertNamed(changed("topics=NAME,NAME.added"), "past events their effect at once", added);
             assertNamed(changed("topics=", "topics.regex=NAME(\\.added)?"), "topics.regex", added);
             assertHarmless("topics=", "topics.regex=NAME");
@@ -165,6 +169,7 @@ class EditsIT extends AbstractCommandIT {
             assertNamed(changed("delivery.consumer=letters"), "delivery.consumer from '" + name + "' to 'letters'");
             assertNamed(changed("name=renamed", "mail.subject=On its way"), "#rename-a-connector");
             assertHarmless("mail.subject=On its way", "delivery.table=public.deliveries", "delivery.consumer=");
+            assertHarmless("name=survey", "delivery.consumer=survey", "template.text=How was it?");
             assertHarmless("name=receipts", "delivery.consumer=receipts", "when.in=Paid");
         }
     }
