@@ -17,11 +17,8 @@ final class IndexAliases {
 
     /** Returns the later sink, with the earlier one's names if each of its own names leads to the same index. */
     static Sink withEarlierNames(Sink before, Sink after) {
-        // With transforms, the topics don't show all names that the sinks write to.
-        boolean mayBeAlias = before.writesIndex()
-                && !before.settings().has("transforms")
-                && !after.settings().has("transforms")
-                && Targets.differ(before, after);
+        boolean mayBeAlias =
+                before.writesIndex() && Targets.showAllNames(before, after) && Targets.differ(before, after);
         if (!mayBeAlias || !CommandException.valueOr(() -> haveSameIndices(before, after), false)) {
             return after;
         }

@@ -44,7 +44,15 @@ record PositionEdits(Sink before, Sink after) {
         if (comparesOffsetsOfOtherTopics(added, removed)) {
             found.add(HarmfulEdit.of(Harm.OTHER_VERSIONS, options, ", whose offsets are the versions"));
         }
-        return found;
+        return found.isEmpty() ? doubtAbout(options) : found;
+    }
+
+    private List<HarmfulEdit> doubtAbout(List<String> options) {
+        String reason =
+                "Kafka hides the topics of a pattern that your login may not describe; leave out --command-config";
+        return before.mayHaveHiddenTopics() || after.mayHaveHiddenTopics()
+                ? List.of(HarmfulEdit.unchecked(options, reason))
+                : List.of();
     }
 
     private static List<String> onlyIn(Sink sink, Sink other) {
@@ -102,8 +110,9 @@ record PositionEdits(Sink before, Sink after) {
     List<HarmfulEdit> ofOffsets() {
         List<String> options = optionsOfOffsets();
         Section section = options.contains(BROKERS) ? Section.KAFKA_CLUSTER : Section.GROUP;
-        return movedOffsets().map(moved -> new HarmfulEdit(options, moved, section)).stream()
-                .toList();
+        return movedOffsets()
+                .map(moved -> List.of(new HarmfulEdit(options, moved, section)))
+                .orElseGet(() -> doubtAbout(options));
     }
 
     /** Says what the later sink reads again or skips in the topics that both read; empty if it does neither. */

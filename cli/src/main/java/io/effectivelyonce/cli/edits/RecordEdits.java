@@ -47,7 +47,7 @@ record RecordEdits(Sink before, Sink after) {
         List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>(given);
         records.addAll(lastBefore(OffsetRange::until));
         List<HarmfulEdit> found = new ArrayList<>();
-        if (before.traits().comparesIds()) {
+        if (before.traits().comparesIds() && after.traits().comparesIds()) {
             found.addAll(compare(Harm.OTHER_IDS, "event id", records, RecordInspector::id));
         }
         if (writesByKey && !Targets.differ(before, after)) {
@@ -57,7 +57,7 @@ record RecordEdits(Sink before, Sink after) {
         if (before.traits().hasVersions() && after.traits().hasVersions()) {
             found.addAll(compare(Harm.OTHER_VERSIONS, "version", records, ofWrites(WriteSet::version)));
         }
-        return found;
+        return found.stream().distinct().toList();
     }
 
     /** Reads one part of what a sink makes of a record. */
@@ -70,15 +70,28 @@ record RecordEdits(Sink before, Sink after) {
     /** A record that one of the sinks filters or rejects has nothing to compare. */
     private List<HarmfulEdit> compare(
             Harm harm, String part, List<ConsumerRecord<byte[], byte[]>> records, Reading reading) {
+        boolean compared = false;
         for (ConsumerRecord<byte[], byte[]> record : records) {
             Optional<?> earlier = reading.apply(before.records(), record);
             Optional<?> later = reading.apply(after.records(), record);
+            compared |= earlier.isPresent() && later.isPresent();
             if (earlier.isPresent() && later.isPresent() && !earlier.equals(later)) {
                 String evidence = ", by which " + RecordPosition.of(record) + " gets another " + part;
                 return List.of(HarmfulEdit.of(harm, optionsOfDecoding(), evidence));
             }
         }
-        return List.of();
+        return compared
+                ? List.of()
+                : doubtAbout(
+                        optionsOfDecoding(),
+                        "no recent record is accepted both before and after it; give one with --value-file");
+    }
+
+    /** Without evidence, an edit is harmless only if the sink's topics have never had a record. */
+    private List<HarmfulEdit> doubtAbout(List<String> options, String reason) {
+        boolean mayHaveWritten =
+                before.mayHaveHiddenTopics() || before.ranges().stream().anyMatch(all -> all.until() > 0);
+        return mayHaveWritten ? List.of(HarmfulEdit.unchecked(options, reason)) : List.of();
     }
 
     /** Returns the options that name another host or schema, if the server shows which events it has. */
@@ -97,11 +110,13 @@ record RecordEdits(Sink before, Sink after) {
     List<HarmfulEdit> ofServer() {
         SinkOffsets offsets = before.offsets();
         List<ConsumerRecord<byte[], byte[]>> passed = lastBefore(offsets::start);
+        if (!passed.isEmpty() && knowsAny(after, passed)) {
+            return List.of();
+        }
         // After a failover the old server doesn't answer, and is then assumed to have had the events.
-        boolean staysBehind = !passed.isEmpty()
-                && !knowsAny(after, passed)
-                && CommandException.valueOr(() -> knowsAny(before, passed), true);
-        return staysBehind ? List.of(HarmfulEdit.of(Harm.OTHER_SERVER, optionsOfServer(), "")) : List.of();
+        return !passed.isEmpty() && CommandException.valueOr(() -> knowsAny(before, passed), true)
+                ? List.of(HarmfulEdit.of(Harm.OTHER_SERVER, optionsOfServer(), ""))
+                : doubtAbout(optionsOfServer(), "no recent record has had an effect that the new address could show");
     }
 
     private static boolean knowsAny(Sink sink, List<ConsumerRecord<byte[], byte[]>> records) {

@@ -57,8 +57,9 @@ final class RenamedSink {
     private static boolean haveSameNames(Sink one, Sink other) {
         return !Targets.differ(one, other)
                 && CommandException.valueOr(
-                        () -> one.topics().stream()
-                                .anyMatch(topic -> routed(topic, one).equals(routed(topic, other))),
+                        () -> one.topics().isEmpty()
+                                || one.topics().stream()
+                                        .anyMatch(topic -> routed(topic, one).equals(routed(topic, other))),
                         true);
     }
 

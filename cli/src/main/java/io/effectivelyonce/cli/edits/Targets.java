@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /** Asks the sinks' own code for the table or index of a topic, because many formats can give the same name. */
 final class Targets {
 
-    /** This name stands for whatever name a transform gives a topic. */
+    /** This name stands for whatever name a transform gives a topic, and for a hidden topic. */
     private static final String ANY_TOPIC = "any_topic";
 
     private Targets() {}
@@ -36,6 +36,12 @@ final class Targets {
                 () -> topics(before, after).stream().anyMatch(topic -> !keepsTarget(topic, before, after)), true);
     }
 
+    /** Returns whether the topics that are visible here show all names that the sinks write to. */
+    static boolean showAllNames(Sink before, Sink after) {
+        return Stream.of(before, after)
+                .noneMatch(sink -> sink.settings().has("transforms") || sink.mayHaveHiddenTopics());
+    }
+
     private static List<String> topics(Sink before, Sink after) {
         List<String> earlier = before.topics();
         List<String> later = after.topics();
@@ -43,7 +49,7 @@ final class Targets {
         if (earlier.stream().anyMatch(later::contains)) {
             topics.retainAll(later);
         }
-        if (before.settings().has("transforms") || after.settings().has("transforms")) {
+        if (!showAllNames(before, after)) {
             topics.add(ANY_TOPIC);
             Stream.of(before, after)
                     .flatMap(sink -> names(sink).mappedTopics().stream())

@@ -92,6 +92,8 @@ final class ConfigHistory {
     private static ConfigHistory of(List<ConsumerRecord<byte[], byte[]>> stored, Sink sink) throws IOException {
         ConfigHistory history = new ConfigHistory();
         history.present = sink;
+        // A topic that lacks even the present configuration is that of other workers.
+        history.isReadable = !stored.isEmpty();
         Map<String, String> today =
                 ConfigFiles.under("delivery.", sink.connector().config());
         for (int i = 0; i < stored.size(); i++) {

@@ -135,7 +135,7 @@ final class OffsetCopy {
             report.note(
                     "The " + group + " also has offsets in " + others + ", which " + sink.name() + " doesn't read.");
         }
-        if (!sink.option("topics.regex").isEmpty() && sink.cluster().hasOwnLogin()) {
+        if (sink.mayHaveHiddenTopics()) {
             report.note("Check that no topic is missing above, because Kafka hides those that you may not describe.");
         }
     }

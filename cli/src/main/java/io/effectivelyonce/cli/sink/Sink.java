@@ -175,6 +175,11 @@ public final class Sink implements AutoCloseable {
                         .toList();
     }
 
+    /** Kafka lists only the topics that a login may describe, and the operator's login isn't the sink's. */
+    public boolean mayHaveHiddenTopics() {
+        return settings.has("topics.regex") && cluster.hasOwnLogin();
+    }
+
     /** Returns false only if the two sinks are known to read different topics. */
     public boolean mayShareTopic(Sink other) {
         return (settings.has("topics.regex")

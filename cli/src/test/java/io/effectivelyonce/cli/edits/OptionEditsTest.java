@@ -63,6 +63,7 @@ class OptionEditsTest {
             statements | dedupe.table.layout=daily        | event.time.from=value.at               | OTHER_IDS
             statements | dedupe.retention.ms=86400000     | event.time.from=value.at               | OTHER_IDS
             statements |                                  | connection.url=jdbc:postgresql://db/b  | OTHER_DATABASE
+            statements | connection.url=${file:/a/db:url} | connection.url=${file:/b/db:url}       | OTHER_DATABASE
             table      | version.from=offset              | dedupe.mode=none                       | OTHER_IDS
             table      |                                  | version.from=offset                    | OTHER_VERSIONS
             table      |                                  | version.from=                          | OTHER_VERSIONS

@@ -16,9 +16,10 @@ import java.util.stream.Stream;
 public record ServerAddress(List<String> hosts, String database, String schema) {
     private static final Pattern CURRENT_SCHEMA = Pattern.compile("[?&]currentSchema=([^&]*)");
 
-    /** @param currentSchema the schema that an option beside the URL sets */
+    /** Reads a URL. The current schema is the one that an option beside the URL sets. */
     public static ServerAddress ofDatabase(String url, Optional<String> currentSchema) {
-        String database = url.replaceAll("^[^?]*/|\\?.*", "");
+        // An unresolved reference to the whole URL may stand for any database.
+        String database = url.startsWith("${") ? url : url.replaceAll("^[^?]*/|\\?.*", "");
         Matcher inUrl = CURRENT_SCHEMA.matcher(url);
         String schema = inUrl.find() ? inUrl.group(1) : currentSchema.orElse("public");
         return new ServerAddress(

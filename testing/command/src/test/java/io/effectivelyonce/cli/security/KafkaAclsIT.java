@@ -12,6 +12,7 @@ import static io.effectivelyonce.cli.security.LockedDownPipeline.TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.effectivelyonce.cli.AbstractCommandIT;
 import io.effectivelyonce.cli.Run;
@@ -106,6 +107,20 @@ class KafkaAclsIT {
                 .prints("published", "rejected", "applied")
                 .hides("cannot-know");
         pipeline.withoutSecrets("preview " + SEARCH + ann).exits(0).prints("k1");
+    }
+
+    @Test
+    @Order(1)
+    void doubtsPatternWithHiddenTopics() {
+        Map<String, String> wider = pipeline.config(HTTP);
+        wider.remove("topics");
+        wider.put("topics.regex", TOPIC + "|acl.status");
+        String preview =
+                "preview " + stack.file(new ObjectMapper().valueToTree(wider).toString());
+
+        pipeline.onWorker(preview + pipeline.as(LOOKS)).prints("topics.regex: this edit can't be checked");
+        // The sink itself may not read the second topic.
+        pipeline.onWorker(preview).exits(0).hides("changed:");
     }
 
     @Test

@@ -12,10 +12,13 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -52,6 +55,15 @@ class EditsIT extends AbstractCommandIT {
         sql("create schema NAME_empty");
         assertNamed(changed("connection.currentSchema=NAME_empty"), "has none of the sink's latest events");
         assertNamed(changed("key.converter=no.such.Converter"), "key.converter: this edit can't be checked");
+
+        stack.admin
+                .deleteRecords(Map.of(new TopicPartition(name, 0), RecordsToDelete.beforeOffset(2)))
+                .all()
+                .get();
+        assertNamed(changed(router()), "can't be checked", "--value-file");
+        run("preview --value-file " + stack.file("{\"amount\":1}") + " " + fileWith(router()))
+                .prints("gets another event id");
+        assertNamed(changed("connection.currentSchema=NAME_empty"), "can't be checked");
 
         pay(701);
         awaitOffset(3);
@@ -204,6 +216,14 @@ class EditsIT extends AbstractCommandIT {
                 .prints("changed: at ", "version.from from 'offset' to 'value.amount'");
         run("replay NAME --from " + afterEdit).exits(0).prints("verdict: safe").hides("changed:");
         assertThat(amounts()).containsExactly("3");
+
+        String otherWorkers =
+                stack.file(Files.readString(Path.of(stack.plainWorkerConfig())) + "\nconfig.storage.topic=" + name);
+        assertThat(run("replay NAME --from beginning --json --worker-config " + otherWorkers)
+                        .prints("verdict assumes")
+                        .json()
+                        .has("changed"))
+                .isFalse();
     }
 
     private void addAlias(String alias) throws Exception {
