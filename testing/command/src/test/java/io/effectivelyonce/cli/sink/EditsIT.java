@@ -68,6 +68,10 @@ class EditsIT extends AbstractCommandIT {
         pay(701);
         awaitOffset(3);
         assertNamed(changed("errors.deadletterqueue.topic.name=other.NAME"), "the old queue's dead letters");
+
+        send("bad", "{}");
+        preview("tasks.max=2").exits(1).prints("outcome: invalid", "choose another with --record");
+        run("preview --record NAME:0:2 " + fileWith("tasks.max=2")).exits(0);
     }
 
     @Test
