@@ -78,6 +78,18 @@ class PreviewTest {
     }
 
     @Test
+    void namesSkippedChecksIfVerbose() throws IOException {
+        String table = "delivery.table=sent\ndelivery.connection.url=jdbc:postgresql://${env:UNSEEN}/PRIVATE";
+
+        preview(table).hides("did not check");
+        preview(table, "--verbose")
+                .prints("did not check the isolation level of hook: --worker-config is missing")
+                .prints("did not check TLS to the database of hook: ${env:UNSEEN}")
+                .prints("did not check the topics of hook: Connect wasn't reached")
+                .hides("PRIVATE");
+    }
+
+    @Test
     void asksNoBrokerOffline() throws IOException {
         Path worker = Files.writeString(folder.resolve("worker.properties"), "bootstrap.servers=127.0.0.1:1");
 

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.cli.command.EffectivelyOnce;
+import io.effectivelyonce.cli.output.Report;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -21,6 +23,11 @@ public record Run(int exitCode, String out, String err) {
         StringWriter err = new StringWriter();
         int exitCode = EffectivelyOnce.run(new PrintWriter(out), new PrintWriter(err), arguments);
         return new Run(exitCode, withLineFeeds(out), withLineFeeds(err));
+    }
+
+    public static Report silentReport() {
+        PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
+        return new Report(nowhere, nowhere, false);
     }
 
     private static String withLineFeeds(StringWriter printed) {

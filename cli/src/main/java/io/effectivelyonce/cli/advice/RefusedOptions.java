@@ -19,7 +19,11 @@ public final class RefusedOptions {
     /** Returns a sentence for each refused option. A server that this machine can't use now only causes a warning. */
     public static List<String> of(Sink file) {
         Map<String, Sink.Problem> problems = file.problems(false);
-        if (mayAskServer(file)) {
+        if (file.cluster().hasOwnLogin()) {
+            // An operator's own login has other privileges than the sink's, so it would find problems that the sink
+            // doesn't have.
+            file.skipped("the server", "with --command-config, the login may not be the sink's");
+        } else if (mayAskServer(file)) {
             file.problems(true).forEach((option, problem) -> {
                 if ((problem.mayBeTemporary() || option.matches(ACCESS)) && !problems.containsKey(option)) {
                     file.cluster().report().warn("the server can't be checked from this machine: " + problem.message());
@@ -33,13 +37,10 @@ public final class RefusedOptions {
 
     /**
      * Only a database or a search cluster is asked, so that a preview never contacts the receiver of requests or mails.
-     * An operator's own login has other privileges than the sink's, so it would find problems that the sink doesn't
-     * have.
      */
     private static boolean mayAskServer(Sink file) {
         ConnectorKind kind = file.connector().kind();
         return (kind == ConnectorKind.JDBC_SINK || kind == ConnectorKind.ELASTICSEARCH_SINK)
-                && !file.option(ServerCheck.ENABLED).equalsIgnoreCase("false")
-                && !file.cluster().hasOwnLogin();
+                && !file.option(ServerCheck.ENABLED).equalsIgnoreCase("false");
     }
 }

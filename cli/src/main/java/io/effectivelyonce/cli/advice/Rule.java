@@ -1,8 +1,6 @@
 package io.effectivelyonce.cli.advice;
 
 import io.effectivelyonce.cli.connect.Settings;
-import io.effectivelyonce.cli.output.CommandException;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -12,14 +10,6 @@ import java.util.Optional;
  */
 interface Rule {
     Optional<String> check(Settings settings);
-
-    /** Returns the advice of these rules, in their order. */
-    static List<String> advice(List<Rule> rules, Settings settings) {
-        return rules.stream()
-                .map(rule -> CommandException.valueOr(() -> rule.check(settings), Optional.<String>empty()))
-                .flatMap(Optional::stream)
-                .toList();
-    }
 
     static Optional<String> adviseIf(boolean unsafe, String advice) {
         return unsafe ? Optional.of(advice) : Optional.empty();

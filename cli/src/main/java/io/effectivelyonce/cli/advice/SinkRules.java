@@ -1,7 +1,6 @@
 package io.effectivelyonce.cli.advice;
 
 import static io.effectivelyonce.cli.advice.Rule.adviseIf;
-import static io.effectivelyonce.cli.connect.ConnectorKind.HTTP_SINK;
 import static io.effectivelyonce.cli.connect.ConnectorKind.JDBC_SINK;
 
 import io.effectivelyonce.cli.connect.Connector;
@@ -97,11 +96,8 @@ final class SinkRules {
      * has.
      */
     static Optional<String> unprotectedRequests(Settings sink) {
-        boolean isProtected = sink.connector().kind() != HTTP_SINK
-                || !sink.traits().needsEveryEvent()
-                || sink.traits().comparesIds();
         return adviseIf(
-                !isProtected,
+                sink.traits().needsEveryEvent() && !sink.traits().comparesIds(),
                 "without idempotency keys or a delivery table, a crash or a replay repeats requests"
                         + " (docs/guides/http.md#choose-the-protection-for-your-service); give event.id.from an id that"
                         + " every record has, such as topic,partition,offset, name a database in delivery.connection.url,"

@@ -47,11 +47,14 @@ public final class TopicAdvice {
     /** Asks Kafka once. A topic that doesn't exist, or whose settings can't be read here, gets no advice. */
     public static List<String> of(Sink sink) {
         try {
-            return read(sink).check(sink.settings());
+            return read(sink)
+                    .check(new AdviceList(sink.settings(), sink.cluster().report()));
         } catch (CommandException e) {
             // Whoever previews a file without Kafka's address expects no check of the topics.
             if (e.exitCode() != ExitCodes.USAGE) {
                 sink.cluster().report().warn("the settings of the topics are not checked: " + e.getMessage());
+            } else {
+                sink.skipped("the topics", e.getMessage());
             }
             return List.of();
         } catch (PatternSyntaxException e) {
@@ -68,15 +71,14 @@ public final class TopicAdvice {
         return new TopicAdvice(having(all, isQueue.negate()), having(all, isQueue));
     }
 
-    private List<String> check(Settings sink) {
-        List<Rule> rules = List.of(
-                this::compaction,
-                any -> uncleanElections(),
-                this::retentionOfIds,
-                any -> queueTimestamps(),
-                any -> queueSize(),
-                this::requestSize);
-        return Rule.advice(rules, sink);
+    private List<String> check(AdviceList advice) {
+        advice.check("the compacted topics", this::compaction);
+        advice.check("the leader elections", any -> uncleanElections());
+        advice.check("the retention of the ids", this::retentionOfIds);
+        advice.check("the queue's timestamps", any -> queueTimestamps());
+        advice.check("the queue's size limit", any -> queueSize());
+        advice.check("the producer's size limit", this::requestSize);
+        return advice.lines();
     }
 
     /**

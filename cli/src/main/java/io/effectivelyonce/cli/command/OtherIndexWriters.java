@@ -5,7 +5,6 @@ import static io.effectivelyonce.cli.connect.ConnectorKind.OTHER_SEARCH_SINK;
 
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.ConnectorKind;
-import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.core.config.RawOptions;
@@ -68,7 +67,9 @@ final class OtherIndexWriters {
         Predicate<SearchCluster> hasIndex = search -> search.ask("GET", IndexMove.path(name) + "/_settings", "")
                 .toString()
                 .contains(uuid);
-        return CommandException.valueOr(
-                () -> other.inspector().cluster().filter(hasIndex).isPresent(), true);
+        return other.check(
+                "the cluster",
+                () -> other.inspector().cluster().filter(hasIndex).isPresent(),
+                true);
     }
 }

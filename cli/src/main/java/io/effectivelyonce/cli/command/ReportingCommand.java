@@ -23,7 +23,7 @@ abstract class ReportingCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print one JSON object.")
     boolean json;
 
-    @Option(names = "--verbose", description = "Print advice, and the warnings of sinks and clients.")
+    @Option(names = "--verbose", description = "Print advice, skipped checks, and the warnings of sinks and clients.")
     boolean verbose;
 
     /** Returns the exit code. */
@@ -48,6 +48,7 @@ abstract class ReportingCommand implements Callable<Integer> {
         }
         try (Report report =
                 new Report(spec.commandLine().getOut(), spec.commandLine().getErr(), json)) {
+            report.nameSkippedChecks(verbose);
             try {
                 return run(report);
             } catch (CommandException e) {

@@ -3,7 +3,6 @@ package io.effectivelyonce.cli.edits;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.effectivelyonce.cli.connect.Connector;
-import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.sink.Sink;
 import java.net.URLEncoder;
 import java.util.HashMap;
@@ -19,7 +18,7 @@ final class IndexAliases {
     static Sink withEarlierNames(Sink before, Sink after) {
         boolean mayBeAlias =
                 before.writesIndex() && Targets.showAllNames(before, after) && Targets.differ(before, after);
-        if (!mayBeAlias || !CommandException.valueOr(() -> haveSameIndices(before, after), false)) {
+        if (!mayBeAlias || !before.check("the aliases", () -> haveSameIndices(before, after), false)) {
             return after;
         }
         Map<String, String> config = new HashMap<>(after.connector().config());

@@ -2,7 +2,6 @@ package io.effectivelyonce.cli.edits;
 
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
-import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.sink.InspectedRecord;
 import io.effectivelyonce.cli.sink.RecordInspector;
 import io.effectivelyonce.cli.sink.Sink;
@@ -114,7 +113,7 @@ record RecordEdits(Sink before, Sink after) {
             return List.of();
         }
         // After a failover the old server doesn't answer, and is then assumed to have had the events.
-        return !passed.isEmpty() && CommandException.valueOr(() -> knowsAny(before, passed), true)
+        return !passed.isEmpty() && before.check("the old server", () -> knowsAny(before, passed), true)
                 ? List.of(HarmfulEdit.of(Harm.OTHER_SERVER, optionsOfServer(), ""))
                 : doubtAbout(optionsOfServer(), "no recent record has had an effect that the new address could show");
     }

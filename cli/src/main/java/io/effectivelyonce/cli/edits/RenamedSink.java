@@ -1,7 +1,6 @@
 package io.effectivelyonce.cli.edits;
 
 import io.effectivelyonce.cli.connect.Connector;
-import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.sink.config.TransformedTopicNames;
 import io.effectivelyonce.sink.filter.EventFilter;
@@ -56,7 +55,8 @@ final class RenamedSink {
     /** Returns false if the options or a router send the topics to other tables or indices. */
     private static boolean haveSameNames(Sink one, Sink other) {
         return !Targets.differ(one, other)
-                && CommandException.valueOr(
+                && other.check(
+                        "the targets",
                         () -> one.topics().isEmpty()
                                 || one.topics().stream()
                                         .anyMatch(topic -> routed(topic, one).equals(routed(topic, other))),

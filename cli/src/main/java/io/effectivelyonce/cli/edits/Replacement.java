@@ -71,7 +71,7 @@ public record Replacement(Connector deployed, Sink file) {
     }
 
     private HarmfulEdit ofName(PositionEdits positions) {
-        String offsets = CommandException.valueOr(positions::movedOffsets, Optional.<String>empty())
+        String offsets = file.check("the offsets", positions::movedOffsets, Optional.<String>empty())
                 .map(moved -> ", and " + moved)
                 .orElse("");
         return new HarmfulEdit(

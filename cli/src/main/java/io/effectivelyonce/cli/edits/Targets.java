@@ -1,6 +1,5 @@
 package io.effectivelyonce.cli.edits;
 
-import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.sink.traits.TargetNames;
 import java.util.ArrayList;
@@ -32,8 +31,10 @@ final class Targets {
                 || before.differences(after, names(before).options()).isEmpty()) {
             return false;
         }
-        return CommandException.valueOr(
-                () -> topics(before, after).stream().anyMatch(topic -> !keepsTarget(topic, before, after)), true);
+        return after.check(
+                "the targets",
+                () -> topics(before, after).stream().anyMatch(topic -> !keepsTarget(topic, before, after)),
+                true);
     }
 
     /** Returns whether the topics that are visible here show all names that the sinks write to. */

@@ -43,8 +43,10 @@ record SkippedEventsCheck(Sink sink, ConsumerGroup group, BiConsumer<String, Str
             return;
         }
         // The records beyond the sink's offsets count too, because it may have applied one without committing it.
-        if (CommandException.valueOr(
-                () -> MissedRecords.areAllFiltered(copy.unreadByGroup(), sink), tasksHaveFilteredAll(copy))) {
+        if (sink.check(
+                "the filter",
+                () -> MissedRecords.areAllFiltered(copy.unreadByGroup(), sink),
+                tasksHaveFilteredAll(copy))) {
             onRisk.accept(
                     sink.name() + " filters every record, and " + group + " would skip those that it has passed",
                     "if it has had no effect since the switch, delete it and start the group's consumers without this command ("

@@ -167,7 +167,7 @@ public record SwitchToGroup(Sink sink, ConsumerGroup group, BiConsumer<String, S
         }
         UnfinishedWork.waitAt(unread, sink).ifPresent(this::riskRepeats);
         Optional<List<RecordPosition>> handled =
-                CommandException.valueOr(() -> UncommittedEffects.in(unread, sink), Optional.empty());
+                sink.check("the uncommitted effects", () -> UncommittedEffects.in(unread, sink), Optional.empty());
         if (handled.isEmpty()) {
             report.note("Records are left for " + group + ". No table shows here whether some were in flight when the"
                     + " sink stopped; the group would repeat those.");

@@ -56,7 +56,7 @@ public final class KafkaAdmin implements AutoCloseable {
     final Admin client;
     private final String address;
     private final ClientSettings settings;
-    private final Report report;
+    final Report report;
 
     public KafkaAdmin(ClientSettings settings, Report report) {
         this.settings = settings;

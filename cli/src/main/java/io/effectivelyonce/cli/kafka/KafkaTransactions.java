@@ -1,6 +1,5 @@
 package io.effectivelyonce.cli.kafka;
 
-import io.effectivelyonce.cli.output.CommandException;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -69,8 +68,8 @@ public record KafkaTransactions(KafkaAdmin admin) {
         for (ProducerState producer : producers(heldBack.partition())) {
             if (producer.currentTransactionStartOffset().equals(OptionalLong.of(heldBack.from()))) {
                 Optional<Instant> lastRecord = Optional.of(Instant.ofEpochMilli(producer.lastTimestamp()));
-                Optional<Open> known =
-                        CommandException.valueOr(() -> askCoordinator(heldBack, producer), Optional.empty());
+                Optional<Open> known = admin.report.check(
+                        "Kafka's transactions", () -> askCoordinator(heldBack, producer), Optional.empty());
                 return known.orElse(new Open(heldBack, lastRecord, Optional.empty()));
             }
         }
@@ -105,7 +104,8 @@ public record KafkaTransactions(KafkaAdmin admin) {
      */
     private List<ProducerState> producers(TopicPartition partition) {
         DescribeProducersResult request = admin.client.describeProducers(List.of(partition));
-        return CommandException.valueOr(
+        return admin.report.check(
+                "Kafka's transactions",
                 () -> admin.result(request.partitionResult(partition), "Read on topic " + partition.topic())
                         .activeProducers(),
                 List.of());

@@ -45,7 +45,7 @@ public final class CommandException extends RuntimeException {
 
     /**
      * Returns the query's result, or the fallback if the query fails because a server, a secret or a permission is
-     * unavailable here.
+     * unavailable here. If that leaves out a check, use {@link Report#check}, which can say so.
      */
     public static <T> T valueOr(Supplier<T> query, T fallback) {
         try {

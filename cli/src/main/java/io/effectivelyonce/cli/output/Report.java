@@ -13,8 +13,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.common.KafkaException;
 
 /**
  * Writes the output of a subcommand, either as text while it runs or as one JSON object at its end. Progress goes to
@@ -36,6 +38,7 @@ public final class Report implements AutoCloseable {
     private final Set<String> warnings = ConcurrentHashMap.newKeySet();
     private final LongSupplier nanoTime;
     private boolean printed;
+    private boolean namesSkippedChecks;
 
     public Report(PrintWriter out, PrintWriter err, boolean json) {
         this(out, err, json, System::nanoTime);
@@ -159,6 +162,27 @@ public final class Report implements AutoCloseable {
     public void warnOnce(String cause, String message) {
         if (warnings.add(cause)) {
             err.println("effectively-once: warning: " + Texts.escaped(message));
+        }
+    }
+
+    public void nameSkippedChecks(boolean wanted) {
+        namesSkippedChecks = wanted;
+    }
+
+    /** Returns the check's result, or the fallback if a server, a secret or a permission is unavailable here. */
+    public <T> T check(String subject, Supplier<T> check, T fallback) {
+        try {
+            return check.get();
+        } catch (CommandException | KafkaException e) {
+            skipped(subject, Texts.reasonOf(e));
+            return fallback;
+        }
+    }
+
+    /** Names a skipped check once on standard error, if the operator has asked for that. */
+    public void skipped(String subject, String reason) {
+        if (namesSkippedChecks && warnings.add(subject)) {
+            err.println(Texts.escaped("effectively-once: did not check " + subject + ": " + reason));
         }
     }
 

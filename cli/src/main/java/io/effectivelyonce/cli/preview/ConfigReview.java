@@ -23,7 +23,7 @@ import org.apache.kafka.common.KafkaException;
  */
 public record ConfigReview(List<String> shared, Optional<List<String>> changed, List<String> advice) {
 
-    /** @param given makes the record that the operator has supplied in a file, if there is one */
+    /** The argument {@code given} makes the record that the operator has supplied in a file, if there is one. */
     public static ConfigReview of(Sink sink, Optional<Supplier<ConsumerRecord<byte[], byte[]>>> given) {
         if (sink.connector().isDeployed()) {
             return withoutComparison(sink, TopicAdvice.of(sink));
@@ -38,7 +38,11 @@ public record ConfigReview(List<String> shared, Optional<List<String>> changed, 
                             + " because Connect wasn't reached; check --connect and its login");
             // If both the options and the record come from files, the preview works without any server. Kafka is then
             // probably as unreachable as Connect, and asking it for advice would only add a timeout.
-            return withoutComparison(sink, given.isPresent() ? List.of() : TopicAdvice.of(sink));
+            if (given.isPresent()) {
+                sink.skipped("the topics", "Connect wasn't reached, and the record comes from a file");
+                return withoutComparison(sink, List.of());
+            }
+            return withoutComparison(sink, TopicAdvice.of(sink));
         }
         Optional<Replacement> replacement = Replacement.by(sink, deployed);
         List<String> changed =
@@ -61,7 +65,7 @@ public record ConfigReview(List<String> shared, Optional<List<String>> changed, 
 
     private static List<String> advice(Sink sink, Connector inUse, List<String> topicAdvice) {
         List<String> advice = new ArrayList<>(topicAdvice);
-        advice.addAll(UnsafeSettings.of(sink.connector(), inUse, sink.worker()));
+        advice.addAll(UnsafeSettings.of(sink.settings(), inUse, sink.cluster().report()));
         return advice;
     }
 }

@@ -60,7 +60,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     synchronized WorkersPlugins plugins() {
-        return new WorkersPlugins(worker.plugins(), options.connect.map(address -> connect()));
+        return new WorkersPlugins(worker.plugins(), options.connect.map(address -> connect()), report);
     }
 
     public Report report() {
@@ -88,7 +88,7 @@ public final class Cluster implements AutoCloseable {
      * files.
      */
     public List<Connector> deployed() {
-        return CommandException.valueOr(() -> connect().connectors(), List.of());
+        return report.check("the other connectors", () -> connect().connectors(), List.of());
     }
 
     /** Returns the sinks with these names or configuration files, or all sinks of this project if the list is empty. */

@@ -1,6 +1,5 @@
 package io.effectivelyonce.cli.sink;
 
-import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.sink.collision.TopicCollisions;
 import io.effectivelyonce.sink.task.SinkOptions;
 import java.util.List;
@@ -23,7 +22,8 @@ public record CollidingTopics(List<String> findings, boolean urgent, Optional<St
         if (!collisions.arePossible()) {
             return new CollidingTopics(List.of(), false, Optional.empty());
         }
-        return CommandException.valueOr(
+        return sink.check(
+                "the topics",
                 () -> among(sink.topics(), collisions),
                 new CollidingTopics(
                         List.of(),

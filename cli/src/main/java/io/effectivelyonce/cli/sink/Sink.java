@@ -92,6 +92,15 @@ public final class Sink implements AutoCloseable {
                 .toList();
     }
 
+    /** Runs a check of this sink that {@code --verbose} names if it has to be skipped. */
+    public <T> T check(String subject, Supplier<T> check, T fallback) {
+        return cluster.report().check(subject + " of " + name(), check, fallback);
+    }
+
+    public void skipped(String subject, String reason) {
+        cluster.report().skipped(subject + " of " + name(), reason);
+    }
+
     public boolean writesIndex() {
         return connector.kind() == ConnectorKind.ELASTICSEARCH_SINK;
     }
@@ -184,7 +193,7 @@ public final class Sink implements AutoCloseable {
     public boolean mayShareTopic(Sink other) {
         return (settings.has("topics.regex")
                         && differences(other, List.of("topics.regex")).isEmpty())
-                || CommandException.valueOr(() -> !Collections.disjoint(topics(), other.topics()), true);
+                || check("the topics", () -> !Collections.disjoint(topics(), other.topics()), true);
     }
 
     /** Returns the offsets that each partition of the sink's topics has now. */
@@ -213,7 +222,7 @@ public final class Sink implements AutoCloseable {
     public boolean writesToDatabaseCopy() {
         Supplier<Boolean> differs = () -> inspector().table().isPresent()
                 && !cluster.deployedSink(name()).claimsAddress().equals(claimsAddress());
-        return connector.isFromFile() && CommandException.valueOr(differs, false);
+        return connector.isFromFile() && check("the deployed database", differs, false);
     }
 
     public String group() {

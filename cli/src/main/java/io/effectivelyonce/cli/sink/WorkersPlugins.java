@@ -4,6 +4,7 @@ import io.effectivelyonce.cli.connect.ConnectClient;
 import io.effectivelyonce.cli.connect.PluginVersions;
 import io.effectivelyonce.cli.connect.Plugins;
 import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.core.config.RawOptions;
 import java.util.List;
 import java.util.Map;
@@ -23,17 +24,23 @@ import org.apache.kafka.connect.transforms.predicates.Predicate;
  */
 final class WorkersPlugins {
 
+    private static final String SUBJECT = "the workers' plugins";
     private static final String PINNED = "plugin.version";
 
     private final Plugins plugins;
     private final Optional<ConnectClient> connect;
+    private final Report report;
 
     /** The versions, by class name, of Kafka's transforms and predicates that were loaded from the CLI's own jars. */
     private final Map<String, String> bundledVersions = new TreeMap<>();
 
-    WorkersPlugins(Plugins plugins, Optional<ConnectClient> connect) {
+    WorkersPlugins(Plugins plugins, Optional<ConnectClient> connect, Report report) {
         this.plugins = plugins;
         this.connect = connect;
+        this.report = report;
+        if (connect.isEmpty()) {
+            report.skipped(SUBJECT, "Connect's address isn't given");
+        }
     }
 
     /** @param definition gives the options that the plugin defines */
@@ -120,6 +127,6 @@ final class WorkersPlugins {
      * down.
      */
     private <T> Optional<T> ask(Function<ConnectClient, T> question) {
-        return CommandException.valueOr(() -> connect.map(question), Optional.empty());
+        return report.check(SUBJECT, () -> connect.map(question), Optional.empty());
     }
 }

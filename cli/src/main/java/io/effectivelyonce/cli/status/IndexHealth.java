@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.cli.kafka.RecordPosition;
-import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.sink.Sink;
 import java.net.URLEncoder;
 import java.util.Map;
@@ -24,7 +23,8 @@ final class IndexHealth {
 
     /** Returns empty if the index's settings show no reason, or can't be read from this machine. */
     static Optional<Health> of(Sink sink, ConsumerRecord<byte[], byte[]> waiting) {
-        return CommandException.valueOr(
+        return sink.check(
+                "the index",
                 () -> sink.records()
                         .decode(waiting)
                         .flatMap(sink.inspector()::index)

@@ -2,7 +2,6 @@ package io.effectivelyonce.cli.status;
 
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.Polling;
-import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.cli.sink.Cluster;
 import io.effectivelyonce.source.OutboxInspector;
@@ -100,8 +99,12 @@ record OutboxHealth(OutboxInspector outbox, OutboxStatus rows, Connector connect
             return Health.stuck(stall.reason() + "; " + rows.line(), "repair that; the task continues by itself");
         }
         // If Kafka can't be queried, no topic counts as missing, and the task's own note is the best explanation.
-        List<String> missing = CommandException.valueOr(
-                () -> cluster.admin(cluster.logins().producer(connector)).missingAmong(stall.topics()), List.of());
+        List<String> missing = cluster.report()
+                .check(
+                        "the topics of " + connector,
+                        () -> cluster.admin(cluster.logins().producer(connector))
+                                .missingAmong(stall.topics()),
+                        List.of());
         if (missing.isEmpty()) {
             return Health.stuck(
                     stall.reason() + "; " + rows.line(),

@@ -1,7 +1,6 @@
 package io.effectivelyonce.cli.status;
 
 import io.effectivelyonce.cli.connect.Connector;
-import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.sink.inspect.DedupeTable;
 import java.util.Collections;
@@ -27,7 +26,7 @@ public final class SharedConsumerCheck {
                         + " from the beginning, so check that with replay before you resume it");
             }
             // If the other sink's configuration can't be read, its own status says so.
-            if (CommandException.valueOr(() -> sharesClaims(sink, other), false)) {
+            if (sink.check("whether " + other + " has the consumer name", () -> sharesClaims(sink, other), false)) {
                 return Optional.of(other + " reads the same topic under the same consumer name, so an event has its"
                         + " effect in only one of the two; give the newer one its own dedupe.consumer or"
                         + " delivery.consumer. That doesn't apply the events that either has missed, and under the new"

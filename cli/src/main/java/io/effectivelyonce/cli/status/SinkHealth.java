@@ -5,7 +5,6 @@ import io.effectivelyonce.cli.deadletters.DeadLetterQueue;
 import io.effectivelyonce.cli.deadletters.DroppedRecords;
 import io.effectivelyonce.cli.kafka.ConsumerGroup;
 import io.effectivelyonce.cli.kafka.RecordPosition;
-import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.sink.OffsetMover;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.core.MessageParts;
@@ -50,7 +49,8 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unsettle
                 .flatMap(partition -> backlog.note(partition).stream())
                 .filter(note -> note.cause() == WaitCause.TARGET)
                 .findFirst()
-                .filter(note -> CommandException.valueOr(() -> sink.inspector().hasLostState(written), false))
+                .filter(note ->
+                        sink.check("the stored state", () -> sink.inspector().hasLostState(written), false))
                 .map(note -> Health.stuck(
                                 "the sink's own table or rows are gone from " + servers.targetName(),
                                 MessageParts.LOST_STATE_REMEDY)
@@ -227,8 +227,10 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unsettle
      * connector's secrets.
      */
     private Optional<String> serverProblem() {
-        return CommandException.valueOr(
-                () -> sink.problems(true).values().stream().findFirst().map(Sink.Problem::message), Optional.empty());
+        return sink.check(
+                "the server",
+                () -> sink.problems(true).values().stream().findFirst().map(Sink.Problem::message),
+                Optional.empty());
     }
 
     private Optional<Health> missingTopic() {

@@ -10,7 +10,6 @@ import io.effectivelyonce.cli.evidence.SharedVersionComparison;
 import io.effectivelyonce.cli.evidence.SinkEvidence;
 import io.effectivelyonce.cli.kafka.OffsetRange;
 import io.effectivelyonce.cli.kafka.RecordPosition;
-import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.sink.DeliveryKind;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.cli.status.Health;
@@ -83,7 +82,10 @@ final class SinkCheck {
                 tally.leaveOut("the topic " + topic + ", which has never had a record");
             }
             // Without a table that can be compared, the records of such a sink count as not checked.
-            CommandException.valueOr(() -> copiedWithoutClaims(topic), Optional.<FollowedTable>empty())
+            sink.check(
+                            "the source table for the topic " + topic,
+                            () -> copiedWithoutClaims(topic),
+                            Optional.<FollowedTable>empty())
                     .ifPresent(table -> followed.put(topic, table));
         }
         new RemovedRecords(sink)

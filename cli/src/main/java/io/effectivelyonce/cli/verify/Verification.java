@@ -116,7 +116,7 @@ public final class Verification {
                         .toList();
         List<String> parts =
                 new ArrayList<>(List.of("the comparison of its tables with their copies, which needs --rows"));
-        parts.addAll(CommandException.valueOr(unread, List.of("any table that no sink reads")));
+        parts.addAll(report.check("which topics have a reader", unread, List.of("any table that no sink reads")));
         return parts;
     }
 
@@ -125,7 +125,8 @@ public final class Verification {
      * doesn't count.
      */
     boolean hasReader(String topic) {
-        return pipeline.stream().anyMatch(each -> CommandException.valueOr(() -> subscribes(each, topic), false));
+        return pipeline.stream()
+                .anyMatch(each -> report.check("which topics have a reader", () -> subscribes(each, topic), false));
     }
 
     private boolean subscribes(Connector connector, String topic) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.effectivelyonce.cli.Run;
 import io.effectivelyonce.cli.connect.WorkerConfig;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -54,7 +55,9 @@ class RecordInspectorTest {
                 "value.converter",
                 valueConverter);
         return new RecordInspector(
-                new RecordDecoder(config, worker, new WorkersPlugins(worker.plugins(), Optional.empty())), null);
+                new RecordDecoder(
+                        config, worker, new WorkersPlugins(worker.plugins(), Optional.empty(), Run.silentReport())),
+                null);
     }
 
     private static ConsumerRecord<byte[], byte[]> record(byte[] value) {

@@ -88,9 +88,12 @@ class KafkaAclsIT {
     @Test
     @Order(1)
     void showsStatusWithoutFilesOfWorker() {
-        Run status = pipeline.run("status --json" + pipeline.as(LOOKS)).exits(1).hides("warning");
+        Run status = pipeline.run("status --json --verbose" + pipeline.as(LOOKS))
+                .exits(1)
+                .hides("warning");
         assertThat(status.json().findValuesAsText("state")).containsExactly("idle", "idle", "idle", "running");
         status.prints("neither re-driven nor dismissed: 2", "its database, without", "its requests in doubt, without");
+        assertThat(status.err()).contains("did not check the isolation level of " + JDBC);
     }
 
     @Test
