@@ -102,6 +102,13 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
         return is("STOPPED") || (!failures().isEmpty() && taskStates().stream().allMatch("FAILED"::equals));
     }
 
+    /** Returns whether the connector has started no task, and is of a kind that does so if it has nothing to read. */
+    public boolean mayNeedNoTask() {
+        return is("RUNNING")
+                && taskStates().isEmpty()
+                && (kind() == ConnectorKind.MIRROR || kind() == ConnectorKind.OTHER);
+    }
+
     public List<String> taskStates() {
         return status.map(node -> node.path("tasks").findValuesAsText("state")).orElse(List.of());
     }

@@ -50,6 +50,7 @@ public final class ConnectorStatus {
     boolean isStalled() {
         boolean holdsUpEvents = health.state() == Health.State.STUCK && !lag.equals(Optional.of(0L));
         return (holdsUpEvents || health.state() == Health.State.UNASSIGNED)
+                && !connector.mayNeedNoTask()
                 && !connector.is("PAUSED")
                 && !connector.is("STOPPED");
     }

@@ -175,6 +175,7 @@ public final class SecuredStack implements AutoCloseable {
         return settings -> {
             settings.part("worker-secured")
                     .plugin("debezium-postgres")
+                    .plugin("mirror-maker")
                     .properties(worker)
                     .andJvm("-Djava.security.auth.login.config=" + jaas)
                     .secured(trust, USER, PASSWORD);

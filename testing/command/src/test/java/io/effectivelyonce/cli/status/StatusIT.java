@@ -206,6 +206,23 @@ class StatusIT extends AbstractCommandIT {
     }
 
     @Test
+    void raisesNoAlertForIdleMirror() {
+        String brokers = stack.servers.kafka().bootstrapServers();
+        set(
+                "connector.class=org.apache.kafka.connect.mirror.MirrorSourceConnector",
+                "source.cluster.alias=old",
+                "source.cluster.bootstrap.servers=" + brokers,
+                "target.cluster.bootstrap.servers=" + brokers,
+                "offset-syncs.topic.replication.factor=1",
+                "sync.topic.acls.enabled=false",
+                "topics=NAME-absent");
+        deploy();
+        awaitStatus("the connector has no task");
+
+        run("status NAME --prometheus").prints("state=\"unassigned\"} 1").hides("needs_attention");
+    }
+
+    @Test
     void advisesStatementThatPublishesTable() throws Exception {
         debezium();
         set("plugin.name=pgoutput", "publication.name=NAME", "table.include.list=public.NAME", "slot.name=NAME");
