@@ -12,6 +12,7 @@ import io.effectivelyonce.core.connector.ServerCheck;
 import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.DatabaseException;
+import io.effectivelyonce.database.FailureCause;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
@@ -130,6 +131,9 @@ final class SourceHealth {
         DatabaseException failure = SourceDatabase.classify(thrown, connector, worker);
         String server = new ConnectorServers(connector, worker).targetName();
         String detail = ": " + failure.getMessage();
+        if (failure.reason() == FailureCause.STATEMENT_TIMEOUT) {
+            return Health.unreachable(server + " doesn't answer in time" + detail);
+        }
         return switch (failure.waitCause()) {
             case UNAVAILABLE -> Health.unreachable(server + " is down or can't be reached from this machine" + detail);
             case CREDENTIALS ->

@@ -52,6 +52,8 @@ public final class PostgresDriver {
     private static final List<PGProperty> TIMEOUTS =
             List.of(PGProperty.CONNECT_TIMEOUT, PGProperty.LOGIN_TIMEOUT, PGProperty.SOCKET_TIMEOUT);
 
+    private static final int CANCEL_SECONDS = 1;
+
     private static final String CONFIGURATION_ERROR = "F0000";
     private static final String UNEXPECTED_ERROR = "99999";
 
@@ -68,11 +70,23 @@ public final class PostgresDriver {
         DEFAULTS.forEach((property, value) -> properties.setProperty(property.getName(), value));
         PGProperty.APPLICATION_NAME.set(properties, config.applicationName());
         config.driver().forEach(properties::setProperty);
-        config.timeoutSeconds().ifPresent(seconds -> TIMEOUTS.forEach(timeout -> timeout.set(properties, seconds)));
+        config.timeoutSeconds().ifPresent(seconds -> limit(properties, seconds));
         PGProperty.LOG_SERVER_ERROR_DETAIL.set(properties, false);
         config.user().ifPresent(name -> PGProperty.USER.set(properties, name));
         config.password().ifPresent(secret -> PGProperty.PASSWORD.set(properties, secret.value()));
         return properties;
+    }
+
+    /**
+     * A statement that waits for a lock outlives its closed socket, so the driver cancels it first. The server's own
+     * timeout is no alternative outside a transaction, because a pooler would pass the setting on to other clients.
+     */
+    private static void limit(Properties properties, int seconds) {
+        PGProperty.CONNECT_TIMEOUT.set(properties, seconds);
+        PGProperty.LOGIN_TIMEOUT.set(properties, seconds);
+        PGProperty.QUERY_TIMEOUT.set(properties, seconds);
+        PGProperty.CANCEL_SIGNAL_TIMEOUT.set(properties, CANCEL_SECONDS);
+        PGProperty.SOCKET_TIMEOUT.set(properties, seconds + CANCEL_SECONDS);
     }
 
     /**
@@ -146,11 +160,11 @@ public final class PostgresDriver {
         inUrl.stringPropertyNames().stream()
                 .filter(name -> !name.startsWith("PG"))
                 .forEach(name -> properties.setProperty(name, inUrl.getProperty(name)));
+        config.timeoutSeconds().ifPresent(seconds -> limit(properties, seconds));
         // The AWS wrapper expects timeouts in milliseconds, so a value that the user has set is already in that unit.
         for (PGProperty timeout : TIMEOUTS) {
-            if (config.timeoutSeconds().isPresent()) {
-                timeout.set(properties, 1000 * config.timeoutSeconds().getAsInt());
-            } else if (!timeout.isPresent(inUrl) && !config.driver().containsKey(timeout.getName())) {
+            boolean isSetByUser = timeout.isPresent(inUrl) || config.driver().containsKey(timeout.getName());
+            if (config.timeoutSeconds().isPresent() || !isSetByUser) {
                 timeout.set(properties, 1000 * timeout.getInt(properties));
             }
         }

@@ -6,7 +6,10 @@ import static io.effectivelyonce.sink.testing.SinkRecords.payment;
 import static io.effectivelyonce.sink.testing.SinkRecords.row;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import io.effectivelyonce.database.ConnectionConfig;
+import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.localstack.PostgresExtension;
@@ -17,7 +20,10 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
+import org.apache.kafka.common.config.types.Password;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.AfterAll;
@@ -124,6 +130,25 @@ class PoolerIT {
                                         + " current_setting('statement_timeout'), current_setting('lock_timeout'))"))
                         .hasValue("on00");
             }
+        }
+    }
+
+    @Test
+    void cancelsCheckThatWaitsForLock() throws SQLException {
+        ConnectionConfig config = new ConnectionConfig(
+                pooler.url(postgres.name()),
+                Optional.of(postgres.server().user()),
+                Optional.of(new Password(postgres.server().password())),
+                Map.of(),
+                "check");
+        try (Connection holder = postgres.connection();
+                Connection check = ConnectionFactory.connectThroughPooler(config.within(4))) {
+            Sql.run(holder, "BEGIN; LOCK TABLE payments");
+
+            assertThatThrownBy(() -> Sql.text(check, "SELECT count(*) FROM payments"))
+                    .isInstanceOf(SQLException.class);
+
+            await().until(() -> postgres.count("pg_locks WHERE NOT granted AND relation = 'payments'::regclass") == 0);
         }
     }
 

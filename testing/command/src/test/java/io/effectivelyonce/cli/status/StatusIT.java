@@ -238,6 +238,23 @@ class StatusIT extends AbstractCommandIT {
     }
 
     @Test
+    void leavesNoSessionBehindLock() throws Exception {
+        debezium();
+        set("plugin.name=pgoutput", "publication.name=NAME", "table.include.list=public.NAME", "slot.name=NAME");
+        sql("create table NAME (id int primary key); create publication NAME for table NAME");
+        String blocked = "select pid from pg_stat_activity where application_name = 'effectively-once'"
+                + " and wait_event_type = 'Lock'";
+        try (Connection other = stack.database.connection()) {
+            // A lock on the table itself would hold up this check only on newer servers.
+            Sql.run(other, "begin; lock table pg_publication_rel");
+
+            run("status " + configFile()).exits(1).prints("cannot-know");
+
+            await().atMost(LIMIT).until(() -> stack.database.rows(blocked).isEmpty());
+        }
+    }
+
+    @Test
     void advisesPublishingViaPartitionRoot() throws Exception {
         sql("create table NAME (id int primary key) partition by range (id)");
         sql("create table NAME_all partition of NAME default");
