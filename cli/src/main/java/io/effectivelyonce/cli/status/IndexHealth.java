@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.sink.Sink;
 import java.net.URLEncoder;
-import java.util.Map;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -15,7 +15,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 /** Asks the search server why the index of a waiting record takes no writes. */
 final class IndexHealth {
     /** With {@code local}, a node responds although its cluster has no master. */
-    private static final String SETTINGS = "/_settings?flat_settings=true&local=true";
+    private static final String SETTINGS = "?flat_settings=true&local=true&filter_path=*.settings,*.aliases";
 
     private static final Pattern READS_RECORD = Pattern.compile("\\$\\{\\s*(key|value|header)\\b");
 
@@ -39,14 +39,25 @@ final class IndexHealth {
         return hasValues ? "of record " + RecordPosition.of(record) : index;
     }
 
-    private static Optional<Map<String, Object>> settings(Sink sink, String index) {
+    private static Optional<JsonNode> settings(Sink sink, String index) {
         String path = "/" + URLEncoder.encode(index, UTF_8) + SETTINGS;
-        return sink.inspector().cluster().flatMap(cluster -> cluster.ask("GET", path, ""));
+        return sink.inspector()
+                .cluster()
+                .flatMap(cluster -> cluster.ask("GET", path, ""))
+                .flatMap(indices -> writeIndex(index, new ObjectMapper().valueToTree(indices)));
+    }
+
+    /** An alias or a data stream also has older indices, whose blocks stop no write. */
+    private static Optional<JsonNode> writeIndex(String name, JsonNode indices) {
+        Comparator<JsonNode> order = Comparator.comparing(
+                        (JsonNode index) -> isSet(index.path("aliases").path(name), "is_write_index"))
+                .thenComparingLong(
+                        index -> index.at("/settings/index.creation_date").asLong());
+        return indices.valueStream().max(order);
     }
 
     /** Only an index that somebody has made read-only gets the advice to reject its records, as the others recover. */
-    private static Optional<Health> explain(String index, Map<String, Object> response) {
-        JsonNode settings = new ObjectMapper().valueToTree(response);
+    private static Optional<Health> explain(String index, JsonNode settings) {
         if (isSet(settings, "index.blocks.read_only_allow_delete")) {
             return Optional.of(
                     Health.stuck(

@@ -197,6 +197,22 @@ class SearchCommandsIT extends AbstractVerifyIT {
         assertThat(get(name + "-tuesday/_doc/last")).contains("\"found\":true");
     }
 
+    @Test
+    void blamesOnlyWriteIndexOfAlias() throws Exception {
+        searchSink();
+        config.keySet().removeAll(List.of("version.from", "behavior.on.null.values"));
+        set("write.method=create");
+        String alias = "{\"aliases\":{\"" + name + "\":{\"is_write_index\":%s}},\"settings\":{\"blocks.%s\":true}}";
+        inIndex("PUT", "-written", alias.formatted(true, "write"));
+        inIndex("PUT", "-restored", alias.formatted(false, "read_only_allow_delete"));
+        send("a", "{}");
+        deploy();
+
+        awaitStatus("stuck", "the index " + name);
+
+        run("status NAME").prints("is read-only").hides("read_only_allow_delete");
+    }
+
     /** Like a snapshot, a clone has the documents and their versions, but has forgotten the deletes. */
     private void cloneIndex(String fromSuffix, String toSuffix) throws Exception {
         inIndex("POST", fromSuffix + "/_clone/" + name + toSuffix + "?wait_for_active_shards=1", "");
