@@ -1,6 +1,7 @@
 package io.effectivelyonce.cli.command;
 
 import io.effectivelyonce.cli.connect.ConfigFiles;
+import io.effectivelyonce.cli.deadletters.DeadLetter;
 import io.effectivelyonce.cli.decisions.Decision;
 import io.effectivelyonce.cli.evidence.RecordEvidence;
 import io.effectivelyonce.cli.evidence.RecordState;
@@ -12,9 +13,11 @@ import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.output.ExitCodes;
 import io.effectivelyonce.cli.output.ReportRow;
 import io.effectivelyonce.cli.sink.Preview;
+import io.effectivelyonce.sink.event.VersionedWrite;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -46,7 +49,7 @@ final class RedriveCommand extends AbstractWriteCommand {
             return selection.noneIsOpen(chosen, RecordState::isDone, report);
         }
         List<RecordEvidence> due =
-                value.map(bytes -> List.of(corrected(evidence, open, bytes))).orElse(open);
+                value.map(bytes -> corrected(evidence, open, bytes)).orElse(open);
         evidence.prepareWriting(due);
         List<ReportRow> rows = due.stream().map(RedriveCommand::row).toList();
         report.json(
@@ -93,15 +96,33 @@ final class RedriveCommand extends AbstractWriteCommand {
                 .below("correction", record.correction().map(value -> "it is written with a corrected value"));
     }
 
-    private RecordEvidence corrected(SinkEvidence evidence, List<RecordEvidence> open, byte[] value) {
-        if (open.size() > 1) {
+    private List<RecordEvidence> corrected(SinkEvidence evidence, List<RecordEvidence> open, byte[] value) {
+        ConsumerRecord<byte[], byte[]> first =
+                RecordPosition.withValue(open.get(0).raw(), value);
+        sink.records().requireFormatOfTopic(valueFile.orElseThrow().toString(), first, false);
+        if (!open.stream().skip(1).allMatch(other -> areCopies(open.get(0), other, value))) {
             throw CommandException.usage(
-                    "--value-file corrects one dead letter, and " + open.size() + " are chosen; use --record");
+                    "--value-file corrects one event, and " + open.size() + " dead letters are chosen; use --record");
         }
-        RecordEvidence original = open.get(0);
-        sink.records()
-                .requireFormatOfTopic(
-                        valueFile.orElseThrow().toString(), RecordPosition.withValue(original.raw(), value), false);
+        return open.stream().map(each -> corrected(evidence, each, value)).toList();
+    }
+
+    /** Returns whether two records are equal, and the sink would give only one of their corrections an effect. */
+    private boolean areCopies(RecordEvidence one, RecordEvidence other, byte[] value) {
+        Optional<Long> version = versionedIdentity(one, value);
+        boolean hasOneEffect = one.consumer().isPresent()
+                ? one.id().equals(other.id())
+                : version.isPresent() && version.equals(versionedIdentity(other, value));
+        return hasOneEffect && DeadLetter.checksum(one.raw()).equals(DeadLetter.checksum(other.raw()));
+    }
+
+    private Optional<Long> versionedIdentity(RecordEvidence record, byte[] value) {
+        return sink.records()
+                .versionedWrite(RecordPosition.withValue(record.raw(), value))
+                .map(VersionedWrite::identity);
+    }
+
+    private RecordEvidence corrected(SinkEvidence evidence, RecordEvidence original, byte[] value) {
         RecordEvidence corrected = evidence.corrected(original, value);
         if (original.id().isPresent()
                 && corrected.invalid().isEmpty()

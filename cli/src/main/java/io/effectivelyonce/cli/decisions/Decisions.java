@@ -68,15 +68,14 @@ public final class Decisions {
                         .orElse(queued));
     }
 
-    /** Returns whether an operator has dismissed the record, or has written it since its last dead letter. */
+    /** Returns whether an operator has dismissed the record's event, or written it since its last dead letter. */
     public boolean closes(String identity, DeadLetterQueue queue) {
-        return about(Optional.of(identity), Optional.empty()).stream()
+        Optional<Rejection> rejection = queue.rejection(identity);
+        return about(Optional.of(identity), rejection.flatMap(Rejection::eventId)).stream()
                 .filter(Decision::finished)
                 .anyMatch(decision -> decision.kind() == Decision.Kind.DISMISSED
                         || (decision.kind().writes()
-                                && queue.rejection(identity)
-                                        .filter(decision::precedes)
-                                        .isEmpty()));
+                                && rejection.filter(decision::precedes).isEmpty()));
     }
 
     /**
@@ -87,8 +86,18 @@ public final class Decisions {
         if (all.isEmpty()) {
             return Optional.empty();
         }
-        return about(Optional.of(DeadLetter.identity(record)), eventId).stream()
-                .filter(decision -> decision.record().orElse("").endsWith(":" + DeadLetter.checksum(record)))
+        return correctionAmong(about(Optional.of(DeadLetter.identity(record)), eventId), record);
+    }
+
+    /** Returns the last value with which an operator has corrected any record that has this one's key and value. */
+    public Optional<byte[]> correctionOfEqual(ConsumerRecord<byte[], byte[]> record) {
+        return correctionAmong(all, record);
+    }
+
+    private static Optional<byte[]> correctionAmong(List<Decision> decisions, ConsumerRecord<byte[], byte[]> record) {
+        String checksum = ":" + DeadLetter.checksum(record);
+        return decisions.stream()
+                .filter(decision -> decision.record().orElse("").endsWith(checksum))
                 .flatMap(decision -> decision.value().stream())
                 .reduce((earlier, later) -> later);
     }

@@ -258,6 +258,22 @@ public record SinkEvidence(EvidenceSource source, SinkOffsets offsets, Decisions
     List<RecordEvidence> gather(List<ConsumerRecord<byte[], byte[]>> records) {
         return source.lookUp(records).stream()
                 .map(record -> RecordEvidence.of(this, record, decisions.correction(record.raw(), record.id())))
+                .map(this::withCorrectionOfCopy)
                 .toList();
+    }
+
+    /**
+     * An index has no event ids that connect the copies of an event. So the correction of an equal record counts for a
+     * record if the index has exactly that correction under the record's version.
+     */
+    private RecordEvidence withCorrectionOfCopy(RecordEvidence record) {
+        if (!record.shows(Finding.OTHER_CONTENT)) {
+            return record;
+        }
+        return decisions
+                .correctionOfEqual(record.raw())
+                .map(value -> corrected(record, value))
+                .filter(copy -> copy.shows(Finding.APPLIED))
+                .orElse(record);
     }
 }

@@ -62,6 +62,33 @@ class DecisionsIT extends AbstractCommandIT {
     }
 
     @Test
+    void settlesAllCopiesOfEvent() throws Exception {
+        jdbcSink();
+        useQueue();
+        set("event.id.from=header.id", "event.id.type=text", "dedupe.table.name=NAME_claims");
+        pay(1, 701, 702, 703, 704, 1, 701, 702, 703, 704);
+        deploy();
+        awaitOffset(10);
+        String correct = "dead-letters redrive NAME --execute --value-file " + stack.file("{\"amount\":7}");
+        run(correct + " --all").exits(2).prints("use --record");
+
+        run(correct + " --key k701").exits(0);
+        run(correct + " --record NAME:0:7").exits(0);
+        run("dead-letters dismiss NAME --record NAME:0:3 --execute").exits(0);
+        sql("alter table NAME drop constraint small");
+        run("dead-letters redrive NAME --all --execute").exits(0);
+
+        assertThat(amounts()).containsExactly("1", "7", "7", "704");
+        assertThat(trace("--key k701 --key k703")).containsExactly("applied", "dismissed", "duplicate", "dismissed");
+        run("verify NAME").exits(0);
+        run("replay NAME --from beginning").exits(0);
+        // Without the sink's password, only the decisions show that a dead letter is closed.
+        set("connection.password=" + stack.secret("absent"));
+        String login = stack.file("bootstrap.servers=" + stack.servers.kafka().bootstrapServers());
+        run("status --json " + configFile() + " --command-config " + login).prints("\"open-dead-letters\":0");
+    }
+
+    @Test
     void keepsDecisionsThroughRebuild() throws Exception {
         jdbcSink();
         useQueue();

@@ -128,6 +128,29 @@ class SearchCommandsIT extends AbstractVerifyIT {
     }
 
     @Test
+    void correctsEventThatWasPublishedTwice() throws Exception {
+        searchSink();
+        useQueue();
+        inIndex("PUT", "", "{\"mappings\":{\"properties\":{\"price\":{\"type\":\"long\"}}}}");
+        for (String key : List.of("a", "b", "a", "b")) {
+            send(key, "{\"v\":1,\"price\":\"low\"}");
+        }
+        deploy();
+        awaitOffset(4);
+        String correct = "dead-letters redrive NAME --execute --value-file " + stack.file("{\"v\":1,\"price\":5}");
+        run(correct + " --all").exits(2).prints("use --record");
+
+        run(correct + " --record NAME:0:0").exits(0);
+        run("verify NAME").exits(0);
+        run(correct + " --key b").exits(0);
+        run("dead-letters list NAME").exits(0);
+        assertThat(trace("--key a --key b")).containsOnly("applied");
+
+        inIndex("PUT", "/_doc/a?version=1&version_type=external_gte", "{\"v\":1,\"price\":6}");
+        assertThat(trace("--key a")).containsExactly("conflicting", "conflicting");
+    }
+
+    @Test
     void repairsRestoredIndexAsAdvised() throws Exception {
         searchSink();
         set("delete.when.from=value.type", "delete.when.in=Deleted");
