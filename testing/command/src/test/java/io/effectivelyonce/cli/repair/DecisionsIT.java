@@ -114,6 +114,8 @@ class DecisionsIT extends AbstractCommandIT {
         run("dead-letters redrive NAME --all --execute --value-file " + stack.file("{\"amount\":30}"))
                 .exits(0)
                 .prints("amount = 30");
+        // Only a process of its own shows the log.
+        runUnpacked("status NAME --verbose").prints("idle").hides("same event id");
 
         run("reapply NAME --key k").exits(0).prints("left out: it was dismissed by ann");
         run(confirmed("reapply NAME --key k")).exits(0);
