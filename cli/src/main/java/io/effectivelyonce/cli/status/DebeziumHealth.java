@@ -56,11 +56,15 @@ final class DebeziumHealth {
             FROM listed, unnest(ARRAY(SELECT privilege FROM lacking WHERE name ~* regex)) AS privilege
             ORDER BY 1""";
 
-    /** Debezium doesn't use its slot during a snapshot, but has a session with an open transaction then. */
+    /**
+     * Debezium doesn't use its slot during a snapshot, but has a session with an open transaction then. The query reads
+     * only columns that every role can see, which {@code backend_type} is not.
+     */
     private static final String UNREAD_SLOT = """
             SELECT 1 FROM pg_replication_slots WHERE slot_name = ? AND NOT active AND NOT pg_is_in_recovery()
                 AND NOT EXISTS (SELECT FROM pg_stat_activity WHERE datname = current_database()
-                    AND backend_type = 'client backend' AND application_name LIKE 'Debezium%' AND backend_xmin IS NOT NULL)""";
+                    AND pid NOT IN (SELECT pid FROM pg_stat_replication)
+                    AND application_name LIKE 'Debezium%' AND backend_xmin IS NOT NULL)""";
 
     private DebeziumHealth() {}
 

@@ -7,13 +7,17 @@ import io.effectivelyonce.cli.AbstractCommandIT;
 import io.effectivelyonce.cli.Run;
 import io.effectivelyonce.cli.SecuredStack;
 import io.effectivelyonce.cli.Service;
+import io.effectivelyonce.cli.connect.Connector;
+import io.effectivelyonce.cli.connect.WorkerConfig;
 import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.localstack.proxy.TcpProxy;
 import java.net.URI;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Tag;
@@ -299,6 +303,26 @@ class StatusIT extends AbstractCommandIT {
         sql(grant);
         set("slot.name=unused");
         run("status " + configFile()).exits(0);
+    }
+
+    @Test
+    void seesSnapshotOfAnotherRole() throws Exception {
+        sql("create role NAME login password '" + SecuredStack.PASSWORD + "'");
+        sql("select pg_create_physical_replication_slot('NAME')");
+        debezium();
+        set("database.user=NAME", "database.password=" + SecuredStack.PASSWORD, "slot.name=NAME");
+        Connector source = new Connector(config, Optional.empty());
+        WorkerConfig worker = new WorkerConfig(Optional.empty(), Map.of(), List.of());
+        try (Connection snapshot = stack.database.connection()) {
+            Sql.run(snapshot, "set application_name = 'Debezium General'");
+            await().atMost(LIMIT).until(() -> DebeziumHealth.absentTask(source, worker), Optional::isPresent);
+
+            Sql.run(snapshot, "begin isolation level repeatable read; select 1");
+
+            assertThat(DebeziumHealth.absentTask(source, worker)).isEmpty();
+        } finally {
+            sql("select pg_drop_replication_slot('NAME')");
+        }
     }
 
     @Test
