@@ -118,6 +118,13 @@ class SecretsTest {
     }
 
     @Test
+    void namesMissingProvider() throws IOException {
+        worker = "--worker-config=" + file("stock.properties", "");
+
+        preview("").exits(3).prints("has no config.providers").hides("export all variables");
+    }
+
+    @Test
     void theValueOfAnUnknownOptionIsNotRepeated() {
         Run.of("status", "--password=PRIVATE").exits(2).prints("'--password'").hides("PRIVATE");
         Run.of("preview", sink, "--password", "PRIVATE").exits(2).hides("PRIVATE");

@@ -151,7 +151,8 @@ final class ReplayCommand extends AbstractRepairCommand {
                 && sink.traits().idTable().isEmpty()
                 && sink.traits().hasVersions()) {
             report.warn("the workers' config topic can't be read, so the verdict assumes that version.from hasn't"
-                    + " changed since --from; to check that, ask again with the worker's properties and login");
+                    + " changed since --from; check that yourself, or ask again with the properties and login of a"
+                    + " distributed worker");
         }
     }
 

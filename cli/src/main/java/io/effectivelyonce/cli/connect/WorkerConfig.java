@@ -98,6 +98,10 @@ public final class WorkerConfig {
         return Optional.ofNullable(under("config.storage.").get("topic")).map(String::strip);
     }
 
+    public boolean isStandalone() {
+        return props.containsKey("offset.storage.file.filename");
+    }
+
     public Duration commitInterval() {
         String millis =
                 under("offset.flush.").getOrDefault("interval.ms", "60000").strip();
@@ -129,13 +133,19 @@ public final class WorkerConfig {
                 .filter(reference -> value.contains(reference.group()) && mayBeProvider(reference.group(1)))
                 .findFirst()
                 .ifPresent(reference -> {
-                    throw new CommandException(reference.group() + " in " + key
-                            + " has no value here; "
-                            + (given ? "" : "give --worker-config, and ")
-                            + "export all variables that the worker has, or run this where its files are, or see"
-                            + " docs/operating/cli.md#use-your-own-login");
+                    throw new CommandException(reference.group() + " in " + key + " has no value here; " + remedy());
                 }));
         return resolved;
+    }
+
+    private String remedy() {
+        if (given && providerNames.isEmpty()) {
+            return "--worker-config has no config.providers, and a worker without them takes the reference for the"
+                    + " value. Ask the worker's owner to add the provider, or write the value itself";
+        }
+        return (given ? "" : "give --worker-config, and ")
+                + "export all variables that the worker has, or run this where its files are, or see"
+                + " docs/operating/cli.md#use-your-own-login";
     }
 
     private boolean mayBeProvider(String name) {

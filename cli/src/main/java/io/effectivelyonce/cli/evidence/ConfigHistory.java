@@ -63,7 +63,9 @@ final class ConfigHistory {
         try {
             List<String> topic = sink.worker().configTopic().stream().toList();
             if (topic.isEmpty()) {
-                return unreadable(sink, "its name is unknown", "the worker's properties in --worker-config");
+                return sink.worker().isStandalone()
+                        ? unreadable(sink, "a standalone worker has none", "look at earlier versions of its file")
+                        : unreadable(sink, "its name is unknown", "give the worker's properties in --worker-config");
             }
             Cluster cluster = sink.cluster();
             TopicReader reader = cluster.reader(
@@ -75,15 +77,15 @@ final class ConfigHistory {
             });
             return of(stored, sink);
         } catch (IOException | CommandException | KafkaException e) {
-            return unreadable(sink, e.getClass().getSimpleName(), "the worker's login");
+            return unreadable(sink, e.getClass().getSimpleName(), "ask again with the worker's login");
         }
     }
 
-    private static ConfigHistory unreadable(Sink sink, String cause, String needed) {
+    private static ConfigHistory unreadable(Sink sink, String cause, String remedy) {
         ConfigHistory empty = new ConfigHistory();
         String text = "the workers' config topic can't be read (" + cause
                 + "), so it is unknown whether an earlier configuration of " + sink.name()
-                + " filtered a record; ask again with " + needed;
+                + " filtered a record; " + remedy;
         empty.isReadable = false;
         empty.warning = () -> sink.cluster().report().warn(text);
         return empty;

@@ -39,6 +39,7 @@ public final class Report implements AutoCloseable {
     private final LongSupplier nanoTime;
     private boolean printed;
     private boolean namesSkippedChecks;
+    private volatile String progressPrefix = "";
 
     public Report(PrintWriter out, PrintWriter err, boolean json) {
         this(out, err, json, System::nanoTime);
@@ -133,6 +134,11 @@ public final class Report implements AutoCloseable {
         }
     }
 
+    /** Begins each further line of progress with this connector's name. */
+    public void nameInProgress(String connector) {
+        progressPrefix = connector + ": ";
+    }
+
     /**
      * Restarts the progress timer of an activity. Each activity has its own timer, so that a long job of many short
      * reads still shows progress.
@@ -149,7 +155,8 @@ public final class Report implements AutoCloseable {
         long now = nanoTime.getAsLong();
         if (done < total && now - lastProgress.computeIfAbsent(activity, first -> now) > PROGRESS_EVERY.toNanos()) {
             beginProgress(activity);
-            err.println(Texts.escaped(activity) + ": " + done + (total == Long.MAX_VALUE ? "" : " of " + total));
+            err.println(Texts.escaped(progressPrefix + activity) + ": " + done
+                    + (total == Long.MAX_VALUE ? "" : " of " + total));
         }
     }
 

@@ -87,8 +87,7 @@ final class ConnectHealth {
             return SourceRemedies.ofUnparsedDdl(connector);
         }
         boolean isSink = connector.status().orElseThrow().path("type").asText().equals("sink");
-        boolean atRecord = connector.failedBeforeTheSink()
-                || RecordPosition.namedIn(failure).isPresent();
+        boolean atRecord = RecordPosition.namedIn(failure).isPresent();
         String path = "/connectors/" + connector + "/";
         String restart = "POST " + path + String.join(" and " + path, connector.restarts());
         if (connector.failedWith(ConnectHttp.LEADER_UNREACHABLE)) {
@@ -100,6 +99,11 @@ final class ConnectHealth {
         Optional<String> repair = connector.sendFailure().map(SourceRemedies::of);
         if (repair.isPresent()) {
             return repair.get() + ". Then " + restart;
+        }
+        if (isSink && connector.failedBeforeTheSink() && !atRecord) {
+            return "check that its key.converter, value.converter and transforms fit the topic; a converter that it"
+                    + " doesn't set is the worker's. Correct them, and " + restart
+                    + ". Only if they read the other records, see: effectively-once skip " + connector;
         }
         return "repair the cause and " + restart
                 + (isSink && atRecord ? ", or see: effectively-once skip " + connector : "");

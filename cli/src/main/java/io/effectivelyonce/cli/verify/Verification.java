@@ -171,6 +171,7 @@ public final class Verification {
      */
     private Tally tally(String name, String connector, Consumer<Tally> check) {
         Tally tally = new Tally(name, connector, mostExamples, withValues);
+        report.nameInProgress(connector);
         try {
             check.accept(tally);
         } catch (CommandException | KafkaException e) {

@@ -30,9 +30,10 @@ public enum TransactionPerEvent {
     /** Returns one line for the log that says how events are committed, and why. */
     public String explain(Optional<BatchRestriction> decided) {
         return decided.map(BatchRestriction::toString)
-                .orElse("Events share a transaction, because "
-                        + (this == NEVER
-                                ? "the configuration says so."
-                                : "the sink has found nothing that could notice that."));
+                .orElse(
+                        "Events share a transaction, because "
+                                + (this == NEVER
+                                        ? "the configuration says so."
+                                        : "the sink has found nothing in the statements or tables that needs one for each event."));
     }
 }

@@ -168,6 +168,21 @@ class StatusIT extends AbstractCommandIT {
     }
 
     @Test
+    void namesConvertersBeforeSkip() throws Exception {
+        jdbcSink();
+        set("key.converter=org.apache.kafka.connect.json.JsonConverter");
+        pay(1);
+        deploy();
+        awaitFailure();
+        run("status NAME").exits(1).prints("do: check that its key.converter", "Only if they read the other records");
+
+        set("key.converter=org.apache.kafka.connect.storage.StringConverter");
+        deploy();
+
+        awaitOffset(1);
+    }
+
+    @Test
     void trustsConnectByTheAuthorityInAFile() {
         run("status nobody --worker-config " + stack.file("") + " --ca-file " + stack.certificates.authorityPem())
                 .prints("there is no connector");

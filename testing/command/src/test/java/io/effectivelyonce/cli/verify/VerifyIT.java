@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
@@ -420,6 +421,30 @@ class VerifyIT extends AbstractVerifyIT {
         long began = System.nanoTime();
         verify(configFile() + " --rate 2", 1, "cannot-know=4");
         assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThan(Duration.ofMillis(1_900));
+    }
+
+    @Test
+    void namesConnectorInProgress() throws Exception {
+        jdbcSink();
+        // At this rate, the first batch of 2,000 records takes longer than a command stays silent.
+        IntStream.range(0, 2_000)
+                .forEach(i -> stack.producer
+                        .send(new ProducerRecord<>(name, "k", "{\"amount\":1}"))
+                        .isDone());
+        pay(1);
+
+        run("verify --rate 500 " + configFile()).prints(name + ": Reading: ");
+    }
+
+    @Test
+    void knowsThatStandaloneWorkerHasNoHistory() throws Exception {
+        jdbcSink();
+        pay(1);
+        deployAt(1);
+        String standalone = Files.readString(Path.of(stack.plainWorkerConfig()))
+                .replace("config.storage.topic", "offset.storage.file.filename");
+
+        run("verify NAME --worker-config " + stack.file(standalone)).prints("a standalone worker has none");
     }
 
     @Test
