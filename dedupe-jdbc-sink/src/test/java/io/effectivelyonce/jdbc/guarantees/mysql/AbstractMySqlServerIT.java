@@ -9,15 +9,19 @@ import io.effectivelyonce.localstack.MySqlOutage;
 import io.effectivelyonce.localstack.database.Database;
 import io.effectivelyonce.localstack.mysql.MySqlServer;
 import io.effectivelyonce.localstack.proxy.LostCommitProxy;
+import io.effectivelyonce.localstack.proxy.TcpProxy;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.testing.FakeCluster;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
+import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -117,6 +121,44 @@ public abstract class AbstractMySqlServerIT extends SuitePart {
         }
 
         eachAppliedOnceInOrder(5);
+    }
+
+    /**
+     * Proxies report their own failures with error 1105. A trial of the next records would succeed, as it doesn't
+     * commit.
+     */
+    @Test
+    void repeatsCommitRefusedWithUnknownError() {
+        db.run("CREATE PROCEDURE x() SIGNAL SQLSTATE 'HY000' SET MYSQL_ERRNO = 1105");
+        AtomicInteger refusals = new AtomicInteger();
+        try (LogCapture log = new LogCapture();
+                TcpProxy relay = new TcpProxy(db.server().port(), client -> replacingCommits(refusals, "CALL x"));
+                SinkTaskHarness task = server.payments()
+                        .set("connection.url", server.url(relay.port()))
+                        .start()) {
+            task.write(payments(0, 1));
+            refusals.set(10);
+            task.write(payments(1, 5));
+
+            assertThat(task.deadLetters()).isEmpty();
+            assertThat(log.text()).contains("COMMIT failed with error 1105");
+        }
+        eachAppliedOnceInOrder(5);
+    }
+
+    /** Replaces the next commits with a statement of the same length, so that the packet's header stays valid. */
+    private static TcpProxy.Filter replacingCommits(AtomicInteger remaining, String statement) {
+        byte[] replacement = statement.getBytes(StandardCharsets.ISO_8859_1);
+        return new TcpProxy.Filter() {
+            @Override
+            public boolean passesRequest(byte[] bytes, int length) {
+                String request = new String(bytes, 0, length, StandardCharsets.ISO_8859_1);
+                if (request.toUpperCase(Locale.ROOT).endsWith("COMMIT") && remaining.getAndDecrement() > 0) {
+                    System.arraycopy(replacement, 0, bytes, length - replacement.length, replacement.length);
+                }
+                return true;
+            }
+        };
     }
 
     @Test
