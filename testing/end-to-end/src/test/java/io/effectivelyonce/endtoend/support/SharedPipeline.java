@@ -21,9 +21,9 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
  * One pipeline for all test classes that don't stop its servers. Each class uses its own topics and connectors. Its
- * worker also has the Avro converter. Five more Connect clusters use the same broker, and run only while a test needs
- * them: a {@link SecuredWorker}, a {@link SpareCluster}, a {@link KillableWorker}, a {@link StockWorker} and a
- * {@link MigrationWorker}.
+ * worker also has the Avro converter. More Connect clusters use the same broker, and run only while a test needs them:
+ * a {@link SecuredWorker}, a {@link SpareCluster}, a {@link KillableWorker}, a {@link StockWorker}, the
+ * {@link UnchangedWorkers} and a {@link MigrationWorker}.
  */
 public final class SharedPipeline implements ParameterResolver {
     @Override
@@ -34,6 +34,7 @@ public final class SharedPipeline implements ParameterResolver {
                 || type == SpareCluster.class
                 || type == KillableWorker.class
                 || type == StockWorker.class
+                || type == UnchangedWorkers.class
                 || type == MigrationWorker.class;
     }
 
@@ -52,6 +53,9 @@ public final class SharedPipeline implements ParameterResolver {
         if (type == StockWorker.class) {
             return started.stock;
         }
+        if (type == UnchangedWorkers.class) {
+            return started.unchanged;
+        }
         if (type == MigrationWorker.class) {
             return started.migration;
         }
@@ -64,6 +68,7 @@ public final class SharedPipeline implements ParameterResolver {
         private final SpareCluster spare;
         private final KillableWorker killable;
         private final StockWorker stock;
+        private final UnchangedWorkers unchanged;
         private final MigrationWorker migration;
         private final Optional<Mailpit> mailpit;
 
@@ -76,6 +81,7 @@ public final class SharedPipeline implements ParameterResolver {
                 Path avro = AvroPlugin.in(checkout, Folder.emptied(tests.resolve("avro-plugin")));
                 SecuredWorker.Setup setup = SecuredWorker.setUp(checkout, Folder.emptied(tests.resolve("secured")));
                 SpareCluster.Setup spares = SpareCluster.setUp(checkout, Folder.emptied(tests.resolve("spare")));
+                Path connectorFiles = Folder.emptied(tests.resolve("standalone"));
                 MailProvider mail = MailProvider.withKeys();
                 mailpit = Mailpit.startIfAvailable(folder);
                 pipeline = Pipeline.start(
@@ -93,6 +99,7 @@ public final class SharedPipeline implements ParameterResolver {
                             plan.connect(worker -> KillableWorker.configure(worker, checkout, mail));
                             plan.connect(worker -> StockWorker.configure(worker, checkout));
                             plan.connect(worker -> MigrationWorker.configure(worker, checkout));
+                            UnchangedWorkers.addTo(plan, checkout, connectorFiles);
                             spares.applyTo(plan);
                         });
                 List<ConnectWorker> workers = pipeline.stack().workers();
@@ -100,7 +107,8 @@ public final class SharedPipeline implements ParameterResolver {
                 killable = new KillableWorker(workers.get(3), mail);
                 stock = new StockWorker(workers.get(4));
                 migration = new MigrationWorker(workers.get(5));
-                spare = spares.started(workers.subList(6, workers.size()));
+                unchanged = new UnchangedWorkers(workers.get(6), workers.get(7), connectorFiles);
+                spare = spares.started(workers.subList(8, workers.size()));
             } catch (SQLException | IOException | GeneralSecurityException e) {
                 throw new IllegalStateException("The shared pipeline did not start", e);
             }

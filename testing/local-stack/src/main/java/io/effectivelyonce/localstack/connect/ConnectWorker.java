@@ -7,23 +7,27 @@ import io.effectivelyonce.localstack.server.JavaServer;
 import io.effectivelyonce.localstack.server.Jdk;
 import io.effectivelyonce.localstack.server.Ports;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
- * A distributed Connect worker with plugins in a {@code plugin.path}. The workers of a stack form one cluster.
+ * A Connect worker with plugins in a {@code plugin.path}. By default, the workers of a stack form one cluster.
  *
  * <p>Its environment variables contain the addresses of the other servers of the stack: {@code POSTGRES_HOST},
  * {@code POSTGRES_PORT}, {@code POSTGRES_USER}, {@code POSTGRES_PASSWORD}, {@code ELASTICSEARCH_URL}.
  */
 public final class ConnectWorker extends JavaServer {
     private static final String PART = "worker";
-    private static final String MAIN = "org.apache.kafka.connect.cli.ConnectDistributed";
+    private static final String DISTRIBUTED = "org.apache.kafka.connect.cli.ConnectDistributed";
+    private static final String STANDALONE = "org.apache.kafka.connect.cli.ConnectStandalone";
     private static final String EXPORTER = "jmx-exporter";
 
     /**
@@ -220,7 +224,22 @@ rootLogger=INFO, out
             options.add("-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS");
         }
         String part = settings.partOr(PART);
-        return java(Jdk.current(), options, layout.target(part), lib(), MAIN, configuration());
+        String main = settings.connectorFiles().isPresent() ? STANDALONE : DISTRIBUTED;
+        List<String> command =
+                new ArrayList<>(java(Jdk.current(), options, layout.target(part), lib(), main, configuration()));
+        settings.connectorFiles().map(ConnectWorker::jsonFiles).ifPresent(command::addAll);
+        return command;
+    }
+
+    private static List<String> jsonFiles(Path folder) {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.map(Path::toString)
+                    .filter(file -> file.endsWith(".json"))
+                    .sorted()
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** The folder with the worker's Kafka jars. */

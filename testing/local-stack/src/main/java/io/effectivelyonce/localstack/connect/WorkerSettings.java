@@ -37,6 +37,7 @@ public final class WorkerSettings extends BaseSettings<WorkerSettings> {
     private final Map<String, String> environment = new LinkedHashMap<>();
     private Optional<String> part = Optional.empty();
     private Optional<Path> exporterRules = Optional.empty();
+    private Optional<Path> connectorFiles = Optional.empty();
     private RestAccess access = RestAccess.OPEN;
     private boolean later;
     private boolean usesDefaults = true;
@@ -76,6 +77,20 @@ public final class WorkerSettings extends BaseSettings<WorkerSettings> {
     public WorkerSettings unchangedProperties(Path file) {
         usesDefaults = false;
         return read(file);
+    }
+
+    /** Sets the worker's properties from a map, as {@link #unchangedProperties(Path)} does from a file. */
+    public WorkerSettings unchangedProperties(Map<String, String> base) {
+        usesDefaults = false;
+        return properties(base);
+    }
+
+    /** Runs a standalone worker, which at each start deploys the JSON files that this folder has then. */
+    public WorkerSettings standalone(Path folder) {
+        connectorFiles = Optional.of(folder);
+        return set(
+                "offset.storage.file.filename",
+                folder.resolve("connect.offsets").toString());
     }
 
     private WorkerSettings read(Path file) {
@@ -198,6 +213,10 @@ public final class WorkerSettings extends BaseSettings<WorkerSettings> {
 
     Map<String, String> environment() {
         return Collections.unmodifiableMap(environment);
+    }
+
+    Optional<Path> connectorFiles() {
+        return connectorFiles;
     }
 
     Optional<Path> exporterRules() {
