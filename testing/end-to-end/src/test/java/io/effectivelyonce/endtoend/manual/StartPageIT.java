@@ -3,6 +3,7 @@ package io.effectivelyonce.endtoend.manual;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.endtoend.Checkout;
 import io.effectivelyonce.endtoend.environment.Pipeline;
 import io.effectivelyonce.endtoend.support.CommandLineTools;
@@ -122,11 +123,11 @@ class StartPageIT {
     }
 
     @Test
-    void theReadmesConfigurationWritesOneRowForAnEventThatIsSentTwice() throws Exception {
+    void runsConfigurationAndRepairOfReadme() throws Exception {
         Matcher event = Pattern.compile("The record `(.*?)`")
                 .matcher(Files.readString(CHECKOUT.root().resolve("README.md")));
         assertThat(event.find()).isTrue();
-        List<Block> blocks = blocks("README.md", "A configuration", "What the demo prints");
+        List<Block> blocks = blocks("README.md", "A configuration", "A repair");
         assertThat(blocks).extracting(Block::language).containsExactly("sql", "json");
         typed("psql -c 'create database shop'\npsql shop -c '" + blocks.get(0).text() + "'\n"
                 + "kafka-topics.sh --bootstrap-server $KAFKA --create --topic readme-payments\n"
@@ -144,6 +145,34 @@ class StartPageIT {
 
         new RawTopic(kafka, "readme-payments").awaitReadBy("payments");
         assertThat(typed("psql shop -At -c 'select * from payments'")).isEqualTo("order-1|42.50\n");
+
+        repair(event.group(1).replace("8d90", "8d91").replace("order-1", "order-2"));
+        assertThat(typed("psql shop -At -c 'select * from payments order by 1'"))
+                .isEqualTo("order-1|42.50\norder-2|12.50\n");
+    }
+
+    /** Gives the README's sink a queue, sends this payment with an invalid amount, and types the README's repair. */
+    private static void repair(String payment) throws IOException, InterruptedException {
+        String options = new ObjectMapper().writeValueAsString(GoLivePipeline.sinkOptions("readme-payments"));
+        typed("curl -f -X PATCH -H 'Content-Type: application/json' --data '" + options
+                + "' $CONNECT/connectors/payments/config");
+        typed("echo '" + payment.replace("42.50", "\"12,50\"")
+                + "' | kafka-console-producer.sh --bootstrap-server $KAFKA --topic readme-payments");
+        Files.writeString(folder.resolve("fixed.json"), payment.replace("42.50", "12.50"));
+        new RawTopic(kafka, "readme-payments").awaitReadBy("payments");
+
+        String shown = blocks("README.md", "A repair", "What the demo prints")
+                .get(0)
+                .text()
+                .replace("payments:0", "readme-payments:0");
+        StringBuilder printed = new StringBuilder();
+        for (String line : shown.lines().filter(line -> line.startsWith("$ ")).toList()) {
+            // The CLI exits with 1 while a dead letter is open.
+            printed.append(line).append('\n').append(typed(line.substring(2) + " || [ $? = 1 ]"));
+        }
+        // An ellipsis stands for text that the README leaves out.
+        assertThat(printed.toString().replaceAll("\\s+", " "))
+                .containsSubsequence(shown.replaceAll("\\s+", " ").split("…", -1));
     }
 
     /** The code blocks between two headings. */

@@ -9,18 +9,23 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A flowchart from left to right. It supports only boxes with text, arrows and the class {@code plugin} of Mermaid's
- * language.
+ * A flowchart from left to right. It supports only boxes with text, emphasised lines, arrows, subgraphs within one
+ * column and the class {@code plugin} of Mermaid's language.
  */
 final class Flowchart {
     private static final Pattern BOX = Pattern.compile("(\\w+)\\[\"([^\"]+)\"](:::plugin)?");
     private static final Pattern ARROW = Pattern.compile("(\\w+) --> (\\w+)");
+    private static final Pattern SUBGRAPH = Pattern.compile("subgraph \\w+\\[\"([^\"]+)\"]");
+    private static final double PADDING = 7;
     private static final double WIDTH = 174;
     private static final double LINE = 17;
-    private static final double GAP = 30;
+    private static final double GAP = 40;
 
     private final Map<String, Box> boxes = new LinkedHashMap<>();
     private final List<Arrow> arrows = new ArrayList<>();
+    private final List<Subgraph> subgraphs = new ArrayList<>();
+
+    private record Subgraph(String title, List<Box> boxes) {}
 
     private record Arrow(Box from, Box to) {}
 
@@ -49,11 +54,19 @@ final class Flowchart {
     }
 
     Flowchart(String text) {
+        List<Box> members = new ArrayList<>();
         for (String line : text.lines().skip(1).map(String::strip).toList()) {
             Matcher box = BOX.matcher(line);
             Matcher arrow = ARROW.matcher(line);
-            if (box.matches()) {
+            Matcher subgraph = SUBGRAPH.matcher(line);
+            if (subgraph.matches()) {
+                members = new ArrayList<>();
+                subgraphs.add(new Subgraph(subgraph.group(1), members));
+            } else if (line.equals("end")) {
+                members = new ArrayList<>();
+            } else if (box.matches()) {
                 boxes.put(box.group(1), new Box(List.of(box.group(2).split("<br>")), box.group(3) != null));
+                members.add(boxes.get(box.group(1)));
             } else if (arrow.matches()) {
                 arrows.add(new Arrow(boxes.get(arrow.group(1)), boxes.get(arrow.group(2))));
             } else {
@@ -65,6 +78,7 @@ final class Flowchart {
     String svg(String title) {
         double height = arrange();
         Svg svg = new Svg(title);
+        subgraphs.forEach(subgraph -> frame(subgraph, svg));
         for (Arrow arrow : arrows) {
             svg.arrow(arrow.from.x() + WIDTH, arrow.from.middle(), arrow.to.x(), arrow.to.middle());
         }
@@ -72,12 +86,22 @@ final class Flowchart {
             svg.rectangle(box.own ? "own" : "box", box.x(), box.y, WIDTH, box.height());
             double y = box.y + LINE + 5;
             for (String line : box.lines) {
-                svg.text(y < box.y + LINE + 6 ? "strong" : "soft", "middle", box.x() + WIDTH / 2, y, line);
+                String style = line.startsWith("<em>") ? "emphasis" : "soft";
+                String text = line.replaceAll("</?em>", "");
+                svg.text(y < box.y + LINE + 6 ? "strong" : style, "middle", box.x() + WIDTH / 2, y, text);
                 y += LINE;
             }
         }
         double right = boxes.values().stream().mapToDouble(Box::x).max().orElseThrow() + WIDTH + 1;
         return svg.drawn(right, height);
+    }
+
+    private static void frame(Subgraph subgraph, Svg svg) {
+        Box first = subgraph.boxes.get(0);
+        Box last = subgraph.boxes.get(subgraph.boxes.size() - 1);
+        double top = first.y - LINE - PADDING;
+        svg.rectangle("frame", first.x() - PADDING, top, WIDTH + 2 * PADDING, last.y + last.height() + PADDING - top);
+        svg.text("strong", "middle", first.x() + WIDTH / 2, top + LINE, subgraph.title);
     }
 
     /** Sets the position of each box, and returns the height of the chart. */
@@ -103,9 +127,10 @@ final class Flowchart {
         columns.values().forEach(column -> {
             double share = rows * row / column.size();
             for (int at = 0; at < column.size(); at++) {
-                column.get(at).y = at * share + (share - column.get(at).height()) / 2;
+                column.get(at).y = LINE + at * share + (share - column.get(at).height()) / 2;
             }
         });
-        return rows * row;
+        // The first line is for the title of a subgraph.
+        return LINE + rows * row;
     }
 }

@@ -9,6 +9,8 @@ final class Svg {
             text { font: 13px system-ui, sans-serif; fill: #1d2733 }
             .strong { font-weight: 650 }
             .soft { fill: #586575 }
+            .emphasis { fill: #b3261e }
+            .frame { fill: none; stroke: #7d8a99; stroke-dasharray: 5 4 }
             .box { fill: #f4f6f8; stroke: #c3ccd6 }
             .own { fill: #d8eeee; stroke: #0a6a70 }
             .bar { fill: #a9b5c2 }
@@ -18,6 +20,7 @@ final class Svg {
             @media (prefers-color-scheme: dark) {
             text { fill: #dde3ea }
             .soft { fill: #9aa7b5 }
+            .emphasis { fill: #ffa198 }
             .box { fill: #1d242c; stroke: #465361 }
             .own { fill: #123b3d; stroke: #62c4c3 }
             .bar { fill: #5c6a79 }
