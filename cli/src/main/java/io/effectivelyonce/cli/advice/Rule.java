@@ -9,6 +9,9 @@ import java.util.Optional;
  * events.
  */
 interface Rule {
+    /** Begins a remedy that changes the workers' properties, which an application's team often can't do. */
+    String ASK_OWNER = "ask the workers' owner for ";
+
     Optional<String> check(Settings settings);
 
     static Optional<String> adviseIf(boolean unsafe, String advice) {

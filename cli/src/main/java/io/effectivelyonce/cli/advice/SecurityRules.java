@@ -24,7 +24,7 @@ final class SecurityRules {
     private static final String SAME_MACHINE = "(?i)((localhost|127(\\.\\d+){3}|\\[?::1]?)(:\\d+)?(,|$))*";
     private static final String RISK =
             "another server could pose as the database; once the database has a certificate for"
-                    + " its host name and the workers have the authority's FILE, ";
+                    + " its host name and the workers' owner has installed the authority's FILE, ";
 
     private static final String TRUSTS_ALL = "org.postgresql.ssl.NonValidatingFactory";
     private static final String REMOVE_FACTORY =
@@ -43,8 +43,9 @@ final class SecurityRules {
                 .toList();
         return adviseIf(
                 !visible.isEmpty(),
-                "Connect's REST API and its config topic show the secret in " + String.join(" and ", visible)
-                        + "; use a reference, as in docs/reference/deployment.md#secrets");
+                "Connect's REST API and its config topic show the secret in " + String.join(" and ", visible) + "; "
+                        + (settings.lacksProviders() ? Rule.ASK_OWNER + "config.providers, and then " : "")
+                        + "use a reference, as in docs/reference/deployment.md#secrets");
     }
 
     static Optional<String> tlsOfDebezium(Settings source) {

@@ -24,7 +24,7 @@ final class SinkRules {
     static Optional<String> isolation(Settings sink) {
         String own = "consumer.override.isolation.level";
         String level = sink.has(own) ? sink.value(own) : sink.ofWorker("consumer.isolation.level");
-        String remedy = sink.mayOverride(own) ? "set " + own : "restart the workers with consumer.isolation.level";
+        String remedy = sink.mayOverride(own) ? "set " + own : Rule.ASK_OWNER + "consumer.isolation.level";
         return adviseIf(
                 !level.equalsIgnoreCase("read_committed"),
                 "the sink applies the records of aborted Kafka transactions; " + remedy + "=read_committed");

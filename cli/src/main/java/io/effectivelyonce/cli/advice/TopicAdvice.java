@@ -166,7 +166,7 @@ public final class TopicAdvice {
         String own = "producer.override.max.request.size";
         String configured = sink.has(own) ? sink.value(own) : sink.ofWorker("producer.max.request.size");
         long limit = configured.matches("\\d{1,10}") ? Long.parseLong(configured) : DEFAULT_REQUEST_BYTES;
-        String remedy = sink.mayOverride(own) ? "set " + own : "restart the workers with producer.max.request.size";
+        String remedy = sink.mayOverride(own) ? "set " + own : Rule.ASK_OWNER + "producer.max.request.size";
         return adviseIf(
                 limit + LOG_OVERHEAD_BYTES < largestRecord(),
                 "the producer of dead letters refuses large records that the sink's topics accept, and Connect drops"

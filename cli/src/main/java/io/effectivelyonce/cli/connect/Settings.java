@@ -92,6 +92,11 @@ public final class Settings {
                 option, worker.option(option).orElseThrow(() -> new CommandException("--worker-config is missing")));
     }
 
+    /** Returns whether the worker is known to resolve no references. */
+    public boolean lacksProviders() {
+        return worker.option("config.providers").equals(Optional.of(""));
+    }
+
     /** Returns whether the worker is known to accept this override of a Kafka client's setting. */
     public boolean mayOverride(String option) {
         return has(option)

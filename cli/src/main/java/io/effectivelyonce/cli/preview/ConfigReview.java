@@ -65,7 +65,8 @@ public record ConfigReview(List<String> shared, Optional<List<String>> changed, 
 
     private static List<String> advice(Sink sink, Connector inUse, List<String> topicAdvice) {
         List<String> advice = new ArrayList<>(topicAdvice);
-        advice.addAll(UnsafeSettings.of(sink.settings(), inUse, sink.cluster().report()));
+        advice.addAll(UnsafeSettings.of(
+                sink.settings(), inUse, List::of, sink.cluster().report()));
         return advice;
     }
 }

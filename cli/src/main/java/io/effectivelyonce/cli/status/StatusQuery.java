@@ -83,7 +83,7 @@ public final class StatusQuery {
             status.health = ConnectHealth.of(connector)
                     .orElse(new Health(Health.State.CANNOT_KNOW, Texts.messageOf(e), "repair that, and ask again"));
         }
-        status.advice.addAll(UnsafeSettings.of(connector, cluster.worker(), cluster.report()));
+        status.advice.addAll(UnsafeSettings.of(connector, cluster));
         return status;
     }
 

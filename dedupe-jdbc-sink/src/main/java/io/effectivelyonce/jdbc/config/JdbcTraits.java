@@ -90,6 +90,11 @@ final class JdbcTraits extends SinkTraits {
     }
 
     @Override
+    public boolean reliesOnOffsets() {
+        return super.reliesOnOffsets() || (!hasClaims && values.is(PK_MODE, "kafka"));
+    }
+
+    @Override
     public Optional<String> versionSource() {
         return isTableMode ? values.optional(VERSION_FROM) : Optional.empty();
     }

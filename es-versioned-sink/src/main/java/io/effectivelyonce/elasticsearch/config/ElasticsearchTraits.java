@@ -68,6 +68,11 @@ final class ElasticsearchTraits extends SinkTraits {
     }
 
     @Override
+    public boolean reliesOnOffsets() {
+        return super.reliesOnOffsets() || ignoresKey || values.getList(ID_FROM).contains("offset");
+    }
+
+    @Override
     public Optional<String> versionSource() {
         return writesOnce ? Optional.empty() : Optional.of(text(VERSION_FROM));
     }

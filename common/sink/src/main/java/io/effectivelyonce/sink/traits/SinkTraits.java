@@ -2,6 +2,7 @@ package io.effectivelyonce.sink.traits;
 
 import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.core.config.RawOptions;
+import io.effectivelyonce.sink.event.EventIdOptions;
 import io.effectivelyonce.sink.filter.EventFilter;
 import io.effectivelyonce.sink.selector.Selector;
 import io.effectivelyonce.sink.selector.SelectorSyntaxException;
@@ -89,6 +90,12 @@ public abstract class SinkTraits {
     public final boolean hasVersionsOfProducer() {
         return hasVersions()
                 && !List.of("offset", "timestamp").contains(versionSource().orElseThrow());
+    }
+
+    /** Returns whether an id or a version comes from the offset, which is new for an event that is published again. */
+    public boolean reliesOnOffsets() {
+        return versionSource().equals(Optional.of("offset"))
+                || (comparesIds() && values.getList(EventIdOptions.FROM).contains("offset"));
     }
 
     /** Returns the options that let the sink create the tables of its own that it uses. */

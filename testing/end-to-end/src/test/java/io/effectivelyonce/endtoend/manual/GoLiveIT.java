@@ -72,6 +72,11 @@ class GoLiveIT {
             pipeline.awaitEffects(500);
             assertThat(pipeline.verify()).contains("1 dismissed", "duplicate");
             pipeline.awaitEffects(500);
+
+            if (worker.equals(workers.distributed())) {
+                assertThat(pipeline.statusOfSourceBesideOffsetSink("another")).doesNotContain("exactly.once");
+                assertThat(pipeline.statusOfSourceBesideOffsetSink(name)).contains("exactly.once");
+            }
         }
     }
 }

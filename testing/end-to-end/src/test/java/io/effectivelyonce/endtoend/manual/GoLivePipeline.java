@@ -210,6 +210,16 @@ final class GoLivePipeline implements AutoCloseable {
         return shell.paste("effectively-once verify");
     }
 
+    /** Adds a stopped sink with offsets as versions, for the topic of this aggregate type. */
+    String statusOfSourceBesideOffsetSink(String type) throws IOException {
+        return shell.paste("""
+                jq '.name = "%2$s-offsets" | .initial_state = "STOPPED" | .config += {"version.from": "offset",
+                  "topics": "outbox.event.%2$s", "index.name.format": "%2$s-offsets"}' %1$s-search.json |
+                  curl -fsS -H 'Content-Type: application/json' --data @- $CONNECT/connectors
+                curl -fsS $CONNECT/connectors/%2$s-offsets/status
+                effectively-once status --verbose %1$s-outbox""".formatted(name, type));
+    }
+
     @Override
     public void close() {
         try (shell) {
