@@ -1,11 +1,18 @@
 package io.effectivelyonce.smtp;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.sink.testing.AbstractSinkIT;
+import io.effectivelyonce.sink.testing.ExtremeRecords;
+import io.effectivelyonce.sink.testing.SinkRecords;
+import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import io.effectivelyonce.sink.testing.Waiting;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 class SmtpSinkIT extends AbstractSinkIT {
@@ -49,5 +56,36 @@ class SmtpSinkIT extends AbstractSinkIT {
     @Override
     protected void reconnect() {
         server.replyAsUsual();
+    }
+
+    @Test
+    void sendsOrRejectsEveryRecord() {
+        Map<String, String> config = TestConfigs.of(server.port(), postgres);
+        config.putAll(Map.of(
+                "mail.to",
+                "${name ?? Ann} <${to ?? ann@example.com}>",
+                "mail.subject",
+                "About ${subject?}",
+                "mail.headers",
+                "X-Note: ${remark?}",
+                "mail.attachment.content",
+                "${file?}",
+                "mail.attachment.name",
+                "file.bin",
+                "template.locale",
+                "${locale ?? en}",
+                "template.text",
+                "Hello {{note?}} {{#list?}}{{.}}{{/list?}}",
+                "template.html",
+                "<p>{{#format.date}}{{at?}}{{/format.date}} {{#format.number}}{{sum?}}{{/format.number}}"));
+        try (SinkTaskHarness task = SinkTaskHarness.start(SmtpSinkTask::new, config)) {
+            long applied = new ExtremeRecords(SinkRecords.topic("mails"))
+                    .withValuesIn(
+                            List.of("note", "name", "to", "subject", "remark", "file", "locale", "list", "at", "sum"))
+                    .withNames()
+                    .assertWrittenOrInvalid(task);
+
+            assertThat(server.mails().size()).isEqualTo(applied);
+        }
     }
 }

@@ -15,6 +15,7 @@ import io.effectivelyonce.jdbc.guarantees.crashes.AbstractOutageIT;
 import io.effectivelyonce.jdbc.guarantees.crashes.AbstractRandomEventsIT;
 import io.effectivelyonce.jdbc.guarantees.crashes.AbstractRandomRowsIT;
 import io.effectivelyonce.jdbc.guarantees.errors.AbstractExpectedRowsIT;
+import io.effectivelyonce.jdbc.guarantees.errors.AbstractExtremeValuesIT;
 import io.effectivelyonce.jdbc.guarantees.errors.AbstractPoisonIT;
 import io.effectivelyonce.jdbc.guarantees.errors.AbstractUnlistedErrorsIT;
 import io.effectivelyonce.jdbc.guarantees.statements.AbstractGeneratedIdsIT;
@@ -100,6 +101,13 @@ abstract class AbstractGuaranteesIT {
     @Tag("smoke")
     class Poison extends AbstractPoisonIT {
         Poison() {
+            super(server());
+        }
+    }
+
+    @Nested
+    class Extremes extends AbstractExtremeValuesIT {
+        Extremes() {
             super(server());
         }
     }
