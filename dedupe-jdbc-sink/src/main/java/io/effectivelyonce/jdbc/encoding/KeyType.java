@@ -12,6 +12,9 @@ public enum KeyType {
     /** The values are sorted as text, although the server may have another order, as for an enum. */
     OTHER;
 
+    /** A longer number is sorted as text, because the time to parse it grows with the square of its length. */
+    private static final int LONGEST_NUMBER = 1_000;
+
     /** Returns the number or the text by which a value is sorted, or null for null. */
     public Comparable<?> sortable(String text) {
         if (text == null) {
@@ -25,6 +28,9 @@ public enum KeyType {
     }
 
     private static Comparable<?> number(String text) {
+        if (text.length() > LONGEST_NUMBER) {
+            return text;
+        }
         try {
             return new BigDecimal(text);
         } catch (NumberFormatException e) {

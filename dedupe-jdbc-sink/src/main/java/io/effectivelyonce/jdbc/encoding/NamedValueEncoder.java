@@ -3,6 +3,7 @@ package io.effectivelyonce.jdbc.encoding;
 import io.effectivelyonce.sink.MemoryErrorClassifier;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.selector.SelectedValue;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -15,6 +16,7 @@ public final class NamedValueEncoder {
 
     private final boolean decodesJson;
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
+    private final Set<List<String>> warnedOfValues = ConcurrentHashMap.newKeySet();
 
     /**
      * @param decodesJson whether logical types within JSON values, such as Debezium's timestamps, are decoded as the
@@ -32,11 +34,18 @@ public final class NamedValueEncoder {
     public String of(SelectedValue selected, ColumnType type, Supplier<String> name) {
 
         try {
-            return type.encode(selected, decodesJson, warning -> warnOnce(name.get(), warning));
+            return type.encode(selected, decodesJson, warning -> warnOnceOfEach(name.get(), warning));
         } catch (RecordException error) {
             throw error.withContext(name.get());
         } catch (StackOverflowError | OutOfMemoryError e) {
             throw MemoryErrorClassifier.exception(e).withContext(name.get());
+        }
+    }
+
+    /** A type has a few fixed warnings, and one of them must not hide another. */
+    private void warnOnceOfEach(String name, String warning) {
+        if (warnedOfValues.add(List.of(name, warning))) {
+            LOG.warn("{}: {}", name, warning);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc.event;
 
 import io.effectivelyonce.core.data.ConnectValues;
+import io.effectivelyonce.core.data.Decimals;
 import io.effectivelyonce.jdbc.encoding.JsonEncoder;
 import io.effectivelyonce.jdbc.encoding.KeyType;
 import io.effectivelyonce.sink.selector.SelectedValue;
@@ -46,8 +47,8 @@ public record SortKey(List<Comparable<?>> parts) implements Comparable<SortKey> 
             return (String) value;
         }
         if (value instanceof Number number) {
-            return Double.isFinite(number.doubleValue()) || number instanceof BigDecimal
-                    ? new BigDecimal(number.toString())
+            return number instanceof BigDecimal || Double.isFinite(number.doubleValue())
+                    ? Decimals.of(number)
                     : number.toString();
         }
         if (value instanceof Date time) {

@@ -1,5 +1,6 @@
 package io.effectivelyonce.jdbc.table;
 
+import io.effectivelyonce.jdbc.encoding.ColumnType;
 import io.effectivelyonce.jdbc.encoding.NamedValueEncoder;
 import io.effectivelyonce.jdbc.row.ColumnValue;
 import io.effectivelyonce.jdbc.row.RowChange;
@@ -56,7 +57,7 @@ public record EncodedChange(
                 kept.add(column.name());
             } else if (shape != null && !shape.generated()) {
                 names.add(column.name());
-                textValues.add(text(column, shape, encoder));
+                textValues.add(text(column, shape.type(), encoder));
             }
         }
         List<String> key = new ArrayList<>(change.key().size());
@@ -64,7 +65,7 @@ public record EncodedChange(
             if (column.convertedHeader()) {
                 refuseAsText(column, definition);
             }
-            key.add(text(column, definition.column(column.name()), encoder));
+            key.add(text(column, definition.column(column.name()).type().inKey(), encoder));
         }
         return new EncodedChange(
                 index,
@@ -94,8 +95,8 @@ public record EncodedChange(
         }
     }
 
-    private static String text(ColumnValue column, ColumnShape shape, NamedValueEncoder encoder) {
-        return encoder.of(column.value(), shape.type(), () -> "column " + ColumnValue.quoted(column.name()));
+    private static String text(ColumnValue column, ColumnType type, NamedValueEncoder encoder) {
+        return encoder.of(column.value(), type, () -> "column " + ColumnValue.quoted(column.name()));
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.effectivelyonce.elasticsearch.document;
 
+import io.effectivelyonce.core.data.ConnectValues;
+import io.effectivelyonce.core.data.Decimals;
 import io.effectivelyonce.elasticsearch.index.MappedField;
 import java.math.BigDecimal;
 import java.util.Optional;
@@ -40,15 +42,14 @@ final class Coercion {
         if (value instanceof String text) {
             return !PLAIN_NUMBER.matcher(text).matches() || rounds(new BigDecimal(text), type);
         }
-        Optional<String> digits = value instanceof Number
-                ? Optional.of(value.toString())
-                : Optional.of(value).filter(PrimaryKeyText::isDecimal).flatMap(PrimaryKeyText::of);
-        return digits.filter(number -> rounds(new BigDecimal(number), type)).isPresent();
+        Optional<BigDecimal> exact =
+                value instanceof Number number ? Optional.of(Decimals.of(number)) : ConnectValues.decimal(value);
+        return exact.filter(number -> rounds(number, type)).isPresent();
     }
 
     private static boolean rounds(BigDecimal number, String type) {
         if (WHOLE.contains(type)) {
-            return number.stripTrailingZeros().scale() > 0;
+            return number.scale() > 0 && Decimals.withoutTrailingZeros(number).scale() > 0;
         }
         float indexed = number.floatValue();
         return type.equals("float")

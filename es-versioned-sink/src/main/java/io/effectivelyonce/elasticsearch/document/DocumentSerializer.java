@@ -1,6 +1,7 @@
 package io.effectivelyonce.elasticsearch.document;
 
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import io.effectivelyonce.core.Surrogates;
 import io.effectivelyonce.core.data.ConnectValues;
 import io.effectivelyonce.sink.RecordException;
@@ -25,6 +26,12 @@ import org.apache.kafka.connect.data.Struct;
  * must be a single object and is sent unchanged, except for line breaks.
  */
 final class DocumentSerializer {
+    /**
+     * JSON text has the same limit as parsed records, because a few thousand levels overflow the stack of Elasticsearch
+     * 7.
+     */
+    private static final int MAX_DEPTH = StreamReadConstraints.DEFAULT_MAX_DEPTH;
+
     private DocumentSerializer() {}
 
     /**
@@ -35,7 +42,7 @@ final class DocumentSerializer {
      */
     static void write(Schema schema, Object value, ValueFormat format, JsonLineBuffer line) {
         if (value instanceof Struct || value instanceof Map) {
-            ConnectJsonWriter.write(schema, value, format, line.json());
+            ConnectJsonWriter.write(schema, value, format, line.json(), MAX_DEPTH);
         } else if (value instanceof String text) {
             line.append(format.unavailable().requireNotIn(oneLine(text)));
         } else if (value instanceof byte[] bytes) {
@@ -75,6 +82,10 @@ final class DocumentSerializer {
             if (!content.single()) {
                 throw new RecordException(
                         "the value has more text after its JSON object; a document must be one object");
+            }
+            if (content.depth() > MAX_DEPTH) {
+                throw new RecordException(
+                        "the value is nested deeper than " + MAX_DEPTH + " levels; flatten it in the producer");
             }
         } catch (CharacterCodingException e) {
             throw new RecordException("the value's bytes are not valid UTF-8; a document must be JSON in UTF-8");

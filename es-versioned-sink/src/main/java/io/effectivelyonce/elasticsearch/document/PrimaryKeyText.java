@@ -1,6 +1,7 @@
 package io.effectivelyonce.elasticsearch.document;
 
 import io.effectivelyonce.core.data.ConnectValues;
+import io.effectivelyonce.core.data.Decimals;
 import io.effectivelyonce.core.data.LogicalType;
 import java.math.BigDecimal;
 import java.util.Date;
@@ -36,7 +37,10 @@ final class PrimaryKeyText {
     }
 
     private static Optional<String> plain(BigDecimal decimal) {
-        BigDecimal shortest = decimal.stripTrailingZeros();
+        if (Decimals.wholeDigits(decimal) > MAX_DIGITS) {
+            return Optional.empty();
+        }
+        BigDecimal shortest = Decimals.withoutTrailingZeros(decimal);
         return Math.abs((long) shortest.scale()) > MAX_DIGITS
                 ? Optional.empty()
                 : Optional.of(shortest.toPlainString());

@@ -9,6 +9,7 @@ import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.json.JsonLineBuffer;
 import io.effectivelyonce.sink.json.UnavailableValue;
 import io.effectivelyonce.sink.json.ValueFormat;
+import io.effectivelyonce.sink.testing.ExtremeValues;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
@@ -26,6 +27,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.data.Time;
@@ -217,8 +219,17 @@ class DocumentSerializerTest {
     }
 
     @Example
-    void jsonTextHasOnlyTheServersLimitsForDepthAndLength() {
-        String deep = "{\"a\":" + "[".repeat(5_000) + "]".repeat(5_000) + "}";
+    void limitsDepthOfJsonText() {
+        String lists = "[".repeat(1_000) + "]".repeat(1_000);
+        SchemaAndValue row = ExtremeValues.struct(SchemaBuilder.struct(), Map.of("a", ExtremeValues.json(lists)));
+
+        assertFault("{\"a\":" + lists + "}", "deeper than 1000 levels");
+        assertThatThrownBy(() -> written(row.schema(), row.value())).hasMessageContaining("at /a is nested deeper");
+    }
+
+    @Example
+    void leavesLengthsToServer() {
+        String deep = "{\"a\":" + "[".repeat(999) + "]".repeat(999) + "}";
         String name = "{\"" + "n".repeat(100_000) + "\":1}";
         String number = "{\"a\":" + "9".repeat(5_000) + "}";
         for (String text : List.of(deep, name, number)) {

@@ -1,5 +1,6 @@
 package io.effectivelyonce.http.request;
 
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import io.effectivelyonce.core.Surrogates;
 import io.effectivelyonce.core.data.ConnectValues;
 import io.effectivelyonce.delivery.template.ValueWriter;
@@ -9,6 +10,7 @@ import io.effectivelyonce.http.config.RequestConfig.BodyFormat;
 import io.effectivelyonce.http.template.FormFields;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.json.JsonObjects;
+import io.effectivelyonce.sink.json.JsonText;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -92,6 +94,8 @@ final class RequestBodyRenderer {
             Map<String, Object> document = JsonObjects.object(body);
             put(document, keyField, key);
             return utf8(JsonObjects.text(document));
+        } catch (StreamConstraintsException e) {
+            throw new RecordException("it " + JsonText.problem(e) + "; correct the record");
         } catch (IOException e) {
             throw new RecordException("it is not a JSON object, so " + IdempotencyOptions.BODY_FIELD
                     + " can't be added; use a template for the body");

@@ -70,7 +70,7 @@ public final class FormTemplate implements BodyTemplate {
     private static Optional<String> encoded(Field field, SinkRecord record, ValueWriter values) {
         return field.value()
                 .single()
-                .map(only -> values.select(only, record))
+                .map(only -> values.selectForJson(only, record))
                 .filter(found -> found.value() instanceof List
                         || found.value() instanceof Map
                         || found.value() instanceof Struct)

@@ -141,13 +141,14 @@ public final class JsonTemplate implements BodyTemplate {
     private record Value(Placeholder placeholder) implements Node {
         @Override
         public void write(SinkRecord record, ValueWriter values, JsonGenerator json) throws IOException {
-            SelectedValue found = values.select(placeholder, record);
+            SelectedValue found = values.selectForJson(placeholder, record);
             values.write(found.schema(), found.value(), json);
         }
 
         @Override
         public boolean isAbsent(SinkRecord record, ValueWriter values) {
-            return values.isLeftOut(placeholder, record);
+            return placeholder.isOptional()
+                    && !values.selectForJson(placeholder, record).hasValue();
         }
     }
 

@@ -8,6 +8,7 @@ import io.effectivelyonce.http.config.HttpSinkConfig;
 import io.effectivelyonce.http.testing.Records;
 import io.effectivelyonce.sink.RecordConverter.Converted;
 import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.testing.ExtremeValues;
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.Unions;
 import java.math.BigDecimal;
@@ -245,5 +246,24 @@ class TemplatesTest {
                         new Struct(order).put("tags", tags).put("note", note),
                         text("{{#tags}}{{.}}{{/tags}}{{#note}}never{{/note}}")))
                 .isEqualTo("ab");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        null   | a{{note?}}                                  | ${template.text}  | ["a"]
+        ' null'| {{note ?? none}}                            | ${template.text}  | ["none"]
+        null   | {{#note}}a{{/note}}{{^note}}b{{/note}}      | ${template.text}  | ["b"]
+        null   | ''                                          | a${note?}         | ["a"]
+        null   | ''                                          | a ${note ?? none} | ["a none"]
+        null   | ''                                          | ${note?}          | [null]
+        '"null"' | {{note?}}                                 | ${template.text}  | ["null"]
+        ' 1e2 '| {{note}}                                    | ${template.text}  | ["100"]
+        """)
+    void readsScalarsOfJsonColumn(String json, String mustache, String text, String expected) {
+        Object value = ExtremeValues.struct(SchemaBuilder.struct(), Map.of("note", ExtremeValues.json(json)))
+                .value();
+
+        assertThat(body(value, Map.of("request.body", "[\"" + text + "\"]", "template.text", mustache)))
+                .isEqualTo(expected);
     }
 }

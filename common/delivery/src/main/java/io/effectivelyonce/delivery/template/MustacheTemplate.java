@@ -1,5 +1,6 @@
 package io.effectivelyonce.delivery.template;
 
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.samskivert.mustache.Mustache;
 import com.samskivert.mustache.MustacheException;
 import com.samskivert.mustache.Template;
@@ -7,6 +8,7 @@ import io.effectivelyonce.core.config.OptionRules;
 import io.effectivelyonce.core.config.OptionValues;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.json.JsonObjects;
+import io.effectivelyonce.sink.json.JsonText;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import java.io.IOException;
 import java.util.Arrays;
@@ -89,6 +91,9 @@ public final class MustacheTemplate {
                     : e;
         } catch (RecordException e) {
             throw e.withContext(variant.option());
+        } catch (StreamConstraintsException e) {
+            throw new RecordException(
+                    "the result of " + variant.option() + " " + JsonText.problem(e) + "; correct the record");
         } catch (IOException e) {
             throw new RecordException(
                     variant.option() + " doesn't give valid JSON; put quotes around text, as in \"{{name}}\", and"

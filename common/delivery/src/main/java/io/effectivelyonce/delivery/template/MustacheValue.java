@@ -52,7 +52,7 @@ record MustacheValue(
     /** The value of a tag within this one. */
     MustacheValue select(Placeholder inner, Selector inItem) {
         SinkRecord record = formatter.record();
-        SelectedValue selected = inner.orDefault(find(inner, inItem));
+        SelectedValue selected = inner.orDefault(JsonNulls.unwrap(find(inner, inItem)));
         if (!selected.present() && inner.isRequired()) {
             inItem.nearMiss(record, item)
                     .or(() -> inner.selector().nearMiss(record, item))
@@ -97,7 +97,7 @@ record MustacheValue(
         if (value instanceof List<?> list) {
             Schema schema = repeated.schema() == null ? null : repeated.schema().valueSchema();
             return Optional.of(list.stream()
-                    .map(element -> SelectedValue.of(schema, element))
+                    .map(element -> JsonNulls.unwrap(SelectedValue.of(schema, element)))
                     .map(element -> new MustacheValue(formatter, tag, element, element, section))
                     .toList());
         }

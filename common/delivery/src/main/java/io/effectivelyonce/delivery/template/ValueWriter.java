@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import io.effectivelyonce.core.data.ConnectValues;
 import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.json.ConnectJsonWriter;
+import io.effectivelyonce.sink.json.JsonText;
 import io.effectivelyonce.sink.json.ValueFormat;
 import io.effectivelyonce.sink.selector.LostBytes;
 import io.effectivelyonce.sink.selector.Placeholder;
@@ -32,6 +33,9 @@ public final class ValueWriter {
     static final String EVENT_ID = "event.id";
 
     private static final JsonFactory JSON = new JsonFactory();
+
+    /** A longer number keeps its spelling, because the time to parse it grows with the square of its length. */
+    private static final int LONGEST_PARSED_NUMBER = 20_000;
 
     /** Writes JSON with a generator. */
     public interface Content {
@@ -90,6 +94,15 @@ public final class ValueWriter {
      * @throws RecordException if it is required and missing, or a header or a key whose bytes a converter has lost
      */
     public SelectedValue select(Placeholder placeholder, SinkRecord record) {
+        SelectedValue found = selectForJson(placeholder, record);
+        return found.hasValue() ? placeholder.orDefault(JsonNulls.unwrap(found)) : found;
+    }
+
+    /**
+     * Selects a value that is written as JSON. There, a field whose JSON is {@code null} counts as a value, because a
+     * record must give the same body in every version.
+     */
+    public SelectedValue selectForJson(Placeholder placeholder, SinkRecord record) {
         MustacheTemplate template = templates.get(placeholder.name());
         SelectedValue found = template == null ? find(placeholder, record) : template.render(record, this);
         shadowed.check(placeholder, found, record);
@@ -174,7 +187,7 @@ public final class ValueWriter {
      * @throws RecordException if it is null, an object or a list
      */
     String text(Supplier<String> placeholder, SelectedValue selected) {
-        SelectedValue found = UnionStructs.unwrap(selected);
+        SelectedValue found = JsonNulls.unwrap(UnionStructs.unwrap(selected));
         Object value = found.value();
         if (value == null) {
             throw new RecordException(placeholder.get() + " is null, which can't be written as text");
@@ -184,14 +197,23 @@ public final class ValueWriter {
         if (plain && (value instanceof String || value instanceof Boolean || isWhole(value))) {
             return value.toString();
         }
-        String json = json(found.schema(), value);
+        String json = json(found.schema(), value).strip();
         return switch (json.charAt(0)) {
             case '{', '[' ->
                 throw new RecordException(placeholder.get() + " is an object or a list, which can't be part of text");
-            case '"' -> unquoted(json);
+            case '"' -> unquoted(placeholder, json);
             case 't', 'f' -> json;
-            default -> ConnectValues.plain(new BigDecimal(json));
+            default -> number(placeholder, json);
         };
+    }
+
+    private static String number(Supplier<String> placeholder, String json) {
+        try {
+            return json.length() > LONGEST_PARSED_NUMBER ? json : ConnectValues.plain(new BigDecimal(json));
+        } catch (NumberFormatException e) {
+            throw new RecordException(
+                    placeholder.get() + " is a number whose exponent exceeds 32 bits; correct the record");
+        }
     }
 
     private static boolean isWhole(Object value) {
@@ -202,12 +224,12 @@ public final class ValueWriter {
                 || value instanceof BigInteger;
     }
 
-    private static String unquoted(String json) {
+    private static String unquoted(Supplier<String> placeholder, String json) {
         try (JsonParser parser = JSON.createParser(json)) {
             parser.nextToken();
             return parser.getText();
         } catch (IOException e) {
-            throw new UncheckedIOException("writing to memory does not fail", e);
+            throw new RecordException(placeholder.get() + " " + JsonText.problem(e) + "; correct the record");
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.effectivelyonce.sink.event;
 
 import io.effectivelyonce.core.data.ConnectValues;
+import java.math.BigDecimal;
 import java.util.Date;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,9 @@ import org.apache.kafka.connect.data.Struct;
 public final class Fingerprint {
     private static final int DEEPEST = 20;
     private static final long ODD_MULTIPLIER = 0x9E3779B97F4A7C15L;
+
+    /** A longer number is hashed by its bytes, because printing its digits can take seconds. */
+    private static final int MOST_PRINTED_DIGITS = 1_000;
 
     private Fingerprint() {}
 
@@ -54,6 +58,8 @@ public final class Fingerprint {
             for (byte each : ConnectValues.bytes(value)) {
                 hash = combine(hash, each);
             }
+        } else if (value instanceof BigDecimal number && number.precision() > MOST_PRINTED_DIGITS) {
+            hash = combine(of(number.unscaledValue().toByteArray(), depth), number.scale());
         } else {
             hash = of(textOf(value), depth);
         }

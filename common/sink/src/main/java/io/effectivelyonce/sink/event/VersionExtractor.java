@@ -1,5 +1,6 @@
 package io.effectivelyonce.sink.event;
 
+import io.effectivelyonce.core.data.Decimals;
 import io.effectivelyonce.core.data.LogicalType;
 import io.effectivelyonce.core.data.TimeValues;
 import io.effectivelyonce.sink.RecordException;
@@ -163,6 +164,10 @@ public final class VersionExtractor {
         if (decimal.precision() - (long) decimal.scale() > MAX_DIGITS) {
             // This is checked before the number is expanded, because 1E+999999999 has a billion digits.
             throw invalid("is out of range");
+        }
+        if (decimal.signum() != 0 && Decimals.wholeDigits(decimal) <= 0) {
+            // The conversion would divide 1E-9999999 by a number with ten million digits.
+            throw invalid("has a fraction");
         }
         try {
             return decimal.toBigIntegerExact();

@@ -16,6 +16,7 @@ import java.time.DateTimeException;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
@@ -43,11 +44,14 @@ public final class ConnectJsonWriter {
     private final JsonGenerator json;
     private final ValueFormat format;
     private final BiFunction<Schema, Object, Object> forms;
+    private final int maxDepth;
 
-    private ConnectJsonWriter(JsonGenerator json, ValueFormat format, BiFunction<Schema, Object, Object> forms) {
+    private ConnectJsonWriter(
+            JsonGenerator json, ValueFormat format, BiFunction<Schema, Object, Object> forms, int maxDepth) {
         this.json = json;
         this.format = format;
         this.forms = forms;
+        this.maxDepth = maxDepth;
     }
 
     /**
@@ -56,8 +60,13 @@ public final class ConnectJsonWriter {
      * @throws RecordException if part of it can't be written as JSON; the message names the location
      */
     public static void write(Schema schema, Object value, ValueFormat format, JsonGenerator json) {
+        write(schema, value, format, json, Integer.MAX_VALUE);
+    }
+
+    /** Appends the value, and refuses a field with JSON text that would nest the whole value deeper than this. */
+    public static void write(Schema schema, Object value, ValueFormat format, JsonGenerator json, int maxDepth) {
         try {
-            ConnectJsonWriter writer = new ConnectJsonWriter(json, format, format::form);
+            ConnectJsonWriter writer = new ConnectJsonWriter(json, format, format::form, maxDepth);
             if (value instanceof Map<?, ?> document) {
                 writer.object(
                         schema,
@@ -79,7 +88,7 @@ public final class ConnectJsonWriter {
             Schema schema, Object value, ValueFormat format, BiFunction<Schema, Object, Object> forms) {
         StringWriter text = new StringWriter();
         try (JsonGenerator json = JSON.createGenerator(text)) {
-            new ConnectJsonWriter(json, format, forms).value(schema, value);
+            new ConnectJsonWriter(json, format, forms, Integer.MAX_VALUE).value(schema, value);
         } catch (IOException e) {
             throw tooDeep();
         }
@@ -132,8 +141,13 @@ public final class ConnectJsonWriter {
 
         try {
             return forms.apply(schema, value);
-        } catch (DateTimeException | ArithmeticException | ClassCastException | DataException e) {
-            throw invalid("is not a valid value of its type " + schema.name());
+        } catch (DateTimeException
+                | ArithmeticException
+                | NumberFormatException
+                | ClassCastException
+                | DataException e) {
+            throw invalid("is not a valid value of its type "
+                    + (schema == null ? value.getClass().getSimpleName() : schema.name()));
         }
     }
 
@@ -142,18 +156,20 @@ public final class ConnectJsonWriter {
         if (format.unavailable().isIn(line)) {
             throw format.unavailable().fault(pointer());
         }
-        if (!isJson(text)) {
-            throw invalid("is not well-formed JSON, although its type is JSON");
+        JsonText.Content content =
+                contentOf(text).orElseThrow(() -> invalid("is not well-formed JSON, although its type is JSON"));
+        if (json.getOutputContext().getNestingDepth() + content.depth() > maxDepth) {
+            throw invalid("is nested deeper than " + maxDepth + " levels");
         }
         JsonText.join(line);
         json.writeRawValue(new String(line, StandardCharsets.UTF_8));
     }
 
-    private static boolean isJson(String text) {
+    private static Optional<JsonText.Content> contentOf(String text) {
         try {
-            return JsonText.check(new StringReader(text)).single();
+            return Optional.of(JsonText.check(new StringReader(text))).filter(JsonText.Content::single);
         } catch (IOException e) {
-            return false;
+            return Optional.empty();
         }
     }
 

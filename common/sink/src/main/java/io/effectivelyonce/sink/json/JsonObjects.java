@@ -3,6 +3,7 @@ package io.effectivelyonce.sink.json;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -99,7 +100,11 @@ public final class JsonObjects {
     }
 
     private static Object exact(JsonParser json) throws IOException {
-        return json.hasToken(JsonToken.VALUE_NUMBER_INT) ? json.getBigIntegerValue() : json.getDecimalValue();
+        try {
+            return json.hasToken(JsonToken.VALUE_NUMBER_INT) ? json.getBigIntegerValue() : json.getDecimalValue();
+        } catch (NumberFormatException e) {
+            throw new StreamConstraintsException("the exponent of a number exceeds 32 bits");
+        }
     }
 
     public static String text(Object value) {

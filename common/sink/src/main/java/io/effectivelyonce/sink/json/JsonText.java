@@ -23,8 +23,8 @@ public final class JsonText {
             .disable(JsonFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
             .build();
 
-    /** The first token of a text, and whether the text has a single value. */
-    public record Content(JsonToken first, boolean single) {}
+    /** The first token of a text, whether the text has a single value, and how many levels its first value has. */
+    public record Content(JsonToken first, boolean single, int depth) {}
 
     private JsonText() {}
 
@@ -36,8 +36,12 @@ public final class JsonText {
     public static Content check(Reader text) throws IOException {
         try (JsonParser parser = JSON.createParser(text)) {
             JsonToken first = parser.nextToken();
-            parser.skipChildren();
-            return new Content(first, first != null && parser.nextToken() == null);
+            int depth = 0;
+            while (!parser.getParsingContext().inRoot()) {
+                depth = Math.max(depth, parser.getParsingContext().getNestingDepth());
+                parser.nextToken();
+            }
+            return new Content(first, first != null && parser.nextToken() == null, depth);
         }
     }
 

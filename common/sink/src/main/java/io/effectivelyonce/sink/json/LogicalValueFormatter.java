@@ -10,6 +10,7 @@ import java.util.Date;
 import java.util.List;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.errors.DataException;
 
 /** Formats values of logical types for documents and requests, so that they look as they do in the source table. */
 final class LogicalValueFormatter {
@@ -70,6 +71,9 @@ final class LogicalValueFormatter {
         if (stated != null && Long.parseLong(stated) < length) {
             length = Integer.parseInt(stated);
         }
+        if (length < 0) {
+            throw new DataException("the length is negative");
+        }
         StringBuilder text = new StringBuilder(length);
         for (int bit = length - 1; bit >= 0; bit--) {
             text.append((bytes[bit / Byte.SIZE] >> (bit % Byte.SIZE) & 1) == 0 ? '0' : '1');
@@ -79,6 +83,9 @@ final class LogicalValueFormatter {
 
     private static Object geometry(Struct geometry) {
         Object binary = geometry.get("wkb");
+        if (binary == null && (geometry.get("x") == null || geometry.get("y") == null)) {
+            throw new DataException("the shape has no coordinates");
+        }
         return binary == null
                 ? GeoJson.point(geometry.getFloat64("x"), geometry.getFloat64("y"))
                 : GeoJson.of(ConnectValues.bytes(binary))

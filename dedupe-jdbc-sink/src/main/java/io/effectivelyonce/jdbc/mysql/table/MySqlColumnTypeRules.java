@@ -7,7 +7,9 @@ import io.effectivelyonce.jdbc.row.ColumnValue;
 import io.effectivelyonce.jdbc.table.ColumnTypeRules;
 import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
 import io.effectivelyonce.sink.selector.SelectedValue;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -24,6 +26,9 @@ final class MySqlColumnTypeRules implements ColumnTypeRules {
     private static final int LONGEST_NAME = 64;
     private static final int MOST_DIGITS = 65;
     private static final int MOST_PLACES = 30;
+
+    /** InnoDB keeps these names for columns of its own. */
+    private static final Set<String> SYSTEM_COLUMNS = Set.of("DB_ROW_ID", "DB_TRX_ID", "DB_ROLL_PTR", "FTS_DOC_ID");
 
     @Override
     public String typeOf(Schema field) {
@@ -189,12 +194,14 @@ final class MySqlColumnTypeRules implements ColumnTypeRules {
     @Override
     public Optional<String> nameProblem(String column) {
         boolean valid = !column.isEmpty()
+                && !SYSTEM_COLUMNS.contains(column.toUpperCase(Locale.ROOT))
                 && column.length() <= LONGEST_NAME
                 && column.equals(column.stripTrailing())
                 && column.chars().noneMatch(c -> c == 0 || Character.isSurrogate((char) c));
         return valid
                 ? Optional.empty()
                 : Optional.of("the server can't have a column named " + ColumnValue.quoted(column)
-                        + ": names have up to " + LONGEST_NAME + " characters, no emoji, and no space at their end");
+                        + ": names have up to " + LONGEST_NAME
+                        + " characters, no emoji, and no space at their end, and some are reserved");
     }
 }

@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc.postgres.encoding;
 
 import io.effectivelyonce.core.data.ConnectValues;
+import io.effectivelyonce.core.data.Decimals;
 import io.effectivelyonce.jdbc.encoding.NumberText;
 import io.effectivelyonce.sink.RecordException;
 import java.math.BigDecimal;
@@ -14,9 +15,18 @@ final class NumberEncoder {
     /**
      * Returns the text of a number for this type.
      *
-     * @throws RecordException if the type is a date, time or interval, for which the number's unit is unknown
+     * @throws RecordException if the type is a date, time or interval, for which the number's unit is unknown, or if
+     *     the number is too long for any numeric type
      */
     static String of(Schema schema, Number number, PostgresType type) {
+        if (number instanceof BigDecimal decimal
+                && decimal.precision() > PostgresType.MOST_WHOLE_DIGITS
+                && Decimals.wholeDigits(decimal) > PostgresType.MOST_WHOLE_DIGITS
+                && type.number()) {
+            // The server would refuse the number too, but printing its digits can take seconds.
+            throw new RecordException("a number has more than " + PostgresType.MOST_WHOLE_DIGITS
+                    + " digits, which is out of range for " + type.name() + "; correct the record");
+        }
         return switch (type.name()) {
             case "date" -> {
                 if (isCalendarDate(number)) {
@@ -27,7 +37,7 @@ final class NumberEncoder {
             case "time", "timetz", "timestamp", "timestamptz", "interval" -> throw withoutUnit(type);
             case "numeric" -> number instanceof BigDecimal ? number.toString() : NumberText.asText(schema, number);
             case "float4", "float8" -> NumberText.exact(schema, number);
-            case "int2", "int4", "int8", "oid" -> whole(NumberText.exact(schema, number));
+            case "int2", "int4", "int8", "oid" -> whole(schema, number);
             default -> NumberText.asText(schema, number);
         };
     }
@@ -56,11 +66,12 @@ final class NumberEncoder {
     /**
      * Removes a zero fraction or an exponent from a whole number, because the server's integer types accept neither.
      */
-    private static String whole(String text) {
+    private static String whole(Schema schema, Number number) {
+        String text = NumberText.exact(schema, number);
         if (text.indexOf('.') < 0 && text.indexOf('E') < 0) {
             return text;
         }
-        BigDecimal decimal = new BigDecimal(text).stripTrailingZeros();
+        BigDecimal decimal = Decimals.withoutTrailingZeros(Decimals.of(number));
         return decimal.scale() > 0 ? text : ConnectValues.plain(decimal);
     }
 }

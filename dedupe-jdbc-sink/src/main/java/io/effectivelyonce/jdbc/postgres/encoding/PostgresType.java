@@ -18,8 +18,15 @@ import java.util.function.Consumer;
  * determines how values are encoded.
  *
  * @param name the type's name in the server's catalog; the name of an array type begins with an underscore
+ * @param partOfKey whether the values are a part of a row's key
  */
-public record PostgresType(String name) implements ColumnType {
+public record PostgresType(String name, boolean partOfKey) implements ColumnType {
+    /** The widest type, numeric, has this many digits before its point. */
+    public static final int MOST_WHOLE_DIGITS = 131_072;
+
+    /** The type numeric has this many digits after its point. */
+    public static final int MOST_PLACES = 16_383;
+
     private static final Set<String> TIMES = Set.of("timestamptz", "timestamp", "date");
 
     private static final Set<String> NUMBERS =
@@ -46,6 +53,10 @@ public record PostgresType(String name) implements ColumnType {
             SELECT place, coalesce('_' || elements.typname, given.typname)
             FROM given LEFT JOIN elements USING (place)
             WHERE given.typtype <> 'd' AND coalesce(elements.typtype, '') <> 'd' ORDER BY place""";
+
+    public PostgresType(String name) {
+        this(name, false);
+    }
 
     /** Converts a type name of the driver, which is quoted and has a schema if the schema isn't on the search path. */
     public static PostgresType named(String driversName) {
@@ -84,7 +95,19 @@ public record PostgresType(String name) implements ColumnType {
         if (selected.value() instanceof String && number()) {
             LeadingZeros.check(selected.value(), name, warnings);
         }
-        return ValueEncoder.of(selected.schema(), selected.value(), this, decodesJson);
+        String encoded = ValueEncoder.of(selected.schema(), selected.value(), this, decodesJson);
+        if (encoded != null && ZonedText.losesZone(encoded, this)) {
+            warnings.accept(
+                    partOfKey
+                            ? "a key seems to have a time zone in an unusual spelling. The database ignores that zone, and stores the local time, so two instants can share a row. To get UTC, correct the stored keys, and send each time as in 2026-03-04T10:00:00+01:00."
+                            : "a text seems to have a time zone that the sink can't read. The database ignores that zone, and stores the local time instead of UTC. Send each time as in 2026-03-04T10:00:00+01:00, or use a type with time zone, which a range needs in any case.");
+        }
+        return encoded;
+    }
+
+    @Override
+    public PostgresType inKey() {
+        return new PostgresType(name, true);
     }
 
     @Override
@@ -135,6 +158,6 @@ public record PostgresType(String name) implements ColumnType {
     }
 
     public PostgresType element() {
-        return new PostgresType(name.substring(1));
+        return new PostgresType(name.substring(1), partOfKey);
     }
 }

@@ -68,7 +68,8 @@ final class TextEncoder {
     private static String withoutOffset(String text, PostgresType type) {
         int time = text.length() > 10 && text.charAt(4) == '-' && text.charAt(7) == '-' ? 11 : 0;
         if (time == 0 && !(text.length() > 5 && text.charAt(2) == ':')) {
-            return text;
+            // Existing rows have the local time in such a key, and their changes and replays must still find them.
+            return type.partOfKey() ? text : ZonedText.inUtc(text, type).orElse(text);
         }
         int zone = time;
         while (zone < text.length() && isTimeCharacter(text.charAt(zone))) {
@@ -93,7 +94,7 @@ final class TextEncoder {
         }
     }
 
-    private static boolean isTimeCharacter(char character) {
+    static boolean isTimeCharacter(char character) {
         return (character >= '0' && character <= '9') || character == ':' || character == '.' || character == ' ';
     }
 
@@ -101,7 +102,7 @@ final class TextEncoder {
      * Returns whether the rest of the text needs no conversion, because it means UTC or is not a time zone at all, such
      * as BC or PM.
      */
-    private static boolean isUtc(String text, int from) {
+    static boolean isUtc(String text, int from) {
         return switch (text.substring(from)) {
             case "Z", "z", "UTC", "GMT", "+00", "+00:00", "+0000", "BC", "AD", "AM", "PM", "+00 BC", "Z BC" -> true;
             default -> false;

@@ -2,6 +2,9 @@ package io.effectivelyonce.jdbc.postgres.table;
 
 import static io.effectivelyonce.database.IdentifierSyntax.POSTGRES;
 
+import io.effectivelyonce.core.Surrogates;
+import io.effectivelyonce.core.data.ConnectValues;
+import io.effectivelyonce.core.data.Decimals;
 import io.effectivelyonce.core.data.LogicalType;
 import io.effectivelyonce.core.data.TimeValues;
 import io.effectivelyonce.jdbc.encoding.ColumnType;
@@ -86,6 +89,10 @@ final class PostgresColumnTypeRules implements ColumnTypeRules {
     /** The server silently truncates a longer name, so the column would be missing again for the next record. */
     @Override
     public Optional<String> nameProblem(String column) {
+        if (column.isEmpty() || column.indexOf(0) >= 0 || !Surrogates.arePaired(column)) {
+            return Optional.of(
+                    "PostgreSQL can't have a column whose name is empty, or contains U+0000 or half of a surrogate pair");
+        }
         return column.getBytes(StandardCharsets.UTF_8).length > LONGEST_NAME || SYSTEM_COLUMNS.contains(column)
                 ? Optional.of("PostgreSQL can't have a column named " + POSTGRES.quoted(column) + ": names have up to "
                         + LONGEST_NAME + " bytes, and some are reserved")
@@ -171,20 +178,27 @@ final class PostgresColumnTypeRules implements ColumnTypeRules {
                 && (value instanceof Float || (value instanceof Double && type.equals("float8")))) {
             return true;
         }
-        if (value instanceof BigDecimal decimal) {
-            return holdsNumber(type, modifier, decimal.stripTrailingZeros());
+        if (value instanceof BigDecimal || value instanceof Struct) {
+            // No wider column would help a decimal that is invalid or fits no type. The write rejects its record.
+            return ConnectValues.decimal(value)
+                    .filter(number -> Decimals.wholeDigits(number) <= PostgresType.MOST_WHOLE_DIGITS)
+                    .map(Decimals::withoutTrailingZeros)
+                    .filter(number -> number.scale() <= PostgresType.MOST_PLACES)
+                    .map(number -> holdsNumber(type, modifier, number))
+                    .orElse(true);
         }
         if (value instanceof Double number && Double.isFinite(number)) {
             return holdsNumber(type, modifier, BigDecimal.valueOf(number).stripTrailingZeros());
         }
-        String text = value instanceof Struct
-                ? ValueEncoder.of(SelectedValue.of(schema, value), new PostgresType("numeric"))
-                : value.toString();
+        String text = value.toString();
         if (NOT_FINITE.matcher(text).matches()) {
             return !BITS.containsKey(type);
         }
-        if (value instanceof String
-                && (!NUMBER.matcher(text).matches() || (BITS.containsKey(type) && text.contains(".")))) {
+        if (!(value instanceof Number) && !NUMBER.matcher(text).matches()) {
+            // Only a field of text can make its column text. Any other field has an invalid value.
+            return LogicalType.of(schema) == LogicalType.DECIMAL;
+        }
+        if (value instanceof String && BITS.containsKey(type) && text.contains(".")) {
             return false;
         }
         return holdsNumber(type, modifier, new BigDecimal(text).stripTrailingZeros());

@@ -94,8 +94,9 @@ final class RowLookup {
     private static List<String> values(TableDefinition table, RowChange change, List<String> columns) {
         List<String> values = new ArrayList<>();
         for (String name : columns) {
-            values.add(ValueEncoder.of(change.column(name).orElseThrow().value(), (PostgresType)
-                    table.column(name).type()));
+            PostgresType type = (PostgresType) table.column(name).type();
+            values.add(ValueEncoder.of(
+                    change.column(name).orElseThrow().value(), change.keyNames().contains(name) ? type.inKey() : type));
         }
         values.add(Long.toString(change.version().orElse(0)));
         return values;

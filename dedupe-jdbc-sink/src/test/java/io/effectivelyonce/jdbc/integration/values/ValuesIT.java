@@ -348,4 +348,46 @@ class ValuesIT {
 
         assertThat(postgres.rows("SELECT v ->> 'due' FROM nested")).containsExactly(stored, stored);
     }
+
+    @Test
+    void storesEachSpellingOfOffsetInUtc() {
+        Object[] times = Stream.of(
+                        "20260324T100000+0100",
+                        "20260324T1000+01",
+                        "20260323T230000.000-1000",
+                        "20260324 143000 +05:30",
+                        "Tue, 24 Mar 2026 10:00:00 +0100",
+                        "Tue Mar 24 10:00:00 +0100 2026",
+                        "Tue Mar 24 2026 10:00:00 GMT+0100 (CET)",
+                        "Tuesday, March 24, 2026 1:00 PM +04",
+                        "24-MAR-2026 4:00-5",
+                        "2026/03/24 10:00:00 +0100",
+                        "2026-3-24 10:00+01",
+                        " 2026-03-24 10:00:00+01")
+                .map(text -> Map.of("v", text))
+                .toArray();
+
+        assertThat(stored("timestamp", times)).containsOnly("2026-03-24 09:00:00");
+        assertThat(stored("time", times)).containsOnly("09:00:00");
+        assertThat(stored("time[]", Map.of("v", List.of("8:00-01", "100000+0100"))))
+                .containsExactly("{09:00:00,09:00:00}");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        timestamp | Tue Mar 24 10:00:00 CET 2026  | 1
+        timestamp | 03/04/2026 10:00:00-05        | 1
+        tsrange   | [2026-03-24T10:00:00+01:00,)  | 1
+        tsrange   | [2026-03-24T10:00:00Z,)       | 0
+        timestamp | Tue, 24 Mar 2026 10:00:00 GMT | 0
+        timestamp | 24-Mar-2026 10:00 AM -0000    | 0
+        """)
+    void warnsOnceOfIgnoredZone(String type, String text, int warnings) {
+        String log = LogCapture.during(() -> assertThat(stored(type, Map.of("v", text), Map.of("v", text)))
+                .hasSize(2)
+                .allMatch(time -> time.contains(" 10:00:00")));
+
+        assertThat(log.lines().filter(line -> line.contains("time zone that the sink can't read")))
+                .hasSize(warnings);
+    }
 }
