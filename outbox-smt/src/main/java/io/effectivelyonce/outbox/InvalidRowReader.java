@@ -26,11 +26,22 @@ record InvalidRowReader(OutboxColumns.Names names, LogicalMessageOutbox messages
      * The value that the event would have had. For a logical message that can't be read it is the whole content,
      * because that is stored in no table.
      */
-    SchemaAndValue value(ConnectRecord<?> record) {
+    SchemaAndValue value(ConnectRecord<?> record, ProducerLimits limits) {
         try {
-            return payload.of(row(record));
+            return payloadWithin(limits, row(record));
         } catch (InvalidRowException alsoInvalid) {
             return messages.includes(record) ? messages.content(record) : SchemaAndValue.NULL;
+        }
+    }
+
+    /** A payload stays text if its expansion is too large. */
+    private SchemaAndValue payloadWithin(ProducerLimits limits, OutboxRow row) {
+        SchemaAndValue stored = ValueValidator.required(row, row.names().payload(), row.payload());
+        try {
+            SchemaAndValue expanded = payload.of(row);
+            return limits.allows(expanded.value()) ? expanded : stored;
+        } catch (InvalidRowException tooLarge) {
+            return stored;
         }
     }
 

@@ -1,6 +1,7 @@
 package io.effectivelyonce.outbox;
 
 import io.effectivelyonce.outbox.json.JsonExpansion;
+import io.effectivelyonce.outbox.json.OversizedExpansionException;
 import io.effectivelyonce.outbox.json.UnusableJsonException;
 import io.effectivelyonce.outbox.row.OutboxRow;
 import io.effectivelyonce.outbox.row.RowIdentity;
@@ -37,6 +38,9 @@ final class PayloadConverter {
         }
         try {
             return expansion.expand(row.names().payload(), text);
+        } catch (OversizedExpansionException e) {
+            throw row.invalid(
+                    row.names().payload(), "JSON that is small enough to be expanded with a schema", e.getMessage());
         } catch (UnusableJsonException e) {
             warnOnce(row, e.getMessage());
             return payload;

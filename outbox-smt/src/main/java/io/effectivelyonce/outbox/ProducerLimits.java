@@ -59,7 +59,9 @@ final class ProducerLimits {
 
     private void checkSize(OutboxRow row, ConnectRecord<?> event) {
         long allowed = maxBytes == OutboxOptions.UNLIMITED ? LARGE : maxBytes;
-        if (isShortText(event.value()) || row.sizeAtMost() <= allowed) {
+        // An expanded payload can outgrow its row, because each object in an array gets the fields of all the others.
+        if (isShortText(event.value())
+                || (row.sizeAtMost() <= allowed && ValueSize.ofFieldNames(event.value()) <= allowed)) {
             return;
         }
         long size = ValueSize.of(event.key()) + ValueSize.of(event.value());

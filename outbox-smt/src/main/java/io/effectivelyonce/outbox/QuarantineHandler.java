@@ -20,7 +20,7 @@ record QuarantineHandler(String topic, InvalidRowReader rows, ProducerLimits lim
     @Override
     public <R extends ConnectRecord<R>> R handle(R record, InvalidRowException error) {
         SchemaAndValue key = rows.key(record);
-        SchemaAndValue value = rows.value(record);
+        SchemaAndValue value = rows.value(record, limits);
         if (!limits.allows(key.value()) || !limits.allows(value.value())) {
             // The row may already be deleted, and a logical message is in no table, so leaving out a part could lose
             // it.

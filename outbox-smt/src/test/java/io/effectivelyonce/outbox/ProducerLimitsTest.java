@@ -12,6 +12,8 @@ import io.effectivelyonce.outbox.testing.DebeziumRecords;
 import io.effectivelyonce.outbox.testing.Routers;
 import io.effectivelyonce.sink.testing.LogCapture;
 import java.nio.ByteBuffer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.source.SourceRecord;
@@ -119,5 +121,40 @@ class ProducerLimitsTest {
         return DebeziumRecords.row()
                 .with("part", Schema.INT32_SCHEMA, partition)
                 .record();
+    }
+
+    static Stream<Arguments> growingPayloads() {
+        String longPaths = IntStream.range(0, 1_000)
+                .mapToObj(n -> "\"f" + n + "\":{}")
+                .collect(Collectors.joining(",", "{\"" + "n".repeat(40_000) + "\":{", "}}"));
+        return Stream.of(
+                Arguments.of(MAX_BYTES, "1000000", differentObjects(1_000)),
+                Arguments.of("each other's fields", "-1", differentObjects(3_000)),
+                Arguments.of("paths", "-1", longPaths));
+    }
+
+    private static String differentObjects(int count) {
+        return IntStream.range(0, count).mapToObj(n -> "{\"f" + n + "\":1}").collect(Collectors.joining(",", "[", "]"));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("growingPayloads")
+    void quarantinesOversizedExpansionAsText(String reason, String maxBytes, String payload) {
+        SourceRecord sent = route(
+                DebeziumRecords.row().with("payload", DebeziumRecords.JSON, payload),
+                "table.expand.json.payload",
+                "true",
+                MAX_BYTES,
+                maxBytes,
+                "behavior.on.invalid.row",
+                "quarantine",
+                "quarantine.topic",
+                "invalid");
+
+        assertThat(sent.topic()).isEqualTo("invalid");
+        assertThat(sent.value()).isEqualTo(payload);
+        assertThat(sent.headers().lastWithName("outbox.fault.reason").value())
+                .asString()
+                .contains(reason);
     }
 }

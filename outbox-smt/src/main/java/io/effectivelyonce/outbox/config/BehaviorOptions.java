@@ -65,7 +65,9 @@ public final class BehaviorOptions {
                         "What happens to a row that can't become an event."
                                 + " fail: the task stops; with errors.tolerance=all Connect drops the row instead."
                                 + " drop: it is logged as an error."
-                                + " quarantine: it is sent to " + QUARANTINE_TOPIC + "."
+                                + " quarantine: it is sent to " + QUARANTINE_TOPIC
+                                + ", unless its key or payload exceeds " + OutboxOptions.MAX_BYTES
+                                + "; such a row is handled as with fail."
                                 + " With drop and quarantine the aggregate's later events are sent without this one.")
                 .add(
                         QUARANTINE_TOPIC,

@@ -164,7 +164,7 @@ public final class OutboxOptions {
                         "Whether a payload that is a JSON object or array as text is expanded to a value with an"
                                 + " inferred schema. It stays text if an array mixes types, a number is out of range"
                                 + " of INT64 and FLOAT64, a name occurs twice, it is nested deeper than 200 levels, or"
-                                + " it is not valid JSON.")
+                                + " it is not valid JSON. Each object in an array gets the fields of all the others; the row is invalid if that adds more than two million fields.")
                 .choice(
                         EXPANSION_FORM,
                         JsonExpansion.Form.SCHEMA,
@@ -252,7 +252,7 @@ public final class OutboxOptions {
                         ConfigDef.Range.atLeast(-1),
                         Importance.MEDIUM,
                         "The maximum size of an event in bytes, before the converter adds quotation marks or schemas;"
-                                + " a larger event makes the row invalid. Set it slightly below max.request.size of"
+                                + " a larger event makes the row invalid. A row whose key or payload is itself larger can't be quarantined, and is handled as with behavior.on.invalid.row=fail. Set the limit slightly below max.request.size of"
                                 + " the producer and max.message.bytes of the topics: an event that exceeds those"
                                 + " stops the connector, and the error doesn't name the row. -1 for no limit: the log"
                                 + " then names rows with a payload above 768 KiB.");

@@ -29,6 +29,7 @@ public sealed interface JsonExpansion permits SchemaJsonExpansion, SchemalessJso
      * @param name the name of the document's schema
      * @param text must start with the bracket of an object or an array
      * @throws UnusableJsonException if the text can't be expanded
+     * @throws OversizedExpansionException if the result would take too much memory
      */
     SchemaAndValue expand(String name, String text);
 
@@ -68,6 +69,8 @@ public sealed interface JsonExpansion permits SchemaJsonExpansion, SchemalessJso
         requireDocument(text);
         try {
             return json.readTree(text);
+        } catch (NumberFormatException e) {
+            throw new UnusableJsonException("the exponent of a number exceeds 32 bits");
         } catch (JsonProcessingException e) {
             throw new UnusableJsonException("the text is not a valid JSON document with unique names and at most "
                     + DEEPEST + " nesting" + " levels");

@@ -107,11 +107,18 @@ public sealed interface JsonShape {
     }
 
     private static JsonShape array(JsonNode node, FieldNameAdjuster names, MixedNumbers mixed) {
-        JsonShape element = new Unknown();
-        for (JsonNode child : node) {
-            element = element.and(of(child, names, mixed), mixed);
+        JsonShape[] shapes = new JsonShape[node.size()];
+        for (int i = 0; i < shapes.length; i++) {
+            shapes[i] = of(node.get(i), names, mixed);
         }
-        return new Array(element, node.isEmpty());
+        // Neighbours are merged in pairs, because merging one by one would copy all earlier fields for each element.
+        for (int distance = 1; distance < shapes.length; distance *= 2) {
+            for (int i = 0; i + distance < shapes.length; i += 2 * distance) {
+                shapes[i] = shapes[i].and(shapes[i + distance], mixed);
+                shapes[i + distance] = null;
+            }
+        }
+        return new Array(node.isEmpty() ? new Unknown() : shapes[0], node.isEmpty());
     }
 
     private static JsonShape fields(JsonNode node, FieldNameAdjuster names, MixedNumbers mixed) {

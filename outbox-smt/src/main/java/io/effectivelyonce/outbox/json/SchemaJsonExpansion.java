@@ -31,7 +31,9 @@ public final class SchemaJsonExpansion implements JsonExpansion {
     public SchemaAndValue expand(String name, String text) {
         JsonNode document = JsonExpansion.parse(json, text);
         JsonShape shape = JsonShape.of(document, names, mixedNumbers);
+        ExpansionLimits.checkPaths(shape);
         Schema schema = schemas.of(name, shape);
+        ExpansionLimits.checkAddedFields(document, schema, names);
         return new SchemaAndValue(schema, value(document, schema));
     }
 

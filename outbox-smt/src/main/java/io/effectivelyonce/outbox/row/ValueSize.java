@@ -27,6 +27,21 @@ public final class ValueSize {
         return size;
     }
 
+    /** Returns the part of the size that the names in structs take. */
+    public static long ofFieldNames(Object value) {
+        long size = 0;
+        if (value instanceof Struct struct) {
+            for (Field field : struct.schema().fields()) {
+                size += field.name().length() + ofFieldNames(struct.get(field));
+            }
+        } else if (value instanceof List<?> elements) {
+            for (Object element : elements) {
+                size += ofFieldNames(element);
+            }
+        }
+        return size;
+    }
+
     public static long of(Object value) {
         if (value instanceof String text) {
             return text.getBytes(StandardCharsets.UTF_8).length;

@@ -1,6 +1,7 @@
 package io.effectivelyonce.outbox.row;
 
 import io.effectivelyonce.core.data.ConnectValues;
+import io.effectivelyonce.core.data.Decimals;
 import java.math.BigDecimal;
 import java.util.Optional;
 
@@ -26,7 +27,7 @@ public record WholeNumberReader(long min, long max) {
         BigDecimal number = decimal(stored)
                 .orElseThrow(() -> row.invalid(
                         column, expected(), "another value of" + " type " + TypeDescription.type(row.schema(column))));
-        if (number.stripTrailingZeros().scale() > 0) {
+        if (number.scale() > 0 && Decimals.withoutTrailingZeros(number).scale() > 0) {
             throw row.invalid(column, expected(), "a fraction");
         }
         if (number.compareTo(BigDecimal.valueOf(min)) < 0) {

@@ -1,6 +1,7 @@
 package io.effectivelyonce.outbox.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -84,5 +85,12 @@ class SchemalessJsonExpansionTest {
                 "true",
                 "table.expand.json.payload.form",
                 "schemaless");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"[100e2147483647]", "[1e99999999999]", "[1e-2147483648]"})
+    void refusesHugeExponent(String text) {
+        assertThatThrownBy(() -> new SchemalessJsonExpansion().expand("payload", text))
+                .isInstanceOf(UnusableJsonException.class);
     }
 }

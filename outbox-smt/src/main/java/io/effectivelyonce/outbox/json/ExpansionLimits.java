@@ -1,0 +1,64 @@
+package io.effectivelyonce.outbox.json;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Map;
+import org.apache.kafka.connect.data.Field;
+import org.apache.kafka.connect.data.Schema;
+
+/**
+ * Limits the two parts of an expansion that can grow with the square of the document's size, before they take memory.
+ */
+final class ExpansionLimits {
+    /** Even at one byte for each field, such an event has twice the size that Kafka takes by default. */
+    private static final long MOST_ADDED_FIELDS = 2_000_000;
+
+    private static final long MOST_PATH_CHARACTERS = 20_000_000;
+
+    private ExpansionLimits() {}
+
+    /** Each object in an array gets the fields of all the others. */
+    static void checkAddedFields(JsonNode document, Schema schema, FieldNameAdjuster names) {
+        if (addedFields(document, schema, names) > MOST_ADDED_FIELDS) {
+            throw new OversizedExpansionException(
+                    "arrays whose objects lack more than " + MOST_ADDED_FIELDS + " of each other's fields");
+        }
+    }
+
+    private static long addedFields(JsonNode node, Schema schema, FieldNameAdjuster names) {
+        long added = 0;
+        if (node.isArray()) {
+            for (JsonNode element : node) {
+                added += addedFields(element, schema.valueSchema(), names);
+            }
+        } else if (node.isObject()) {
+            added = Math.max(0, schema.fields().size() - node.size());
+            for (Map.Entry<String, JsonNode> member : node.properties()) {
+                Field field = member.getValue().isContainerNode() ? schema.field(names.adjust(member.getKey())) : null;
+                added += field == null ? 0 : addedFields(member.getValue(), field.schema(), names);
+            }
+        }
+        return added;
+    }
+
+    /** The name of a struct's schema repeats the names of all its parents. */
+    static void checkPaths(JsonShape document) {
+        if (pathCharacters(document, 0) > MOST_PATH_CHARACTERS) {
+            throw new OversizedExpansionException(
+                    "fields whose paths have more than " + MOST_PATH_CHARACTERS + " characters in all");
+        }
+    }
+
+    private static long pathCharacters(JsonShape shape, long ownPath) {
+        if (shape instanceof JsonShape.Array array) {
+            return pathCharacters(array.element(), ownPath);
+        }
+        long characters = ownPath;
+        if (shape instanceof JsonShape.Fields fields) {
+            for (JsonShape.Member member : fields.members()) {
+                characters +=
+                        pathCharacters(member.shape(), ownPath + member.name().length());
+            }
+        }
+        return characters;
+    }
+}
