@@ -5,6 +5,7 @@ import io.effectivelyonce.elasticsearch.index.MappedField;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import io.effectivelyonce.sink.selector.UnionStructs;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -122,8 +123,11 @@ final class FieldRules {
     }
 
     private static Object elements(List<?> list, Schema schema, UnaryOperator<Object> rule) {
-        List<Object> elements =
-                list.stream().map(element -> apply(rule, element)).toList();
+        // A stream would overflow the stack for deeply nested lists.
+        List<Object> elements = new ArrayList<>(list.size());
+        for (Object element : list) {
+            elements.add(apply(rule, element));
+        }
         return elements.stream().anyMatch(SchemaAndValue.class::isInstance)
                 ? new SchemaAndValue(
                         null,

@@ -23,6 +23,12 @@ final class SchemaMapping {
     /** Longer keywords aren't indexed, as in the servers' dynamic mapping. */
     private static final int KEYWORD_LENGTH = 256;
 
+    /**
+     * Deeper fields are left to dynamic mapping, because their mapping could overflow the stack. Servers allow 20
+     * levels by default.
+     */
+    private static final int MAX_DEPTH = 100;
+
     private final boolean compactMaps;
     private final boolean hasFields;
 
@@ -30,6 +36,8 @@ final class SchemaMapping {
     private final Set<Field> entered = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private final Set<Field> recursive = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    private int depth;
 
     private SchemaMapping(boolean compactMaps, boolean hasFields) {
         this.compactMaps = compactMaps;
@@ -103,7 +111,14 @@ final class SchemaMapping {
     }
 
     private void add(Map<String, Object> properties, String name, Schema schema) {
-        field(schema).ifPresent(type -> properties.put(name, type));
+        // Each dot in a name is another level for the server.
+        int levels =
+                1 + (int) name.chars().filter(character -> character == '.').count();
+        if (depth + levels <= MAX_DEPTH) {
+            depth += levels;
+            field(schema).ifPresent(type -> properties.put(name, type));
+            depth -= levels;
+        }
     }
 
     /** Empty if the schema doesn't define the fields, as for JSON: they are left to dynamic mapping. */
