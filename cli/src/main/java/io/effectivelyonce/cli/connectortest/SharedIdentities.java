@@ -60,9 +60,7 @@ final class SharedIdentities {
     }
 
     private boolean sendsKey(InspectedRecord record) {
-        return record.evidence().protectedUntil().isPresent()
-                || !sink.option("idempotency.key.header").isEmpty()
-                || !sink.option("idempotency.key.body.field").isEmpty();
+        return record.evidence().protectedUntil().isPresent() || sink.traits().sendsKeys();
     }
 
     /** A producer may format one value in two ways, and a transform may add the offset to it. */

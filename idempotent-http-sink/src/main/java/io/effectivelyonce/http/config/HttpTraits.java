@@ -32,13 +32,9 @@ final class HttpTraits extends DeliveryTraits {
         return option.equals(HEADER) ? text(option).toLowerCase(Locale.ROOT) : super.meaning(option);
     }
 
-    @Override
-    public boolean comparesIds() {
-        return super.comparesIds() || sendsKeys();
-    }
-
     /** The id of a signed webhook serves as an idempotency key. */
-    boolean sendsKeys() {
+    @Override
+    public boolean sendsKeys() {
         return values.isSet(HEADER) || values.isSet(BODY_FIELD) || signs();
     }
 

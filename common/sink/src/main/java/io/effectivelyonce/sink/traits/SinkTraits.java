@@ -67,8 +67,13 @@ public abstract class SinkTraits {
      *
      * @throws org.apache.kafka.common.config.ConfigException if that depends on a file that can't be read here
      */
-    public boolean comparesIds() {
-        return idTable().isPresent();
+    public final boolean comparesIds() {
+        return idTable().isPresent() || sendsKeys();
+    }
+
+    /** Returns whether the sink gives its receiver an idempotency key. It can fail as {@link #comparesIds} does. */
+    public boolean sendsKeys() {
+        return false;
     }
 
     /**
