@@ -211,7 +211,7 @@ public final class Sink implements AutoCloseable {
      */
     public List<String> claimsAddress() {
         return Stream.of("connection.url", "delivery.connection.url", "dedupe.table.name", "delivery.table")
-                .map(key -> worker().resolve(key, connector.written(key)).replaceFirst("\\?.*", ""))
+                .map(key -> option(key).replaceFirst("\\?.*", ""))
                 .toList();
     }
 

@@ -1,10 +1,13 @@
 package io.effectivelyonce.cli.sink;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import io.effectivelyonce.cli.Run;
+import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.jdbc.DedupeJdbcSinkConnector;
 import java.io.IOException;
@@ -12,6 +15,8 @@ import java.io.PrintWriter;
 import java.io.Writer;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -28,6 +33,21 @@ class SinkTest {
     void acceptsOtherVersionThatIsOnlyInstalled() {
         assertThatNoException().isThrownBy(() -> requireVersion("0.0.1", ""));
         assertThatNoException().isThrownBy(() -> requireVersion("99.0.0", OWN));
+    }
+
+    @Test
+    void findsClaimsInDefaultTable() {
+        assertThat(claimsAddress(""))
+                .isEqualTo(claimsAddress("processed_events"))
+                .isNotEqualTo(claimsAddress("other"));
+    }
+
+    private static List<String> claimsAddress(String table) {
+        Map<String, String> config =
+                Map.of("name", "orders", "connector.class", "DedupeJdbcSink", "dedupe.table.name", table);
+        try (Cluster cluster = new Cluster(new ClusterOptions(), Run.silentReport())) {
+            return cluster.requireSink(new Connector(config, Optional.empty())).claimsAddress();
+        }
     }
 
     /** The worker has the CLI's version of the sink, and another one. */
