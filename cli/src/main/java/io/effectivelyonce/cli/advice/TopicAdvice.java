@@ -116,7 +116,6 @@ public final class TopicAdvice {
         String option = sink.traits().idTable().map(IdTable::retentionOption).orElse("");
         Duration ids = Duration.ofMillis(sink.has(option) ? sink.number(option) : -1);
         if (ids.toDays() < 1 || ids.compareTo(LONGEST_CLAIMS) >= 0 || sink.is("redrive.dead.letters", "true")) {
-
             return Optional.empty();
         }
         // Kafka removes whole segments, so a record outlives a retention that only equals that of the ids.

@@ -128,8 +128,8 @@ final class PreviewCommand extends AbstractCommand {
                 report.note(
                         "The file is only the value. If the sink needs more, add --key TEXT or --header NAME=TEXT.");
             } else if (valueFile.isEmpty() && position.isEmpty()) {
-                report.note(
-                        "This is the newest record. If the record itself is at fault, choose another with --record or --value-file.");
+                report.note("This is the newest record. If the record itself is at fault, choose another with"
+                        + " --record or --value-file.");
             }
             return;
         }

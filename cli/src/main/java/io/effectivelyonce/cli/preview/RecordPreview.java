@@ -27,7 +27,6 @@ public record RecordPreview(Outcome outcome, List<ReportRow> effects, String why
     }
 
     public static RecordPreview of(Sink sink, ConsumerRecord<byte[], byte[]> record) {
-
         try {
             return new Preview(sink, true)
                     .of(record)

@@ -37,7 +37,6 @@ final class TableCopyReader implements CopyReader {
                 ? sink.option("pk.mode").equalsIgnoreCase("record_key")
                 : fields.equals(sourceKey.stream().map(Column::name).collect(Collectors.toSet()));
         FollowedTable.refuseIf(!hasSourceKey, "pk.mode and pk.fields don't name the source's primary key");
-        // The inspector comes first, because it masks the secrets in the error for an invalid option.
         List<String> name = sink.targetOf(followed.routed()).orElseThrow();
         ConnectionConfig login = login(sink);
         this.database = new OnDemandConnection(login);

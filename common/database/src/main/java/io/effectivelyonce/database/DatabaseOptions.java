@@ -65,13 +65,6 @@ public final class DatabaseOptions {
                         + " passed to the driver as its property NAME.");
     }
 
-    /** Returns the kind of database that the URL of an unparsed configuration names. */
-    public static DatabaseKind kindOf(Map<String, String> config) {
-        return Database.of(DriverSettingsValidator.URL_SPELLINGS.normalize(
-                        config.getOrDefault(URL, "").strip()))
-                .kind();
-    }
-
     /**
      * Returns the properties for the driver. They are the keys that begin with {@code connection.} and aren't options
      * of the connector.

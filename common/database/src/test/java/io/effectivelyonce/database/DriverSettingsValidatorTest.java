@@ -158,6 +158,8 @@ class DriverSettingsValidatorTest {
         "postgres://server/shop, POSTGRES"
     })
     void eachSpellingOfAUrlNamesItsDatabase(String url, DatabaseKind kind) {
-        assertThat(DatabaseOptions.kindOf(Map.of(DatabaseOptions.URL, url))).isEqualTo(kind);
+        assertThat(Database.of(DriverSettingsValidator.URL_SPELLINGS.normalize(url))
+                        .kind())
+                .isEqualTo(kind);
     }
 }
