@@ -110,6 +110,8 @@ final class ChangesGuide {
             String address = "--connect http://127.0.0.1:" + unanswered.getLocalPort();
             assertStops(job.replace("--json", "--json " + address), "Connect wasn't reached");
         }
+        shell.paste("echo '{' > invalid.txt");
+        assertStops(job.replace("--json", "--json --value-file invalid.txt"), "The file is only the value");
         shell.paste(job);
         shell.awaitOutput("config_of bakery-invoices | jq -r '.\"linger.ms\"'", "5");
     }
