@@ -5,7 +5,7 @@ import io.effectivelyonce.cli.connect.ConnectorKind;
 import io.effectivelyonce.cli.connect.SourceDatabase;
 import io.effectivelyonce.cli.connect.WorkerConfig;
 import io.effectivelyonce.cli.kafka.KafkaAdmin;
-import io.effectivelyonce.cli.output.CommandException;
+import io.effectivelyonce.cli.output.Report;
 import io.effectivelyonce.core.config.RawOptions;
 import java.util.HashMap;
 import java.util.Map;
@@ -30,10 +30,12 @@ final class ConnectorServers {
 
     private final Map<String, String> config;
     private final WorkerConfig worker;
+    private final Report report;
 
-    ConnectorServers(Connector connector, WorkerConfig worker) {
+    ConnectorServers(Connector connector, WorkerConfig worker, Report report) {
         this.config = new HashMap<>(connector.config());
         this.worker = worker;
+        this.report = report;
         // Debezium's configuration has a host and a port instead of a URL.
         SourceDatabase.login(connector, worker).ifPresent(login -> config.putIfAbsent("connection.url", login.url()));
         // So has the SMTP sink's.
@@ -97,7 +99,8 @@ final class ConnectorServers {
      * refers to.
      */
     private String addresses(String option) {
-        String url = CommandException.valueOr(() -> worker.resolve(option, RawOptions.text(config, option)), "");
+        String subject = "the host in " + option + " of " + config.get("name");
+        String url = report.check(subject, () -> worker.resolve(option, RawOptions.text(config, option)), "");
         return AUTHORITY
                 .matcher(url)
                 .results()

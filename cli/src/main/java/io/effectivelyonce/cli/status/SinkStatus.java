@@ -29,7 +29,8 @@ final class SinkStatus {
 
     /** Adds the lag, the notices and the gauges to the connector's status, and returns the sink's health. */
     Health check() {
-        ConnectorServers servers = new ConnectorServers(sink.connector(), sink.worker());
+        ConnectorServers servers = new ConnectorServers(
+                sink.connector(), sink.worker(), sink.cluster().report());
         UnsettledEvents open = new UnsettledEvents(sink, servers, status);
         Health health = new SinkHealth(sink, backlog, servers, open).diagnose();
         boolean works = health.state() == Health.State.IDLE || health.state() == Health.State.MOVING;

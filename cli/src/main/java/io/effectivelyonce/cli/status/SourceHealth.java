@@ -75,7 +75,7 @@ final class SourceHealth {
                     ? DebeziumHealth.absentTask(connector, worker).orElse(progress)
                     : progress;
         } catch (SQLException e) {
-            return reported.orElseGet(() -> explain(e, connector, worker));
+            return reported.orElseGet(() -> explain(e, connector, cluster));
         } catch (CommandException | KafkaException e) {
             String why = "its database could not be checked: " + Texts.messageOf(e);
             String remedy = "check the database, or ask from a worker's machine";
@@ -127,9 +127,9 @@ final class SourceHealth {
         }
     }
 
-    private static Health explain(SQLException thrown, Connector connector, WorkerConfig worker) {
-        DatabaseException failure = SourceDatabase.classify(thrown, connector, worker);
-        String server = new ConnectorServers(connector, worker).targetName();
+    private static Health explain(SQLException thrown, Connector connector, Cluster cluster) {
+        DatabaseException failure = SourceDatabase.classify(thrown, connector, cluster.worker());
+        String server = new ConnectorServers(connector, cluster.worker(), cluster.report()).targetName();
         String detail = ": " + failure.getMessage();
         if (failure.reason() == FailureCause.STATEMENT_TIMEOUT) {
             return Health.unreachable(server + " doesn't answer in time" + detail);

@@ -2,8 +2,12 @@ package io.effectivelyonce.cli.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.effectivelyonce.cli.Run;
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.WorkerConfig;
+import io.effectivelyonce.cli.output.Report;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +30,8 @@ class ConnectorServersTest {
     void serversAreNamedByHostAndPortAlone(String url, String names) {
         Connector connector = new Connector(Map.of("connection.url", url), Optional.empty());
 
-        assertThat(new ConnectorServers(connector, new WorkerConfig(Optional.empty(), Map.of(), List.of()))
+        assertThat(new ConnectorServers(
+                                connector, new WorkerConfig(Optional.empty(), Map.of(), List.of()), Run.silentReport())
                         .targetName())
                 .isEqualTo(names);
     }
@@ -37,7 +42,24 @@ class ConnectorServersTest {
                 Map.of("smtp.host", "relay", "delivery.connection.url", "jdbc:postgresql://database/shop");
         WorkerConfig worker = new WorkerConfig(Optional.empty(), Map.of(), List.of());
 
-        assertThat(new ConnectorServers(new Connector(config, Optional.empty()), worker).targetName())
+        assertThat(new ConnectorServers(new Connector(config, Optional.empty()), worker, Run.silentReport())
+                        .targetName())
                 .isEqualTo("relay:587");
+    }
+
+    @Test
+    void namesHostThatItCannotCheck() {
+        Connector connector =
+                new Connector(Map.of("name", "hook", "http.api.url", "${env:UNSEEN}/PRIVATE"), Optional.empty());
+        WorkerConfig worker = new WorkerConfig(Optional.empty(), Map.of(), List.of());
+        StringWriter printed = new StringWriter();
+        Report report = new Report(new PrintWriter(printed), new PrintWriter(printed), false);
+        report.nameSkippedChecks(true);
+
+        assertThat(new ConnectorServers(connector, worker, report).unreachable())
+                .isEmpty();
+        assertThat(printed.toString())
+                .contains("did not check the host in http.api.url of hook")
+                .doesNotContain("PRIVATE");
     }
 }
