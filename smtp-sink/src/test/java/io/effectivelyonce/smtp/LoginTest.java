@@ -80,6 +80,15 @@ class LoginTest {
         assertThatThrownBy(this::logIn).hasMessageContaining(advice).hasMessageNotContaining(wrongAdvice);
     }
 
+    /** Someone on the network can remove STARTTLS from the server's offer, and would then read the password. */
+    @Test
+    void refusesServerWithoutStartTls() {
+        config.remove("smtp.security");
+
+        assertThatThrownBy(this::logIn).hasMessageContaining("doesn't offer STARTTLS");
+        assertThat(server.count("AUTH")).isZero();
+    }
+
     @Test
     void explainsRefusedToken() {
         tokens.addTo(config);

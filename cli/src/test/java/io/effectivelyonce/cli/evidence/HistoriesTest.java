@@ -1,6 +1,7 @@
 package io.effectivelyonce.cli.evidence;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.EnumMap;
@@ -17,13 +18,24 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Compares the answers with the truth in seeded histories. {@code -Dseed} and {@code -Dhistories} choose others and
  * more.
  */
-@Tag("system")
 class HistoriesTest {
 
     private static final long FIRST_SEED = Long.getLong("seed", 22);
     private static final int HISTORIES = Integer.getInteger("histories", 150);
     private static final int STEPS = 40;
 
+    /** A plain build runs only these few histories. Each of them fails if a safe replay doubles or undoes an effect. */
+    @ParameterizedTest
+    @EnumSource
+    void callsOnlyHarmlessReplaysSafe(SimulatedSink.Kind kind) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + 25; seed++) {
+            History history = new History(kind, seed, false);
+
+            assertThatCode(() -> history.run(STEPS)).doesNotThrowAnyException();
+        }
+    }
+
+    @Tag("system")
     @ParameterizedTest
     @EnumSource
     void answersTrulyAndNeverDoublesAnEffect(SimulatedSink.Kind kind) {
@@ -34,6 +46,7 @@ class HistoriesTest {
         assertThat(histories).anyMatch(history -> history.losses > 0 && history.idle > 0);
     }
 
+    @Tag("system")
     @ParameterizedTest
     @EnumSource(names = {"CLAIMED_INSERTS", "CLAIMED_UPSERTS", "INDEX", "MAILS_WITH_TABLE"})
     void aSinkThatRecordsHasEveryAnswerWhileNothingChangesOrExpires(SimulatedSink.Kind kind) {
