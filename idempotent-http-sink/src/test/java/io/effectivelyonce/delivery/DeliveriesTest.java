@@ -146,7 +146,7 @@ class DeliveriesTest {
                 passedOn,
                 new DeliveryMetrics(TaskMetrics.of(context)),
                 () -> now,
-                new SplittableRandom(1));
+                new SplittableRandom(Long.getLong("seed", 22)));
         records.assign(PARTITION);
         add(count);
     }

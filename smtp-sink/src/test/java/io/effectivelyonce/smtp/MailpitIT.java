@@ -85,7 +85,7 @@ class MailpitIT {
                     "mail.attachment.name",
                     "Rechnung März.pdf"));
             byte[] pdf = new byte[100_000];
-            new Random(22).nextBytes(pdf);
+            new Random(Long.getLong("seed", 22)).nextBytes(pdf);
             String text = "Grüße\n.\nMAIL FROM:<x@example.com>\n..end";
             Map<String, Object> value = new HashMap<>(Map.of(
                     "name",

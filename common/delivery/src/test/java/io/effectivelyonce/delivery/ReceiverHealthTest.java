@@ -17,7 +17,12 @@ class ReceiverHealthTest {
     @CsvSource({"10, 10", "59, 59", "3600, 60"})
     void aPauseIsAsLongAsTheReceiverAsksUpToALimit(int requested, int kept) {
         ReceiverHealth health = new ReceiverHealth(
-                new Backoff(OWN, OWN), Duration.ofMinutes(1), true, null, new SplittableRandom(1), 0);
+                new Backoff(OWN, OWN),
+                Duration.ofMinutes(1),
+                true,
+                null,
+                new SplittableRandom(Long.getLong("seed", 22)),
+                0);
         health.pause(Optional.of(Duration.ofSeconds(requested)), 0, 7);
 
         assertThat(Duration.ofNanos(health.pauseLeft(7)))

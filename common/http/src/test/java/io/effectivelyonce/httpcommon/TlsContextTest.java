@@ -260,7 +260,7 @@ class TlsContextTest {
             }
         });
         byte[] body = new byte[1_000_000];
-        new Random(1).nextBytes(body);
+        new Random(Long.getLong("seed", 22)).nextBytes(body);
         try (TunnelProxy proxy = new TunnelProxy(200, server.getAddress().getPort());
                 HttpSender sender = new HttpSender(
                         new HttpClientConfig(new HttpSettings(OPTIONS, through(proxy)), Map.of("X-Token", "secret")),

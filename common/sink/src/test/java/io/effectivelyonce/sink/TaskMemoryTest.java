@@ -38,7 +38,7 @@ class TaskMemoryTest {
 
     @Test
     void aDayWithAThousandPartitionsNeedsNoMoreMemoryThanAnHour() {
-        Day day = new Day(4711);
+        Day day = new Day(Long.getLong("seed", 22));
         day.passHours(1);
         long afterAnHour = LiveHeap.bytes();
 

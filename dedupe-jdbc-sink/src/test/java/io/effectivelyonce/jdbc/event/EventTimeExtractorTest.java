@@ -69,7 +69,7 @@ class EventTimeExtractorTest {
     @Test
     void aStringIsReadAsJavaReadsIt() {
         String characters = "0123456789T:.-+Zz ";
-        Random random = new Random(7);
+        Random random = new Random(Long.getLong("seed", 22));
         for (int i = 0; i < 20_000; i++) {
             StringBuilder text = new StringBuilder(
                     NOW.minusNanos(random.nextLong(1L << 60)).truncatedTo(UNITS.get(i % UNITS.size())) + "");

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 class MemorySessionTest extends SessionContract {
-    private final SimulatedScheduler scheduler = new SimulatedScheduler(1);
+    private final SimulatedScheduler scheduler = new SimulatedScheduler(Long.getLong("seed", 22));
     private final History history = new History(scheduler, true, new HashMap<>());
     private final MemoryDatabase database = new MemoryDatabase(scheduler, history, new MemoryDatabase.Observer() {});
     private final MemoryTable table = new MemoryTable(scheduler, database, n -> {});

@@ -32,7 +32,7 @@ class BacklogIT {
     static final PostgresExtension postgres =
             new PostgresExtension("CREATE TABLE orders (id int PRIMARY KEY, amount bigint, version bigint)");
 
-    private final Random random = new Random(5);
+    private final Random random = new Random(Long.getLong("seed", 22));
     private final Map<Integer, Integer> amounts = new TreeMap<>();
     private final Map<Integer, Long> versions = new HashMap<>();
     private int offset;

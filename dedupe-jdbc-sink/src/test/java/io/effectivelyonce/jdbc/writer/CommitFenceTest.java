@@ -74,7 +74,7 @@ class CommitFenceTest {
 
     /** Returns how many seconds the revocation waits, of at most ten, for a COMMIT that takes this many. */
     private long waited(int commit, Set<PartitionAssignment> revoked, boolean cancelsLate) {
-        SimulatedScheduler scheduler = new SimulatedScheduler(1);
+        SimulatedScheduler scheduler = new SimulatedScheduler(Long.getLong("seed", 22));
         CommitFence simulated = new CommitFence(scheduler, sessions);
         scheduler.run(() -> {
             simulated.tryEnter(List.of(record));

@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FailurePolicyTest {
     private static final int LONGEST = 18;
 
-    private final SimulatedScheduler scheduler = new SimulatedScheduler(1);
+    private final SimulatedScheduler scheduler = new SimulatedScheduler(Long.getLong("seed", 22));
     private final List<String> history = new ArrayList<>();
     private final Map<String, String> options = new HashMap<>();
     private long lastStep;

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SameAsKafkasConverterTest {
     private static final int PLAIN_TYPES = 14;
 
-    private final Random random = new Random(1);
+    private final Random random = new Random(Long.getLong("seed", 22));
 
     @ParameterizedTest
     @ValueSource(strings = {"base64", "numeric"})

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The JVM's exit waits for the requests in flight, and for nothing else. All times are virtual. */
 @ExtendWith(WithoutLog.class)
 class ExitTest {
-    private final ProgressRun run = new ProgressRun(1, Setup.Protection.TABLE, 1, 4);
+    private final ProgressRun run = new ProgressRun(Long.getLong("seed", 22), Setup.Protection.TABLE, 1, 4);
 
     @ParameterizedTest
     @CsvSource({"0, 20, 0", "10, 20, 19", "10, 60, 25"})

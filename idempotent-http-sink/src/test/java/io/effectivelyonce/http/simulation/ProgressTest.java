@@ -166,7 +166,7 @@ class ProgressTest {
             int seconds,
             int records,
             int maxRequests) {
-        ProgressRun run = new ProgressRun(22, protection, 1, inFlight);
+        ProgressRun run = new ProgressRun(SEED, protection, 1, inFlight);
         run.config.putAll(Map.of("record.max.attempts", "4", "record.retry.timeout.ms", "1000"));
         Map<Long, Integer> byPeriod = new HashMap<>();
         run.status = () -> byPeriod.merge(run.second() / seconds, 1, Integer::sum) > quota ? status : 200;
@@ -218,7 +218,7 @@ class ProgressTest {
     @ParameterizedTest
     @CsvSource({"LATE_CLAIMS, 0", "LATE_CLAIMS, 500", "KEYS, 0", "TABLE, 500", "TABLE, 400", "KEYS_AND_TABLE, 503"})
     void makesFewAttemptsDuringOutage(Protection protection, int status) {
-        ProgressRun run = new ProgressRun(22, protection, 1, 4);
+        ProgressRun run = new ProgressRun(SEED, protection, 1, 4);
         run.status = () -> status;
         for (int n = 0; n < 50; n++) {
             run.addGood(2);

@@ -39,7 +39,7 @@ class SlowReceiverTest implements SimulatedSink {
     private static final long LATENCY = 17 * SECOND / 10;
     private static final long REFUSED = -1;
 
-    private final SimulatedScheduler scheduler = new SimulatedScheduler(1);
+    private final SimulatedScheduler scheduler = new SimulatedScheduler(Long.getLong("seed", 22));
     private final SimulatedScheduler.Jvm network = new SimulatedScheduler.Jvm();
     private final Set<String> confirmed = new HashSet<>();
 

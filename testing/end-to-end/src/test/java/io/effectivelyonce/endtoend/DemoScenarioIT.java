@@ -21,7 +21,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @Tag("slow")
 class DemoScenarioIT {
     private static final int ORDERS = 150;
-    private static final long SEED = 20_261_130;
+    private static final long SEED = 20_261_108 + Long.getLong("seed", 22);
 
     @Test
     void everyOrderIsAppliedOnceDespiteTheFaults() throws Exception {

@@ -32,4 +32,12 @@ class PropertySeedsTest {
         assertThat(Sources.of("test"))
                 .allSatisfy((name, source) -> assertThat(source).as(name).doesNotContainPattern(another));
     }
+
+    @Test
+    void findsNoGeneratorThatIgnoresSeed() throws IOException {
+        Pattern fixedOrAbsent = Pattern.compile("new (Random|SplittableRandom|SimulatedScheduler)\\([\\d_L]*\\)");
+
+        assertThat(Sources.of("test"))
+                .allSatisfy((name, source) -> assertThat(source).as(name).doesNotContainPattern(fixedOrAbsent));
+    }
 }

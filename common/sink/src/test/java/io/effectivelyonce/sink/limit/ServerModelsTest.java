@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The limit lets each sink use most of the capacity of each kind of server. Times are seconds on a virtual clock. */
 class ServerModelsTest {
+    private static final long SEED = Long.getLong("seed", 22);
     private static final int RUNS = 5;
     private static final int HOUR = 3_600;
 
@@ -44,8 +45,8 @@ class ServerModelsTest {
     private static double goodput(
             Options options, Supplier<ServerModel> server, double capacity, double from, double until) {
         return IntStream.range(0, RUNS)
-                .mapToDouble(seed -> {
-                    ModelSink sink = new ModelSink(options, server.get(), seed);
+                .mapToDouble(run -> {
+                    ModelSink sink = new ModelSink(options, server.get(), SEED * RUNS + run);
                     sink.runUntil(from);
                     return sink.runUntil(until) / capacity;
                 })
@@ -99,7 +100,7 @@ class ServerModelsTest {
     @EnumSource
     void aServerThatIsFastAgainGetsAllWorkWithinAMinute(Sink sink) {
         ServerModel server = queue(sink.slowRate).then(HOUR, queue(100.0 * sink.options.batch()));
-        ModelSink tasks = new ModelSink(sink.options.withTasks(4), server, 0);
+        ModelSink tasks = new ModelSink(sink.options.withTasks(4), server, SEED);
         tasks.runUntil(HOUR);
         assertThat(tasks.isAtCeiling()).isFalse();
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LostBytesTest {
     @Test
     void takesHardlyAnyBinaryUuidForText() {
-        Random random = new Random(22);
+        Random random = new Random(Long.getLong("seed", 22));
         int passed = 0;
         for (int i = 0; i < 100_000; i++) {
             byte[] uuid = new byte[16];

@@ -54,7 +54,7 @@ class PostgresClaimsIT {
         for (int t = 0; t < 2; t++) {
             List<Integer> order =
                     new ArrayList<>(IntStream.range(0, events).boxed().toList());
-            Collections.shuffle(order, new Random(t));
+            Collections.shuffle(order, new Random(Long.getLong("seed", 22) + t));
             // with a shared partition, they would wait for each other's row of offsets
             TopicPartition partition = new TopicPartition("orders", t);
             Thread thread = new Thread(() -> {

@@ -266,7 +266,7 @@ class TableFaultsIT {
                 + " $$ BEGIN RAISE 'no' USING ERRCODE = state; END $$;"
                 + " CREATE RULE trap AS ON INSERT TO notes WHERE NEW.body = 'XX000' DO ALSO SELECT trap(NEW.body)");
         List<String> bodies = Arrays.asList("good", "fine", "too long", null, "check", "\0", "XX000");
-        Random random = new Random(7);
+        Random random = new Random(Long.getLong("seed", 22));
         List<SinkRecord> records = IntStream.range(0, 300)
                 .mapToObj(n -> note(n, bodies.get(random.nextInt(10) < 8 ? n % 2 : random.nextInt(bodies.size()))))
                 .toList();

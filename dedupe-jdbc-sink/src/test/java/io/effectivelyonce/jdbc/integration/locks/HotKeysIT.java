@@ -312,7 +312,7 @@ class HotKeysIT {
     }
 
     private static List<List<SinkRecord>> logs(long[] expected) {
-        Random random = new Random(42);
+        Random random = new Random(Long.getLong("seed", 22));
         List<List<SinkRecord>> logs = new ArrayList<>();
         for (int task = 0; task < TASKS; task++) {
             logs.add(new ArrayList<>());

@@ -165,7 +165,7 @@ class PlainTablesIT {
     void finishesSeveralTasksOnSameRows(boolean tableMode) {
         int rows = 2000;
         int rounds = 2;
-        Random random = new Random(22);
+        Random random = new Random(Long.getLong("seed", 22));
         List<Integer> ids = new ArrayList<>(IntStream.range(0, rows).boxed().toList());
         List<SinkTaskHarness> tasks = new ArrayList<>();
 

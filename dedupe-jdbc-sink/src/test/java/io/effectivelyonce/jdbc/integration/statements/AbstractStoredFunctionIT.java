@@ -142,7 +142,7 @@ abstract class AbstractStoredFunctionIT {
         database.run(IntStream.range(100, 300)
                 .mapToObj(id -> "(" + id + ", 1000, 0)")
                 .collect(Collectors.joining(",", "insert into customers values ", "")));
-        Random random = new Random(22);
+        Random random = new Random(Long.getLong("seed", 22));
         IntSupplier anyCustomer = () -> random.nextInt(100, 300);
         AtomicInteger added = new AtomicInteger();
         List<SinkTaskHarness> tasks = start(4);

@@ -167,7 +167,7 @@ class MultiRowInsertIT {
 
     @Property(seed = "22")
     void aCopyForManyHasTheSameResultAsOneStatementForEach(@ForAll boolean partitioned) {
-        Random random = new Random(7);
+        Random random = new Random(Long.getLong("seed", 22));
         List<SinkRecord> log = new ArrayList<>();
         for (int i = 0; i < 3 * CopyInsert.FEW; i++) {
             Map<String, Object> value = value(random, NEVER);

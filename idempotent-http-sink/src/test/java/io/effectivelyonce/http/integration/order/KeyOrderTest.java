@@ -47,7 +47,7 @@ class KeyOrderTest {
     /** Each record fails up to three times, in different ways. */
     @Test
     void recordsWithTheSameKeyTakeEffectInOrderWhateverFailsInBetween() {
-        Random random = new Random(4711);
+        Random random = new Random(Long.getLong("seed", 22));
         Map<String, Integer> failures = new ConcurrentHashMap<>();
         try (Receiver receiver = Receiver.start().treating(mail -> {
                     synchronized (random) {

@@ -34,7 +34,8 @@ class FailedSourceIT {
         Checkout checkout = Checkout.find();
         Path folder = Folder.emptied(checkout.target().resolve("tests/failed-source"));
         try (Environment environment = Environment.ofFaultRun(checkout, folder, OutboxSource.POLLING);
-                ShopRun run = ShopRun.ofFaultRun(environment, new Random(1), Round.FULL_LOAD)) {
+                ShopRun run =
+                        ShopRun.ofFaultRun(environment, new Random(Long.getLong("seed", 22) - 21), Round.FULL_LOAD)) {
             environment.awaitFlow();
             failSource(environment.pipeline());
 

@@ -6,22 +6,24 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ScheduleTest {
+    private static final long SEED = Long.getLong("seed", 22);
+
     @Test
     void theSeedDeterminesEveryFaultAndEveryPause() {
-        assertThat(new Schedule(7).steps(100)).isEqualTo(new Schedule(7).steps(100));
-        assertThat(new Schedule(7).steps(100)).isNotEqualTo(new Schedule(8).steps(100));
+        assertThat(new Schedule(SEED).steps(100)).isEqualTo(new Schedule(SEED).steps(100));
+        assertThat(new Schedule(SEED).steps(100)).isNotEqualTo(new Schedule(SEED + 1).steps(100));
     }
 
     @Test
     void aLongerScheduleBeginsLikeAShorterOne() {
-        assertThat(new Schedule(7).steps(100))
-                .startsWith(new Schedule(7).steps(30).toArray(Schedule.Step[]::new));
+        assertThat(new Schedule(SEED).steps(100))
+                .startsWith(new Schedule(SEED).steps(30).toArray(Schedule.Step[]::new));
     }
 
     @Test
     void everyKindStrikesOnceBeforeAnyStrikesAgain() {
         int kinds = FaultCatalog.kinds().size();
-        List<String> first = new Schedule(7)
+        List<String> first = new Schedule(SEED)
                 .steps(kinds).stream().map(step -> step.fault().kind()).toList();
 
         assertThat(first).doesNotHaveDuplicates().hasSizeGreaterThan(30);
@@ -30,7 +32,7 @@ class ScheduleTest {
     /** Each of these kinds of faults occurs in every schedule that is long enough. */
     @Test
     void everyDocumentedKindOfFaultIsScheduled() {
-        assertThat(new Schedule(7)
+        assertThat(new Schedule(SEED)
                         .steps(FaultCatalog.kinds().size()).stream()
                                 .map(step -> step.fault().kind()))
                 .contains(
@@ -88,7 +90,7 @@ class ScheduleTest {
 
     @Test
     void everyFaultHasADescription() {
-        assertThat(new Schedule(7).steps(200))
+        assertThat(new Schedule(SEED).steps(200))
                 .allSatisfy(step -> assertThat(step.fault().description()).isNotBlank());
     }
 }

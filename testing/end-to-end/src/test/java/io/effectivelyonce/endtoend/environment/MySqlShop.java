@@ -23,7 +23,7 @@ final class MySqlShop {
 
     private final Map<String, IntSummaryStatistics> movements = new HashMap<>();
     private final ObjectMapper json = new ObjectMapper();
-    private final Random random = new Random(1);
+    private final Random random = new Random(Long.getLong("seed", 22) - 21);
     private final Database database;
 
     MySqlShop(Database database) {

@@ -64,7 +64,8 @@ class WorkloadGeneratorTest {
 
     @Example
     void withoutSeasonsNoProductIsWithdrawn() {
-        List<ShopAction> actions = Stream.generate(WorkloadGenerator.withoutSeasons(new Random(7))::next)
+        List<ShopAction> actions = Stream.generate(
+                        WorkloadGenerator.withoutSeasons(new Random(Long.getLong("seed", 22)))::next)
                 .limit(1_000)
                 .toList();
         assertThat(kinds(actions)).containsExactlyInAnyOrder("Pay", "Cancel", "Change");
