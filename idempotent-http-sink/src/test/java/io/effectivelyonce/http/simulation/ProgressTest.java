@@ -106,7 +106,10 @@ class ProgressTest {
         run.run(() -> run.requireGoodSentWithin(Duration.ofMinutes(rules.startsWith("delay") ? 10 : 1)));
     }
 
-    /** Such a record pauses the others at first, and again after a restart, but not on a topic that has been quiet. */
+    /**
+     * Such a record pauses the others at first, and again after a restart, but on a topic that has been quiet at most
+     * one good record waits for one pause.
+     */
     @ParameterizedTest
     @CsvSource({
         "KEYS, 16, 1, 429, 30, -1",
@@ -132,18 +135,25 @@ class ProgressTest {
             for (int start = 0; start < 2; start++) {
                 run.addGood(300);
                 run.requireGoodSentWithin(Duration.ofSeconds(70L * throttled));
+                int delayed = 0;
                 for (int n = 0; n < 5; n++) {
                     run.pass(Duration.ofSeconds(100));
+                    long added = run.second();
                     run.addGood(1);
-                    run.requireGoodSentWithin(Duration.ofSeconds(2));
+                    run.requireGoodSentWithin(Duration.ofSeconds(35));
+                    delayed += run.second() - added > 2 ? 1 : 0;
                 }
+                assertThat(delayed).as("the good records that have waited").isLessThanOrEqualTo(1);
                 run.inject(ConnectFault.RESTART);
             }
         });
     }
 
     /**
-     * The limits on requests are about a quarter above what the server would get if every refusal paused all records.
+     * The limits on requests are a quarter to two thirds above what the server would get if every refusal paused all
+     * records. The hourly quota has a wider limit. When a quota runs out, successes and refusals arrive in any order,
+     * so a few records are taken to have limits of their own. If the last ten records are such, each repeats its
+     * request after every Retry-After of the last hour, which makes up to 1,200 requests.
      */
     @ParameterizedTest
     @CsvSource({
@@ -152,10 +162,10 @@ class ProgressTest {
         "KEYS, 16, 429, 30, 1, 30, 16, 117",
         "KEYS, 1, 429, 30, 1, 30, 30, 73",
         "KEYS, 16, 403, 30, 2, 30, 100, 1090",
-        "KEYS, 16, 429, 30, 20, 3600, 70, 550",
+        "KEYS, 16, 429, 30, 20, 3600, 70, 1600",
         "TABLE, 16, 503, 10, 5, 10, 100, 370",
         "LATE_CLAIMS, 4, 429, 0, 30, 60, 150, 277",
-        "LATE_CLAIMS, 4, 429, 0, 1, 60, 20, 282"
+        "LATE_CLAIMS, 4, 429, 0, 1, 60, 20, 370"
     })
     void pausesAllAtLimitOfServer(
             Protection protection,
