@@ -83,7 +83,7 @@ final class BulkItemClassifier {
 
     private static ItemResult conflict(BulkOperation operation, Item item) {
         Matcher current = CURRENT_VERSION.matcher(item.reason());
-        String existing = current.find() ? current.group(1) : "";
+        String existing = current.lookingAt() ? current.group(1) : "";
         boolean equal = existing.equals(Long.toString(operation.version()));
         ItemResult.Completed completed = new ItemResult.Completed(equal ? Outcome.DUPLICATE : Outcome.STALE, existing);
         Shard shard = new Shard(item.index().isEmpty() ? operation.key().index() : item.index(), item.shard());

@@ -81,12 +81,15 @@ public final class RefusedField {
                     in ->
                             "a field has no name, or one that begins or ends with a dot; rename or drop it with a transform (ReplaceField)"));
 
+    /** A message begins with the reason. The rest may quote a long value, in which a search takes quadratic time. */
+    private static final int SEARCHED_LENGTH = 4_096;
+
     private RefusedField() {}
 
     /** The reason without any value of the document; empty if the message is unknown. */
     public static String in(String message) {
         for (Reason reason : REASONS) {
-            Matcher found = reason.message().matcher(message);
+            Matcher found = reason.message().matcher(message).region(0, Math.min(message.length(), SEARCHED_LENGTH));
             if (found.find()) {
                 return reason.instead().apply(found);
             }

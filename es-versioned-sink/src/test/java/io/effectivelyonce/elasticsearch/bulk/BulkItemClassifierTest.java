@@ -8,6 +8,7 @@ import io.effectivelyonce.elasticsearch.document.TestOperations;
 import io.effectivelyonce.sink.Outcome;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -37,6 +38,15 @@ class BulkItemClassifierTest {
                             ItemResult.Completed.class,
                             success -> assertThat(success.outcome()).isEqualTo(outcome));
         }
+    }
+
+    /** A search that begins again at each character would take many minutes. */
+    @Test
+    @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void classifiesLongConflictWithoutVersion() {
+        Item conflict = new Item(409, "version_conflict_engine_exception", "document already exists".repeat(50_000));
+
+        assertThat(BulkItemClassifier.classify(index, conflict)).isInstanceOf(ItemResult.Unsynced.class);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.effectivelyonce.elasticsearch.index;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -26,6 +27,16 @@ class RefusedFieldTest {
             """)
     void theReasonNamesTheFieldAndTheRemedyButNoValue(String message, String expected) {
         assertThat(RefusedField.in(message)).contains(expected).doesNotContain("secret", "p1", "[");
+    }
+
+    /** A search through the whole value would take many minutes. */
+    @Test
+    @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void findsReasonBeforeLongValue() {
+        String value = "failed to parse field [".repeat(100_000);
+
+        assertThat(RefusedField.in("failed to parse field [day] of type [date]. Preview: " + value))
+                .contains("'day' has the type date");
     }
 
     @Test
