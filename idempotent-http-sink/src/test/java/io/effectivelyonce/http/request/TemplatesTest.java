@@ -80,6 +80,7 @@ class TemplatesTest {
                 "{{#lines}}{{-index}}: {{quantity}}{{^-last}}, {{/-last}}{{/lines}} | 1: 2, 2: 1",
                 "{{#lines}}{{price ?? free}} of {{value.price}};{{/lines}} | 5 of 4250;free of 4250;",
                 "{{#tags}}{{.}}{{/tags}} | ab",
+                "{{#lines}}{{#-index}}{{.}}{{/-index}}{{#-last}}{{sku}}{{/-last}}{{/lines}} | 12desk",
                 "{{#gift}}{{price}}{{/gift}}{{#note}}never{{/note}} | 4250",
                 "{{#coupon?}}{{coupon}}{{/coupon?}}{{^coupon?}}none{{/coupon?}}{{coupon?}} | none",
                 "${{#format.cents}}{{price}}{{/format.cents}} | $42.50",
@@ -117,6 +118,7 @@ class TemplatesTest {
                 "{{#lines}}{{price}}{{/lines}} | outside of this section write value.price",
                 "{{#items}}x{{/items}} | line 1: {{items}} is missing",
                 "{{name.toUpperCase}} | is missing",
+                "{{#lines}}{{#-index}}{{sku}}{{/-index}}{{/lines}} | move the tag out of that section",
                 "{{template.text}} | is missing",
                 "{{lines}} | {{lines}} is an object or a list",
                 "{{#format.cents}}{{name}}{{/format.cents}} | not a whole number"
@@ -145,6 +147,16 @@ class TemplatesTest {
         assertThatThrownBy(() -> body(ORDER, text(template)))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("template.text");
+    }
+
+    @Test
+    void limitsDepthOfSections() {
+        String deepest = "{{#gift}}".repeat(500) + "x" + "{{/gift}}".repeat(500);
+
+        assertThat(body(ORDER, text(deepest + deepest))).isEqualTo("xx");
+        assertThatThrownBy(() -> body(ORDER, text("{{#gift}}".repeat(5_000) + "{{/gift}}".repeat(5_000))))
+                .isInstanceOf(ConfigException.class)
+                .hasMessageContainingAll("template.text", "more than 500");
     }
 
     @Test

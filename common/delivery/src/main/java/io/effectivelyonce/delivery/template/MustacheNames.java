@@ -1,6 +1,7 @@
 package io.effectivelyonce.delivery.template;
 
 import com.samskivert.mustache.Mustache;
+import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.selector.Placeholder;
 import io.effectivelyonce.sink.selector.Selector;
 import java.util.Iterator;
@@ -31,7 +32,11 @@ final class MustacheNames implements Mustache.Collector {
         Placeholder placeholder = Placeholder.parse(name);
         Selector inItem = Selector.parse("item." + placeholder.name());
         return (context, same) -> {
-            MustacheValue outer = (MustacheValue) context;
+            if (!(context instanceof MustacheValue outer)) {
+                throw new RecordException(
+                        "{{" + placeholder.name()
+                                + "}} is within {{#-index}}, which is a number and has no fields; move the tag out of that section");
+            }
             if (format.isPresent() && (format.get() == Format.CENTS || !outer.has(placeholder, inItem))) {
                 return new FormatSection(format.get(), markup, outer);
             }

@@ -58,6 +58,7 @@ public final class MustacheTemplate {
         TagWriter tags = new TagWriter(markup);
         // A byte order mark is invisible in text and in HTML, but invalid in JSON.
         String source = markup == Markup.JSON ? TemplateEncoding.withoutByteOrderMark(text) : text;
+        MustacheValidator.checkDepth(source);
         try {
             Template template = Mustache.compiler()
                     .standardsMode(true)

@@ -1,13 +1,31 @@
 package io.effectivelyonce.delivery.template;
 
 import com.samskivert.mustache.Mustache;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Refuses what would otherwise fail with the first record, or reach the reader unfilled. */
 final class MustacheValidator implements Mustache.Visitor {
+    private static final int MAX_DEPTH = 500;
+    private static final Pattern SECTION_TAG = Pattern.compile("\\{\\{\\s*+[#^$/]");
+
     private final MustacheNames names;
 
     MustacheValidator(MustacheNames names) {
         this.names = names;
+    }
+
+    /** The library visits and renders sections recursively, so very deep ones would overflow the stack. */
+    static void checkDepth(String source) {
+        Matcher tag = SECTION_TAG.matcher(source);
+        int depth = 0;
+        while (tag.find()) {
+            depth += tag.group().endsWith("/") ? -1 : 1;
+            if (depth > MAX_DEPTH) {
+                throw new IllegalArgumentException(
+                        "has more than " + MAX_DEPTH + " sections within each other; write them one after another");
+            }
+        }
     }
 
     @Override

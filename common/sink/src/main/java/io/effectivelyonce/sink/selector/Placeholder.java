@@ -1,6 +1,8 @@
 package io.effectivelyonce.sink.selector;
 
+import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.redrive.RestampedRecord;
+import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -17,6 +19,8 @@ import org.apache.kafka.connect.sink.SinkRecord;
 public final class Placeholder implements RecordTemplate.Part {
     private static final String TIME = "timestamp.";
     private static final String TABLE = "topic.table";
+    private static final String UNFIT_PADDING =
+            " has padding that doesn't fit the time; remove the letter p from the pattern";
 
     private final String name;
     private final boolean optional;
@@ -56,7 +60,15 @@ public final class Placeholder implements RecordTemplate.Part {
      */
     private static DateTimeFormatter time(String pattern) {
         String calendarYear = pattern.contains("w") ? pattern : pattern.replace('Y', 'y');
-        return DateTimeFormatter.ofPattern(calendarYear, Locale.ROOT).withZone(ZoneOffset.UTC);
+        try {
+            DateTimeFormatter format =
+                    DateTimeFormatter.ofPattern(calendarYear, Locale.ROOT).withZone(ZoneOffset.UTC);
+            format.formatTo(Instant.EPOCH, new StringBuilder());
+            return format;
+        } catch (DateTimeException | ClassCastException e) {
+            // Java fails with a cast if another number follows a padded one.
+            throw new IllegalArgumentException("${" + TIME + pattern + "}" + UNFIT_PADDING);
+        }
     }
 
     private String firstWord() {
@@ -113,7 +125,11 @@ public final class Placeholder implements RecordTemplate.Part {
     public SelectedValue select(SinkRecord record) {
         if (time.isPresent() && record.timestamp() != null) {
             RestampedRecord.refuseIfRestamped(record, "a placeholder for the timestamp");
-            return SelectedValue.ofText(time.get().format(Instant.ofEpochMilli(record.timestamp())));
+            try {
+                return SelectedValue.ofText(time.get().format(Instant.ofEpochMilli(record.timestamp())));
+            } catch (DateTimeException e) {
+                throw new RecordException(this + UNFIT_PADDING);
+            }
         }
         return ofTopic(record.topic()).map(SelectedValue::ofText).orElseGet(() -> orDefault(selector.select(record)));
     }

@@ -3,6 +3,7 @@ package io.effectivelyonce.sink.selector;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.effectivelyonce.sink.RecordException;
 import java.util.Map;
 import java.util.Objects;
 import org.apache.kafka.common.record.TimestampType;
@@ -29,6 +30,7 @@ class RecordTemplateTest {
         "${key} of ${topic.table}, k of orders",
         "${timestamp.yyyy-MM-dd HH:mm}, 2026-11-30 23:59",
         "${name ?? dear customer}, dear customer",
+        "${timestamp.MMpppd}, 11 30",
         "${part ?? 1}, 7",
         "${why??not}, because",
         "${name?}, none",
@@ -40,6 +42,23 @@ class RecordTemplateTest {
         assertThat(RecordTemplate.parse(template)
                         .fill(each -> Objects.toString(each.select(RECORD).value(), "none")))
                 .isEqualTo(text);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"pdd", "pdestamp"})
+    void refusesUnusableTimePattern(String pattern) {
+        assertThatThrownBy(() -> RecordTemplate.parse("${timestamp." + pattern + "}"))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("remove the letter p");
+    }
+
+    @Test
+    void rejectsTimeWiderThanItsPadding() {
+        Placeholder day = Placeholder.parse("timestamp.pd");
+
+        assertThatThrownBy(() -> day.select(RECORD))
+                .isInstanceOf(RecordException.class)
+                .hasMessageContainingAll("${timestamp.pd}", "remove the letter p");
     }
 
     @Test
