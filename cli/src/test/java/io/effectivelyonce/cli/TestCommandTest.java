@@ -104,6 +104,35 @@ class TestCommandTest {
     }
 
     @Test
+    void namesInvalidTopicPattern() throws IOException {
+        String withTopic = PAID.replace("{\"key", "{\"topic\": \"orders\", \"key");
+
+        test(withTopic, "--set=topics=", "--set=topics.regex=*ders")
+                .exits(2)
+                .prints("topics.regex", "no regular expression");
+        test(withTopic, "--set=topics=", "--set=topics.regex=.*ders").exits(0);
+    }
+
+    @Test
+    void namesInvalidPluginPath() throws IOException {
+        Path worker = Files.writeString(folder.resolve("worker.properties"), "plugin.path=a\0b");
+
+        test(PAID, "--worker-config=" + worker).exits(3).prints("plugin.path is no valid path");
+    }
+
+    @Test
+    void namesProviderThatRefusesItsOptions() throws IOException {
+        Path worker = Files.writeString(folder.resolve("worker.properties"), """
+                config.providers=env
+                config.providers.env.class=org.apache.kafka.common.config.provider.EnvVarConfigProvider
+                config.providers.env.param.allowlist.pattern=*_KEY
+                header.converter=${env:CONVERTER}
+                """);
+
+        test(PAID, "--worker-config=" + worker).exits(3).prints("EnvVarConfigProvider refuses its options");
+    }
+
+    @Test
     void namesFieldForBinaryKey() throws IOException {
         String longKeys = "--set=key.converter=org.apache.kafka.connect.converters.LongConverter";
 

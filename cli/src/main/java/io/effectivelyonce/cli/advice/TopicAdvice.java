@@ -16,7 +16,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -51,14 +50,12 @@ public final class TopicAdvice {
                     .check(new AdviceList(sink.settings(), sink.cluster().report()));
         } catch (CommandException e) {
             // Whoever previews a file without Kafka's address expects no check of the topics.
+            // An invalid topics.regex is refused by Connect, which says why.
             if (e.exitCode() != ExitCodes.USAGE) {
                 sink.cluster().report().warn("the settings of the topics are not checked: " + e.getMessage());
             } else {
                 sink.skipped("the topics", e.getMessage());
             }
-            return List.of();
-        } catch (PatternSyntaxException e) {
-            // Connect refuses such a topics.regex, and says why.
             return List.of();
         }
     }

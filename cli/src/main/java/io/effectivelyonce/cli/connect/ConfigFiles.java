@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -29,6 +30,15 @@ public final class ConfigFiles {
     private static final String BYTE_ORDER_MARK = "\u00EF\u00BB\u00BF";
 
     private ConfigFiles() {}
+
+    /** Returns the path that an option in such a file names. */
+    public static Path path(String option, String value) {
+        try {
+            return Path.of(value);
+        } catch (InvalidPathException e) {
+            throw new CommandException(option + " is no valid path (" + e.getReason() + "); correct it");
+        }
+    }
 
     public static byte[] bytes(Path file) {
         try (InputStream content = Files.newInputStream(file)) {

@@ -52,7 +52,8 @@ final class ConnectTls {
         }
         KeyStore store = KeyStore.getInstance(own.getOrDefault("type", "JKS"));
         store.load(
-                new ByteArrayInputStream(ConfigFiles.bytes(Path.of(own.get("location")))),
+                new ByteArrayInputStream(ConfigFiles.bytes(
+                        ConfigFiles.path("a location in listeners.https.ssl.*", own.get("location")))),
                 own.containsKey("password") ? own.get("password").toCharArray() : null);
         return store;
     }

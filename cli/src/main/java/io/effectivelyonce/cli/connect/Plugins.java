@@ -80,7 +80,14 @@ public final class Plugins {
 
     public static <T> T configured(T plugin, Consumer<T> configure) {
         return inContextOf(plugin.getClass(), () -> {
-            configure.accept(plugin);
+            try {
+                configure.accept(plugin);
+            } catch (IllegalArgumentException e) {
+                // The message is left out, because it may quote a secret.
+                throw new CommandException(plugin.getClass().getName() + " refuses its options ("
+                        + e.getClass().getSimpleName()
+                        + "); correct them in the worker's or the connector's configuration");
+            }
             return plugin;
         });
     }

@@ -11,7 +11,6 @@ import io.effectivelyonce.database.DriverPlugins;
 import io.effectivelyonce.database.SqlStateClassifier;
 import io.effectivelyonce.source.config.SourceConfig;
 import java.net.URLEncoder;
-import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Map;
@@ -103,7 +102,9 @@ public final class SourceDatabase {
             if (MYSQL_TLS.containsKey(option)) {
                 tls.put(
                         MYSQL_TLS.get(option),
-                        option.endsWith("store") ? Path.of(value).toUri().toString() : value);
+                        option.endsWith("store")
+                                ? ConfigFiles.path(option, value).toUri().toString()
+                                : value);
             }
         });
         return login("jdbc:mysql://" + server(debezium, "3306") + "/information_schema", tls, debezium);

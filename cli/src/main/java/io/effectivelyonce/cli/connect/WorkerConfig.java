@@ -46,8 +46,9 @@ public final class WorkerConfig {
             props.put("consumer.isolation.level", "read_committed");
         }
         this.given = file.isPresent();
-        List<Path> configured =
-                RawOptions.list(props, "plugin.path").stream().map(Path::of).toList();
+        List<Path> configured = RawOptions.list(props, "plugin.path").stream()
+                .map(folder -> ConfigFiles.path("plugin.path", folder))
+                .toList();
         List<Path> libs = new ArrayList<>();
         Optional.ofNullable(System.getenv("KAFKA_HOME")).ifPresent(home -> libs.add(Path.of(home, "libs")));
         file.ifPresent(config -> libs.add(config.toAbsolutePath().resolveSibling("../libs")));

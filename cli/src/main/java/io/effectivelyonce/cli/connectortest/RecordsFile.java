@@ -99,7 +99,9 @@ final class RecordsFile {
             throw new InvalidLineException("it has no field topic, and the connector reads " + subscription);
         }
         if (line.topic
-                .filter(topic -> !named.contains(topic) && (pattern.isEmpty() || !topic.matches(pattern)))
+                .filter(topic -> !named.contains(topic)
+                        && (pattern.isEmpty()
+                                || !sink.topicPattern().matcher(topic).matches()))
                 .isPresent()) {
             throw new InvalidLineException("its topic is not one of the connector's, which reads " + subscription);
         }

@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
@@ -175,11 +176,10 @@ public final class Sink implements AutoCloseable {
      * pattern.
      */
     public List<String> topics() {
-        String pattern = option("topics.regex");
-        return pattern.isEmpty()
+        return option("topics.regex").isEmpty()
                 ? RawOptions.split(option("topics"))
                 : admin().topics().stream()
-                        .filter(Pattern.compile(pattern).asMatchPredicate())
+                        .filter(topicPattern().asMatchPredicate())
                         .sorted()
                         .toList();
     }
@@ -194,6 +194,16 @@ public final class Sink implements AutoCloseable {
         return (settings.has("topics.regex")
                         && differences(other, List.of("topics.regex")).isEmpty())
                 || check("the topics", () -> !Collections.disjoint(topics(), other.topics()), true);
+    }
+
+    /** Returns {@code topics.regex}, which matches no topic if it isn't set. No worker has validated it in a file. */
+    public Pattern topicPattern() {
+        try {
+            return Pattern.compile(option("topics.regex"));
+        } catch (PatternSyntaxException e) {
+            throw CommandException.usage("topics.regex of " + name() + " is no regular expression ("
+                    + e.getDescription() + "); write it as in orders.*");
+        }
     }
 
     /** Returns the offsets that each partition of the sink's topics has now. */

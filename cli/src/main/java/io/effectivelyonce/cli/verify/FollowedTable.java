@@ -37,7 +37,7 @@ record FollowedTable(
      */
     static List<FollowedTable> all(Sink sink, List<Connector> connectors) {
         Set<String> topics = new LinkedHashSet<>(sink.topics());
-        Pattern pattern = Pattern.compile(sink.option("topics.regex"));
+        Pattern pattern = sink.topicPattern();
         for (CapturedTables source : sources(sink, connectors)) {
             Matcher beginning = pattern.matcher(source.topicPrefix());
             if (beginning.matches() || beginning.hitEnd()) {
