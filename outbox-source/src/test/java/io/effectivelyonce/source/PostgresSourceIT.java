@@ -66,6 +66,20 @@ class PostgresSourceIT extends AbstractSourceIT {
                 create trigger skip before update on outbox_event for each row execute function skip()""";
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "6, 294276-12-31 23:59:59.999999, 9223372036854775807",
+        "3, infinity, 9223372036854775807",
+        "3, -infinity, -9223372036854775808"
+    })
+    void publishesExtremeTimestamp(int digits, String time, long published) throws Exception {
+        postgres.run("alter table outbox_event add valid_until timestamp(" + digits + ")");
+        postgres.run("insert into outbox_event (type, valid_until) values ('a', '" + time + "')");
+        try (SourceHarness source = start()) {
+            assertThat(source.awaitRecords().get(0).value().toString()).contains("valid_until=" + published);
+        }
+    }
+
     @Test
     void usesPasswordRotatedBeforeFirstPoll() throws Exception {
         postgres.run("insert into outbox_event (type) values ('a')");

@@ -193,13 +193,12 @@ record PostgresColumn(
         return (int) Math.max(Integer.MIN_VALUE, Math.min(Integer.MAX_VALUE, date.toEpochDay()));
     }
 
+    /** Infinity becomes the extreme number. So do the last 30 years of the type, whose microseconds exceed 64 bits. */
     private long sinceEpoch(LocalDateTime time) {
-        if (time.equals(LocalDateTime.MAX)) {
-            return Long.MAX_VALUE;
+        try {
+            return (hasMillis() ? ChronoUnit.MILLIS : ChronoUnit.MICROS).between(LocalDate.EPOCH.atStartOfDay(), time);
+        } catch (ArithmeticException e) {
+            return time.getYear() > 0 ? Long.MAX_VALUE : Long.MIN_VALUE;
         }
-        if (time.equals(LocalDateTime.MIN)) {
-            return Long.MIN_VALUE;
-        }
-        return (hasMillis() ? ChronoUnit.MILLIS : ChronoUnit.MICROS).between(LocalDate.EPOCH.atStartOfDay(), time);
     }
 }
