@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.effectivelyonce.elasticsearch.bulk.BulkResponse.Item;
+import io.effectivelyonce.elasticsearch.client.FakeClusterClient;
+import io.effectivelyonce.elasticsearch.client.NodeResponse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
@@ -42,6 +44,14 @@ class BulkResponseTest {
                 {"items":[{"create":{"status":503,"failure_store":"%s","error":{"type":"t"}}}]}""".formatted(use);
 
         assertThat(BulkResponse.items(bytes(response))).containsExactly(new Item(503, "t", ""));
+    }
+
+    @Test
+    void ignoresBodyWithHugeExponent() {
+        assertThat(FakeClusterClient.response(400, "{\"status\":1e2147483648}"))
+                .isInstanceOfSatisfying(
+                        NodeResponse.Response.class,
+                        response -> assertThat(response.json()).isEmpty());
     }
 
     @Test
