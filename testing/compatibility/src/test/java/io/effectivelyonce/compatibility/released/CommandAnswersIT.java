@@ -39,6 +39,7 @@ class CommandAnswersIT {
     private OperatedSink invoices;
     private OperatedSink naive;
     private OperatedSink strict;
+    private OperatedSink edited;
     private OperatedSink mails;
     private OperatedSink products;
 
@@ -60,6 +61,8 @@ class CommandAnswersIT {
 
             strict = OperatedSink.payments(servers, "asked-strict").withTable().pay(flow, 1, 700);
 
+            edited = OperatedSink.payments(servers, "asked-edited").withTable().pay(flow, 1);
+
             mails = new OperatedSink(servers, Plugin.HTTP, "asked-mails").connect("delivery.connection.");
             mails.config.putAll(Map.of(
                     "http.api.url", receiver.url(), "delivery.table", "deliveries", "behavior.on.unknown", "fail"));
@@ -67,7 +70,7 @@ class CommandAnswersIT {
 
             products = products(flow, "asked-products", servers.elasticsearch());
         }
-        sinks.addAll(List.of(invoices, naive, strict, mails, products));
+        sinks.addAll(List.of(invoices, naive, strict, edited, mails, products));
         sinks.forEach(OperatedSink::start);
     }
 
@@ -159,6 +162,41 @@ class CommandAnswersIT {
             ask.about("replay NAME --execute --to-group NAME");
         }
         assertThat(sink.database().rows("select * from payments")).containsExactly("2");
+    }
+
+    /** The word after a question's # tells it from the same question about another configuration. */
+    @Test
+    void namesEdits() throws Exception {
+        edited.awaitCommitted(1);
+        // Only the worker's own properties name its config topic.
+        String replay = "replay %s --from beginning --json --connect %s --worker-config %s"
+                .formatted(
+                        edited.name,
+                        edited.worker().url(),
+                        edited.worker().commandEnvironment().get("EFFECTIVELY_ONCE_WORKER_CONFIG"));
+        try (Questions ask = new Questions(edited)) {
+            ask.answers.compare("preview FILE # unchanged", ask.runForFile("preview"));
+            ask.answers.compare("replay NAME --from beginning # unchanged", command.run(replay));
+            edited.config.put("dedupe.consumer", "another");
+            ask.answers.compare("preview FILE # edited", ask.runForFile("preview"));
+            edited.start();
+            ask.answers.compare("replay NAME --from beginning # edited", command.run(replay));
+            edited.config.put("batch.size", "0");
+            ask.answers.compare("preview FILE # invalid", ask.runForFile("preview"));
+        }
+    }
+
+    @Test
+    void namesCollidingTopics() throws Exception {
+        OperatedSink sink = productSink("asked-merged", servers.elasticsearch());
+        sink.keepForEver(sink.name + "-eu", "delete");
+        sink.config.remove("topics");
+        sink.config.putAll(Map.of("topics.regex", sink.name + ".*", "document.id.from", "partition,offset"));
+        try (Questions ask = new Questions(sink)) {
+            ask.answers.compare("status FILE", ask.runForFile("status"));
+            ask.answers.compare(
+                    "preview FILE", ask.runForFile("preview --header version=1 --value-file " + command.file("{}")));
+        }
     }
 
     @Test
@@ -325,6 +363,11 @@ class CommandAnswersIT {
 
         PackagedCommand.Answer run(String line) throws Exception {
             return runForText(line + " --json");
+        }
+
+        /** Runs the line with a file that has the sink's configuration. */
+        PackagedCommand.Answer runForFile(String line) throws Exception {
+            return run(line + " " + command.file(sink.configAsJson()));
         }
 
         private PackagedCommand.Answer runForText(String line) throws Exception {

@@ -31,6 +31,9 @@ final class ReleasedAnswers implements AutoCloseable {
      * Fields that are free only where they hold text: further sentences, and the login name of whoever ran the test.
      */
     private static final Set<String> FREE_TEXT = Set.of(
+            "advice",
+            "collision",
+            "refused",
             "next",
             "decisions",
             "afterwards",
@@ -78,6 +81,11 @@ final class ReleasedAnswers implements AutoCloseable {
             released.forEachEntry((name, value) -> {
                 if (!now.has(name)) {
                     found.add(path + "/" + name + " is missing");
+                } else if (name.equals("changed")) {
+                    // Its lines are sentences, and a deployment job asks only whether there are any.
+                    if (!now.get(name).isArray() || now.get(name).isEmpty() != value.isEmpty()) {
+                        found.add(path + "/changed was " + value + " and is " + now.get(name));
+                    }
                 } else if (!FREE.contains(name) && !(value.isTextual() && FREE_TEXT.contains(name))) {
                     found.addAll(differences(path + "/" + name, value, now.get(name)));
                 }

@@ -104,6 +104,33 @@ class StoredInKafkaIT {
         }
     }
 
+    /**
+     * With b59526db, a connector re-drove a queue that replaces timestamps, and rejected a record that lacked its key
+     * column. Only the message of that second dead letter shows that its timestamp is not the record's.
+     */
+    @Test
+    void readsNoteOfReplacedTimestamp() throws Exception {
+        OperatedSink sink = new OperatedSink(servers, Plugin.JDBC, "restamped")
+                .connect("connection.")
+                .withQueue();
+        sink.database().run("create table payments (amount int primary key, version bigint)");
+        sink.config.putAll(Map.of(
+                "redrive.dead.letters", "true",
+                "dedupe.mode", "none",
+                "table.name.format", "payments",
+                "insert.mode", "upsert",
+                "pk.mode", "record_value",
+                "pk.fields", "amount",
+                "version.from", "timestamp",
+                "version.column", "version"));
+        restore(ReleasedFile.of("b59526db/restamped/records.jsonl"));
+
+        PackagedCommand.Answer answer = run("dead-letters redrive --all --force", sink);
+
+        assertThat(answer.exitCode()).as(answer.out()).isOne();
+        assertThat(answer.err()).contains("effectively-once reapply restamped --record");
+    }
+
     /** The task has noted that Kafka removed the offsets 1 and 2 before it read them. */
     @Test
     void aLossInANoteIsStillRead() throws Exception {
@@ -169,9 +196,12 @@ class StoredInKafkaIT {
                         stored.get("timestamp").asLong(),
                         stored.get("key").asText(),
                         stored.get("value").asText());
-                stored.get("headers")
-                        .forEachEntry((name, value) ->
-                                record.headers().add(name, value.asText().getBytes(UTF_8)));
+                // A dead letter of a second queue has each of Connect's headers twice.
+                for (String headers : List.of("headers", "laterHeaders")) {
+                    stored.path(headers)
+                            .forEachEntry((name, value) ->
+                                    record.headers().add(name, value.asText().getBytes(UTF_8)));
+                }
                 producer.send(record).get();
             }
         }
