@@ -48,7 +48,7 @@ abstract class AbstractRepairCommand extends AbstractCommand {
     final int run(Cluster cluster, Report report) {
         this.sink = stopsConnector() ? cluster.deployedSink(connector) : cluster.sink(connector);
         this.report = report;
-        if (ReusedOffsets.canAffect(sink::option)) {
+        if (sink.traits().reliesOnOffsets()) {
             report.note("This sink recognises records by their offsets, and so does this command"
                     + ReusedOffsets.PRECAUTION + ".");
         }

@@ -177,7 +177,7 @@ final class SkipCommand extends AbstractRepairCommand {
     private void refuseIfOffsetMayBeReused(RecordEvidence record) {
         if (new RepairAdvice(record).mayHaveReusedOffset()
                 && !sink.connector().is("RUNNING")
-                && ReusedOffsets.canAffect(sink::option)) {
+                && sink.traits().reliesOnOffsets()) {
             throw CommandException.refused("nothing was changed: " + connector
                     + " isn't running, so Connect doesn't show whether a reused offset has stopped it at "
                     + record.position()

@@ -5,6 +5,7 @@ import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.cli.output.Texts;
 import io.effectivelyonce.core.config.RawOptions;
 import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.traits.SinkTraits;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,11 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
     /** Returns an option's value with its references unresolved, or an empty text if the option isn't set. */
     public String written(String option) {
         return RawOptions.text(config, option);
+    }
+
+    /** Returns what the unresolved options mean, if this is one of this project's sinks. */
+    public Optional<SinkTraits> traits() {
+        return kind().sink().map(sink -> sink.options().traits(config));
     }
 
     public boolean isFromFile() {

@@ -1,8 +1,6 @@
 package io.effectivelyonce.cli.connect;
 
 import io.effectivelyonce.core.MessageParts;
-import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
  * The advice for a sink whose ids or versions are offsets, after its topic was recreated or has moved to another
@@ -20,16 +18,6 @@ public final class ReusedOffsets {
                     + REMEDY;
 
     private ReusedOffsets() {}
-
-    /**
-     * Returns whether the ids or versions of a sink are offsets. The function gives "" for an option that isn't set.
-     */
-    public static boolean canAffect(UnaryOperator<String> options) {
-        return options.apply("key.ignore").equalsIgnoreCase("true")
-                || Stream.of("event.id.from", "document.id.from", "version.from")
-                        .map(options)
-                        .anyMatch(selectors -> selectors.matches("(?s)(.*,)?\\s*offset\\s*(,.*)?"));
-    }
 
     /** Returns whether a task has stopped because of reused offsets. */
     public static boolean haveStopped(Connector connector) {

@@ -24,7 +24,7 @@ public final class Settings {
     public Settings(Connector connector, WorkerConfig worker) {
         this.connector = connector;
         this.worker = worker;
-        this.asWritten = connector.kind().sink().map(sink -> sink.options().traits(connector.config()));
+        this.asWritten = connector.traits();
     }
 
     public Connector connector() {

@@ -7,6 +7,7 @@ import io.effectivelyonce.cli.connect.ReusedOffsets;
 import io.effectivelyonce.cli.kafka.ClientSettings;
 import io.effectivelyonce.cli.kafka.RecordPosition;
 import io.effectivelyonce.core.MessageParts;
+import io.effectivelyonce.sink.traits.SinkTraits;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,7 +30,7 @@ final class ConnectHealth {
         }
         if (connector.is("PAUSED") || connector.is("STOPPED")) {
             String remedy = "run an interrupted command again, or PUT /connectors/" + connector + "/resume";
-            if (ReusedOffsets.canAffect(connector::written)) {
+            if (connector.traits().filter(SinkTraits::reliesOnOffsets).isPresent()) {
                 remedy += ReusedOffsets.PRECAUTION;
             }
             return Optional.of(new Health(

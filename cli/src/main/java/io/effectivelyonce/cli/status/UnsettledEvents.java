@@ -53,8 +53,7 @@ final class UnsettledEvents {
                     () -> new SinkEvidence(sink).openSkips(sink.reader()).size();
             count(Notice.Kind.SKIPPED, "skipped records that are not settled", "verify", skips);
         }
-        Optional<Long> inDoubt =
-                sink.connector().written(DELIVERY_URL).isEmpty() ? Optional.of(0L) : countRequestsInDoubt();
+        Optional<Long> inDoubt = sink.settings().has(DELIVERY_URL) ? countRequestsInDoubt() : Optional.of(0L);
         inDoubt.ifPresent(count -> status.gauges.put(ConnectorStatus.Gauge.REQUESTS_IN_DOUBT, count));
     }
 

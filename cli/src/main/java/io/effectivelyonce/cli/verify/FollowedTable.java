@@ -63,7 +63,7 @@ record FollowedTable(
      */
     static FollowedTable of(Sink sink, String topic, List<Connector> connectors) {
         for (String option : CHANGES_COPY) {
-            refuseIf(!sink.connector().written(option).isEmpty(), sink.name() + " has the option " + option);
+            refuseIf(sink.settings().has(option), sink.name() + " has the option " + option);
         }
         refuseIf(sink.option("delete.mode").equalsIgnoreCase("soft"), sink.name() + " has delete.mode=soft");
         CapturedTables writer = writerOf(topic, sources(sink, connectors));
@@ -133,7 +133,7 @@ record FollowedTable(
 
     /** Returns whether Debezium and the sink both pass on this column, and don't encode its bytes as text. */
     boolean carries(SqlTable.Column column) {
-        List<String> fields = RawOptions.list(sink.connector().config(), "fields.whitelist");
+        List<String> fields = RawOptions.split(sink.option("fields.whitelist"));
         String binaryMode = debezium.config().getOrDefault("binary.handling.mode", "bytes");
         return CapturedTables.passes(debezium.config(), "column", source + "." + column.name())
                 && (fields.isEmpty() || fields.contains(column.name()))

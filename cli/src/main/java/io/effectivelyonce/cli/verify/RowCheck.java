@@ -317,7 +317,7 @@ final class RowCheck {
             why += ", but " + lagging.get() + " hasn't caught up";
             return new Example(copy.toString(), "", why, "", CatchUpWaiter.remedyForLag(lagging.get()), values);
         }
-        if (ReusedOffsets.canAffect(followed.sink()::option)) {
+        if (followed.sink().traits().reliesOnOffsets()) {
             // The sink would drop a snapshot too, if its records had offsets that the sink has seen before.
             first += ReusedOffsets.PRECAUTION;
         }

@@ -115,8 +115,8 @@ final class SinkCheck {
                                 record -> evidence.assess(List.of(record)).forEach(this::count),
                                 () -> lost(skipped.range(), "after it was skipped")));
         superseded.settle(ranges, hasEffect);
-        boolean idsAreOffsets = sink.inspector().table().isPresent()
-                && sink.option("event.id.from").matches("(.*,)?\\s*offset\\s*(,.*)?");
+        boolean idsAreOffsets =
+                sink.inspector().table().isPresent() && sink.traits().hasOffsetsAsEventIds();
         if (idsAreOffsets) {
             tally.leaveOut("whether an offset was used for two events, which ids from offsets can't show");
         }

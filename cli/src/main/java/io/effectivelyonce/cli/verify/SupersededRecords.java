@@ -91,7 +91,7 @@ final class SupersededRecords {
                 .toList());
         search(period);
         // A version that isn't an offset may also come from a record before the period, or from the index's first load.
-        if (sink.option("version.from").equals("offset")) {
+        if (sink.traits().hasOffsetsAsVersions()) {
             held.values().forEach(each -> tally.add(Grade.WRONG, RecordState.SUPERSEDED, 1, example(each)));
             return;
         }

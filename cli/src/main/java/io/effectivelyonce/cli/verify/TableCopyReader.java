@@ -32,7 +32,7 @@ final class TableCopyReader implements CopyReader {
 
     TableCopyReader(FollowedTable followed, List<Column> sourceKey) {
         this.sink = followed.sink();
-        Set<String> fields = Set.copyOf(RawOptions.list(sink.connector().config(), "pk.fields"));
+        Set<String> fields = Set.copyOf(RawOptions.split(sink.option("pk.fields")));
         boolean hasSourceKey = fields.isEmpty()
                 ? sink.option("pk.mode").equalsIgnoreCase("record_key")
                 : fields.equals(sourceKey.stream().map(Column::name).collect(Collectors.toSet()));

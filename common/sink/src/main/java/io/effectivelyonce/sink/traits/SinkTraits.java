@@ -99,8 +99,15 @@ public abstract class SinkTraits {
 
     /** Returns whether an id or a version comes from the offset, which is new for an event that is published again. */
     public boolean reliesOnOffsets() {
-        return versionSource().equals(Optional.of("offset"))
-                || (comparesIds() && values.getList(EventIdOptions.FROM).contains("offset"));
+        return hasOffsetsAsVersions() || hasOffsetsAsEventIds();
+    }
+
+    public final boolean hasOffsetsAsVersions() {
+        return versionSource().equals(Optional.of("offset"));
+    }
+
+    public final boolean hasOffsetsAsEventIds() {
+        return RawOptions.list(values.configured(), EventIdOptions.FROM).contains("offset");
     }
 
     /** Returns the options that let the sink create the tables of its own that it uses. */
