@@ -29,18 +29,24 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        source: [debezium, polling]
+        options:
+          - --source debezium
+          - --source polling
+          - --no-transactions --source debezium
+          - --no-transactions --source polling
+          - --no-transactions --resume-at-slot
+          - --no-transactions --shop mysql
     steps:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - uses: ./.github/actions/setup
-      - run: bin/chaos --seed "$GITHUB_RUN_ID" --source ${{ matrix.source }}
+      - run: bin/chaos --seed "$GITHUB_RUN_ID" ${{ matrix.options }}
       - name: Keep the results and the servers' logs
         if: failure()
         uses: actions/upload-artifact@v7
         with:
-          name: chaos-${{ matrix.source }}
+          name: chaos-${{ strategy.job-index }}
           path: |
             testing/end-to-end/target/chaos/**/*.log
             testing/end-to-end/target/chaos/*.json

@@ -57,6 +57,11 @@ public record Checkout(Path root) {
         return read(configs().resolve("sql").resolve(database + ".sql"));
     }
 
+    /** The text of a file, by its path below {@link #configs()}. */
+    public String text(String sample) {
+        return read(configs().resolve(sample));
+    }
+
     /** The archive with all plugins, as it is published. */
     public Path bundle() {
         Path folder = root.resolve("bundle").resolve("target");

@@ -54,7 +54,7 @@ public final class Audit {
 
     /** Compares everything. */
     public AuditReport report() throws SQLException, IOException {
-        try (Connection shop = environment.pipeline().shop().connection();
+        try (Connection shop = AuditedShop.connect(environment.pipeline());
                 Connection business = environment.pipeline().business().connection()) {
             auditEffects(shop, business);
             add(
@@ -127,8 +127,8 @@ public final class Audit {
 
     private void auditEffects(Connection shop, Connection business) throws SQLException, IOException {
         TopicAudit topics = new TopicAudit(shop, watch);
-        add(AuditSection.EFFECTS, topics.auditEvents(Topic.ORDERS));
-        add(AuditSection.EFFECTS, topics.auditEvents(Topic.PRODUCTS));
+        add(AuditSection.EFFECTS, topics.auditEvents(Topic.ORDERS, environment.repeatsEvents()));
+        add(AuditSection.EFFECTS, topics.auditEvents(Topic.PRODUCTS, environment.repeatsEvents()));
         add(AuditSection.EFFECTS, AuditQuery.INVOICES.audit(shop, business));
         add(AuditSection.EFFECTS, AuditQuery.LEDGER.audit(shop, business));
         if (environment.recordsMovements()) {

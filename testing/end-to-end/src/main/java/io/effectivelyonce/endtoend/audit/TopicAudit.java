@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/** Audits the topics. They must contain each event of the shop once, with the values of its outbox row. */
+/** Audits the topics. They must contain each event of the shop, with the values of its outbox row. */
 final class TopicAudit {
     private static final String EVENTS =
             "select id::text, type || ' ' || aggregateid || ' version ' || version from outbox where aggregatetype = '%s'";
@@ -31,17 +31,22 @@ final class TopicAudit {
         this.watch = watch;
     }
 
-    /** Compares the events of one aggregate type with the shop's outbox, by event id. */
-    AuditResult auditEvents(Topic topic) throws SQLException {
-        return new FactComparison("topic " + topic.title())
-                .compare(
-                        Fact.query(shop, EVENTS.formatted(topic.aggregate())),
-                        originals(topic)
-                                .map(record -> new Fact(
-                                        EventHeaders.eventId(record),
-                                        EventHeaders.eventType(record) + " " + record.key() + " version "
-                                                + EventHeaders.version(record)))
-                                .toList());
+    /**
+     * Compares the events of one aggregate type with the shop's outbox, by event id.
+     *
+     * @param mayRepeat whether an event may come again, with the same id, type, key and version
+     */
+    AuditResult auditEvents(Topic topic, boolean mayRepeat) throws SQLException {
+        List<Fact> published = originals(topic)
+                .map(record -> new Fact(
+                        EventHeaders.eventId(record),
+                        EventHeaders.eventType(record) + " " + record.key() + " version "
+                                + EventHeaders.version(record)))
+                .toList();
+        List<Fact> counted = mayRepeat ? published.stream().distinct().toList() : published;
+        String repeats = mayRepeat ? " +" + (published.size() - counted.size()) : "";
+        return new FactComparison("topic " + topic.title() + repeats)
+                .compare(Fact.query(shop, EVENTS.formatted(topic.aggregate())), counted);
     }
 
     /**

@@ -6,6 +6,8 @@ import io.effectivelyonce.endtoend.Folder;
 import io.effectivelyonce.endtoend.environment.OutboxSource;
 import io.effectivelyonce.endtoend.scenario.ScenarioResult;
 import io.effectivelyonce.endtoend.scenario.ScenarioRun;
+import io.effectivelyonce.endtoend.setup.Setup;
+import io.effectivelyonce.endtoend.setup.ShopDatabase;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -51,6 +53,26 @@ public final class Chaos implements Callable<Integer> {
             defaultValue = "debezium",
             description = "The connector that publishes the outboxes (default: ${DEFAULT-VALUE}).")
     private OutboxSource source;
+
+    @Option(
+            names = "--shop",
+            paramLabel = "postgresql|mysql",
+            defaultValue = "postgresql",
+            description = "The server of the shop and its outbox (default: ${DEFAULT-VALUE}).")
+    private ShopDatabase shop;
+
+    @Option(names = "--no-transactions", description = "Runs the workers without exactly-once support.")
+    private boolean noTransactions;
+
+    @Option(names = "--resume-at-slot", description = "Gives Debezium on PostgreSQL the snapshot mode resume_at_slot.")
+    private boolean resumeAtSlot;
+
+    @Option(
+            names = "--only",
+            paramLabel = "KIND",
+            description =
+                    "Causes only faults of this kind, as summary.json names it, and plays no scenarios. Several kinds take turns.")
+    private List<String> kinds = new ArrayList<>();
 
     @Option(
             names = "--faults",
@@ -107,6 +129,13 @@ public final class Chaos implements Callable<Integer> {
         if (rounds < 1 || (faults != null && faults < 1) || (minutes != null && minutes < 1)) {
             throw new ParameterException(spec.commandLine(), "--rounds, --faults and --minutes must be 1 or more");
         }
+        if (resumeAtSlot && source != OutboxSource.DEBEZIUM) {
+            throw new ParameterException(spec.commandLine(), "--resume-at-slot needs --source debezium");
+        }
+        if (onlyScenarios && !kinds.isEmpty()) {
+            throw new ParameterException(spec.commandLine(), "--only and --scenarios exclude each other");
+        }
+        Setup setup = new Setup(shop, !noTransactions, resumeAtSlot);
         long first = seed == null ? new SecureRandom().nextInt(1_000_000) : seed;
         if (plan) {
             print(first);
@@ -115,21 +144,23 @@ public final class Chaos implements Callable<Integer> {
         Checkout checkout = Checkout.find();
         Path folder = Folder.emptied(checkout.target().resolve("chaos"));
         List<Round.Result> results = new ArrayList<>();
-        List<ScenarioResult> scenarios;
+        List<ScenarioResult> scenarios = List.of();
         try (RunLog log = new RunLog(screen, folder)) {
             for (int i = 0; i < rounds && !onlyScenarios; i++) {
                 Path servers = folder.resolve("round-" + (first + i));
                 log.tell("Logs in " + servers.resolve("logs"));
-                List<Schedule.Step> steps = new Schedule(first + i).steps(number());
-                Round.Result result =
-                        new Round(checkout, servers, first + i, steps, limit()).run(source, Round.FULL_LOAD, log);
+                List<Schedule.Step> steps = steps(first + i, number());
+                Round.Result result = new Round(checkout, servers, first + i, steps, limit())
+                        .run(source, setup, Round.FULL_LOAD, log);
                 results.add(result);
                 screen.println();
                 ChaosReport.of(result).forEach(log::tell);
                 screen.println();
             }
-            log.tell("Time and the operator: starting PostgreSQL, Kafka and a worker");
-            scenarios = new ScenarioRun(checkout, log::tell).all(folder.resolve("scenarios"));
+            if (kinds.isEmpty()) {
+                log.tell("Time and the operator: starting PostgreSQL, Kafka and a worker");
+                scenarios = new ScenarioRun(checkout, log::tell).all(folder.resolve("scenarios"));
+            }
         }
         ChaosSummary summary = new ChaosSummary(results, scenarios);
         Path file = folder.resolve("summary.json");
@@ -138,6 +169,15 @@ public final class Chaos implements Callable<Integer> {
         screen.println((summary.holds() ? "Every guarantee held" : "BROKEN") + " under " + summary.faults()
                 + " faults and in " + scenarios.size() + " scenarios. Summary: " + file);
         return summary.holds() ? 0 : 1;
+    }
+
+    private List<Schedule.Step> steps(long roundSeed, int number) {
+        Schedule schedule = new Schedule(roundSeed);
+        try {
+            return kinds.isEmpty() ? schedule.steps(number) : schedule.steps(number, kinds);
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(spec.commandLine(), "--only: " + e.getMessage(), e);
+        }
     }
 
     private int number() {
@@ -153,7 +193,7 @@ public final class Chaos implements Callable<Integer> {
 
     private void print(long first) {
         int number = 0;
-        for (Schedule.Step step : new Schedule(first).steps(faults == null ? DEFAULT_FAULTS : faults)) {
+        for (Schedule.Step step : steps(first, faults == null ? DEFAULT_FAULTS : faults)) {
             number++;
             screen.printf("%3d  %s%n", number, step.fault().description());
         }

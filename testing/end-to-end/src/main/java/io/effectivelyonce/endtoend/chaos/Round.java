@@ -5,6 +5,7 @@ import io.effectivelyonce.endtoend.environment.Environment;
 import io.effectivelyonce.endtoend.environment.OutboxSource;
 import io.effectivelyonce.endtoend.fault.Fault;
 import io.effectivelyonce.endtoend.fault.ShopRun;
+import io.effectivelyonce.endtoend.setup.Setup;
 import io.effectivelyonce.localstack.connect.RestFailedException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -69,10 +70,10 @@ final class Round {
     }
 
     /** Runs the round, with {@code pause} from one action of the shop to the next. */
-    Result run(OutboxSource source, Duration pause, RunLog log) throws SQLException, IOException {
+    Result run(OutboxSource source, Setup setup, Duration pause, RunLog log) throws SQLException, IOException {
         long began = System.nanoTime();
-        log.tell("Seed " + seed + ": starting two PostgreSQL servers, Kafka, Elasticsearch and two workers");
-        try (Environment environment = Environment.ofFaultRun(checkout, folder, source);
+        log.tell("Seed " + seed + ": starting two database servers, Kafka, Elasticsearch and two workers");
+        try (Environment environment = Environment.ofFaultRun(checkout, folder, source, setup);
                 ShopRun run = ShopRun.ofFaultRun(environment, new Random(seed), pause)) {
             environment.awaitFlow();
             VerifyAlarms verify = new VerifyAlarms(environment, log);
@@ -104,10 +105,10 @@ final class Round {
             }
             run.keepFor(step.pause());
             log.tell("%3d/%d  %s".formatted(i + 1, steps.size(), step.fault().description()));
-            if (step.fault().fits(source)) {
+            if (step.fault().fits(source, run.environment().pipeline().shopDatabase())) {
                 strike(step.fault(), run, log);
             } else {
-                log.tell("         ... is left out with this source");
+                log.tell("         ... is left out with this source or database");
             }
             verify.after(step.fault());
             if (i % FAULTS_BETWEEN_VERIFICATIONS == 0) {

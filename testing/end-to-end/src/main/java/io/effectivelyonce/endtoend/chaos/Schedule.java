@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 
 /** The faults of a run in their order, determined by the seed. Every kind occurs once before any occurs again. */
 final class Schedule {
@@ -39,6 +40,13 @@ final class Schedule {
             steps.add(next());
         }
         return steps;
+    }
+
+    /** The next steps with faults of these kinds, which take turns. */
+    List<Step> steps(int faults, List<String> kinds) {
+        return IntStream.range(0, faults)
+                .mapToObj(i -> next(kinds.get(i % kinds.size())))
+                .toList();
     }
 
     /**

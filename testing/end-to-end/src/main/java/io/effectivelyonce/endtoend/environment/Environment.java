@@ -2,6 +2,7 @@ package io.effectivelyonce.endtoend.environment;
 
 import io.effectivelyonce.endtoend.Checkout;
 import io.effectivelyonce.endtoend.Limit;
+import io.effectivelyonce.endtoend.setup.Setup;
 import io.effectivelyonce.localstack.server.ManagedServer;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -35,6 +36,7 @@ public final class Environment implements AutoCloseable {
     private static final Limit QUIESCENCE = Limit.ofSeconds(300).lookingEvery(Duration.ofMillis(200));
 
     private final Pipeline pipeline;
+    private final Setup setup;
     private final Optional<FaultPoints> faultPoints;
     private final Workers workers;
     private final Operator operator;
@@ -45,8 +47,10 @@ public final class Environment implements AutoCloseable {
     private final QuiescenceDetector quiescence;
     private final MailProvider mailWithoutKeys = MailProvider.withoutKeys();
 
-    private Environment(Pipeline pipeline, Admin admin, Optional<FaultPoints> faultPoints, Set<Connector> forgiven) {
+    private Environment(
+            Pipeline pipeline, Setup setup, Admin admin, Optional<FaultPoints> faultPoints, Set<Connector> forgiven) {
         this.pipeline = pipeline;
+        this.setup = setup;
         this.faultPoints = faultPoints;
         String kafka = pipeline.stack().kafka().bootstrapServers();
         workers = new Workers(pipeline.stack().workers());
@@ -54,7 +58,7 @@ public final class Environment implements AutoCloseable {
         this.admin = admin;
         watch = new TopicWatch(kafka);
         publisher = new Publisher(kafka);
-        quiescence = new QuiescenceDetector(admin, watch, pipeline.shop(), pipeline.business());
+        quiescence = new QuiescenceDetector(admin, watch, pipeline);
     }
 
     /**
@@ -63,8 +67,8 @@ public final class Environment implements AutoCloseable {
      */
     public static Environment ofDemo(Pipeline pipeline, OutboxSource source) throws SQLException, IOException {
         source.prepare(pipeline);
-        Environment environment =
-                new Environment(pipeline, pipeline.stack().kafka().admin(), Optional.empty(), Set.of());
+        Environment environment = new Environment(
+                pipeline, Setup.SAMPLES, pipeline.stack().kafka().admin(), Optional.empty(), Set.of());
         for (Connector connector : Connector.SHIPPED) {
             if (connector != Connector.SINK_SMTP) {
                 environment.register(
@@ -80,9 +84,9 @@ public final class Environment implements AutoCloseable {
     }
 
     /** Starts the servers of a fault run in the folder, which must be empty, and registers its connectors. */
-    public static Environment ofFaultRun(Checkout checkout, Path folder, OutboxSource source)
+    public static Environment ofFaultRun(Checkout checkout, Path folder, OutboxSource source, Setup setup)
             throws SQLException, IOException {
-        Pipeline pipeline = FaultRunServers.start(checkout, folder);
+        Pipeline pipeline = FaultRunServers.start(checkout, folder, setup);
         try {
             source.prepare(pipeline);
             Admin admin = pipeline.stack().kafka().admin();
@@ -90,10 +94,11 @@ public final class Environment implements AutoCloseable {
             // Connect fails a source whose transaction has timed out, and Debezium's may fail without its database
             Environment environment = new Environment(
                     pipeline,
+                    setup,
                     admin,
                     Optional.of(points),
                     Set.of(Connector.SOURCE_OUTBOX, Connector.SOURCE_EMAIL_OUTBOX));
-            new FaultRunConnectors(pipeline, points, environment.mailWithoutKeys)
+            new FaultRunConnectors(pipeline, setup, points, environment.mailWithoutKeys)
                     .all()
                     .forEach((connector, config) ->
                             environment.register(connector, source.config(pipeline, connector, config)));
@@ -142,9 +147,15 @@ public final class Environment implements AutoCloseable {
         return faultPoints.isPresent();
     }
 
-    /** Whether a failover may have published commands to send an e-mail again. */
+    /** Whether a source may have published events again after a crash. */
+    public boolean repeatsEvents() {
+        return setup.repeatsEvents();
+    }
+
+    /** Whether a crash or a failover may have published commands to send an e-mail again. */
     public boolean repeatsEmailCommands() {
-        return faultPoints.filter(FaultPoints::hasBusinessFailedOver).isPresent();
+        return repeatsEvents()
+                || faultPoints.filter(FaultPoints::hasBusinessFailedOver).isPresent();
     }
 
     /** Lets a source that reads a replication slot take a new snapshot, as the runbook says for a failover. */

@@ -1,5 +1,7 @@
 package io.effectivelyonce.endtoend.environment;
 
+import io.effectivelyonce.endtoend.setup.Setup;
+import io.effectivelyonce.endtoend.setup.ShopDatabase;
 import io.effectivelyonce.localstack.postgres.PostgresServer;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -12,11 +14,13 @@ final class FaultRunConnectors {
     private static final String TASKS = "3";
 
     private final Pipeline pipeline;
+    private final Setup setup;
     private final FaultPoints points;
     private final MailProvider mailWithoutKeys;
 
-    FaultRunConnectors(Pipeline pipeline, FaultPoints points, MailProvider mailWithoutKeys) {
+    FaultRunConnectors(Pipeline pipeline, Setup setup, FaultPoints points, MailProvider mailWithoutKeys) {
         this.pipeline = pipeline;
+        this.setup = setup;
         this.points = points;
         this.mailWithoutKeys = mailWithoutKeys;
     }
@@ -24,7 +28,7 @@ final class FaultRunConnectors {
     /** The configuration of each connector of a fault run, in the order in which they are registered. */
     Map<Connector, Map<String, String>> all() {
         Map<Connector, Map<String, String>> all = new LinkedHashMap<>();
-        all.put(Connector.SOURCE_OUTBOX, source(Connector.SOURCE_OUTBOX));
+        all.put(Connector.SOURCE_OUTBOX, source(setup.shop(), Connector.SOURCE_OUTBOX));
         all.put(Connector.SOURCE_EMAIL_OUTBOX, emailOutbox());
         all.put(Connector.SINK_BUSINESS, business());
         all.put(Connector.SINK_NAIVE, naive());
@@ -120,7 +124,7 @@ final class FaultRunConnectors {
 
     private Map<String, String> emailOutbox() {
         PostgresServer server = pipeline.businessServer();
-        Map<String, String> config = source(Connector.SOURCE_EMAIL_OUTBOX);
+        Map<String, String> config = source(ShopDatabase.POSTGRESQL, Connector.SOURCE_EMAIL_OUTBOX);
         config.put("database.hostname", server.host());
         config.put("database.port", Integer.toString(server.port()));
         config.put("database.user", server.user());
@@ -128,8 +132,12 @@ final class FaultRunConnectors {
         return config;
     }
 
-    private Map<String, String> source(Connector connector) {
-        Map<String, String> config = pipeline.checkout().config(connector);
+    private Map<String, String> source(ShopDatabase database, Connector connector) {
+        Map<String, String> config = pipeline.checkout().config(database.sample(connector.title()));
+        if (setup.resumeAtSlot() && database == ShopDatabase.POSTGRESQL) {
+            config.put("snapshot.mode", "custom");
+            config.put("snapshot.mode.custom.name", "resume_at_slot");
+        }
         config.put("retriable.restart.connector.wait.ms", "500");
         // about four transactions a second with several events each, instead of one per event, because a fault run must
         // work on two processors

@@ -1,9 +1,13 @@
 package io.effectivelyonce.endtoend.environment;
 
 import io.effectivelyonce.endtoend.Checkout;
+import io.effectivelyonce.endtoend.setup.Setup;
+import io.effectivelyonce.endtoend.setup.ShopDatabase;
 import io.effectivelyonce.localstack.LocalStack;
+import io.effectivelyonce.localstack.LocalStackBuilder;
 import io.effectivelyonce.localstack.connect.WorkerSettings;
 import io.effectivelyonce.localstack.kafka.KafkaBroker;
+import io.effectivelyonce.localstack.mysql.MySqlVersion;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -30,30 +34,32 @@ final class FaultRunServers {
     private FaultRunServers() {}
 
     /** Starts the servers with their data in the folder, which must be empty, and creates the tables and topics. */
-    static Pipeline start(Checkout checkout, Path folder) throws SQLException {
+    static Pipeline start(Checkout checkout, Path folder, Setup setup) throws SQLException {
         MailProvider mail = MailProvider.withKeys();
         try {
-            return start(checkout, folder, mail);
+            return start(checkout, folder, setup, mail);
         } catch (SQLException | RuntimeException e) {
             mail.close();
             throw e;
         }
     }
 
-    private static Pipeline start(Checkout checkout, Path folder, MailProvider mail) throws SQLException {
-        LocalStack stack = LocalStack.in(folder)
-                .postgres()
+    private static Pipeline start(Checkout checkout, Path folder, Setup setup, MailProvider mail) throws SQLException {
+        LocalStackBuilder plan = setup.shop() == ShopDatabase.MYSQL
+                ? LocalStack.in(folder).mysql(MySqlVersion.MYSQL_8_4)
+                : LocalStack.in(folder).postgres();
+        LocalStack stack = plan
                 // With the default timeouts, a run would mostly wait for the servers to notice its faults.
                 .postgres(BUSINESS_SERVER, postgres -> postgres.set("deadlock_timeout", "200ms"))
                 .kafka(kafka -> kafka.set("transaction.abort.timed.out.transaction.cleanup.interval.ms", 1000)
                         .set("group.min.session.timeout.ms", 1000))
                 .elasticsearch()
-                .connect(worker -> equip(worker, checkout, mail))
-                .connect(worker -> equip(worker, checkout, mail))
+                .connect(worker -> equip(worker, checkout, setup, mail))
+                .connect(worker -> equip(worker, checkout, setup, mail))
                 .start();
         try {
             createTopics(stack.kafka());
-            return Pipeline.on(checkout, stack, stack.postgres(BUSINESS_SERVER), mail);
+            return Pipeline.on(checkout, stack, setup.shop(), stack.postgres(BUSINESS_SERVER), mail);
         } catch (SQLException | RuntimeException e) {
             stack.close();
             throw e;
@@ -78,7 +84,7 @@ final class FaultRunServers {
      * <p>On a slow machine the session of a healthy member may end too. That is the fault "worker frozen beyond its
      * session", under which every guarantee must hold, so no result depends on it.
      */
-    private static void equip(WorkerSettings worker, Checkout checkout, MailProvider mail) {
+    private static void equip(WorkerSettings worker, Checkout checkout, Setup setup, MailProvider mail) {
         Pipeline.equip(worker, checkout, mail);
         worker.set("session.timeout.ms", 3000)
                 .set("heartbeat.interval.ms", 1000)
@@ -89,5 +95,11 @@ final class FaultRunServers {
                 .set("offset.flush.interval.ms", 1000)
                 .set("config.providers", "env,file")
                 .set("config.providers.file.class", "org.apache.kafka.common.config.provider.FileConfigProvider");
+        if (!setup.transactions()) {
+            worker.set("exactly.once.source.support", "disabled");
+        }
+        if (setup.shop() == ShopDatabase.MYSQL) {
+            worker.plugin("debezium-mysql");
+        }
     }
 }

@@ -1,7 +1,6 @@
 package io.effectivelyonce.endtoend.environment;
 
-import java.io.IOException;
-import java.nio.file.Files;
+import io.effectivelyonce.endtoend.setup.ShopDatabase;
 import java.sql.SQLException;
 import java.util.Map;
 
@@ -11,11 +10,11 @@ public enum OutboxSource {
     POLLING;
 
     /** Adds the columns that this source needs. */
-    void prepare(Pipeline pipeline) throws SQLException, IOException {
+    void prepare(Pipeline pipeline) throws SQLException {
         if (this == POLLING) {
-            String sql = Files.readString(pipeline.checkout().configs().resolve("polling/outbox.sql"));
-            pipeline.shop().run(sql);
-            pipeline.business().run(sql.replace(" outbox ", " email_outbox "));
+            String sample = "polling/outbox.sql";
+            pipeline.shop().run(pipeline.checkout().text(pipeline.shopDatabase().sample(sample)));
+            pipeline.business().run(pipeline.checkout().text(sample).replace(" outbox ", " email_outbox "));
         }
     }
 
@@ -24,13 +23,20 @@ public enum OutboxSource {
         if (this == DEBEZIUM || (connector != Connector.SOURCE_OUTBOX && connector != Connector.SOURCE_EMAIL_OUTBOX)) {
             return usual;
         }
-        Map<String, String> config = pipeline.checkout().config("polling/source-outbox");
+        ShopDatabase database =
+                connector == Connector.SOURCE_OUTBOX ? pipeline.shopDatabase() : ShopDatabase.POSTGRESQL;
+        Map<String, String> config = pipeline.checkout().config(database.sample("polling/source-outbox"));
         config.keySet().removeIf(key -> key.startsWith("transforms."));
         usual.forEach((key, value) -> {
             if (key.matches("(transforms|topic\\.creation|poll)\\..+")) {
                 config.put(key, value);
             }
         });
+        config.put("retry.backoff.max.ms", "500");
+        if (database == ShopDatabase.MYSQL) {
+            // The sample already names the only outbox on MySQL.
+            return config;
+        }
         config.put(
                 "connection.url",
                 "jdbc:postgresql://%s:%s/%s"
@@ -41,7 +47,6 @@ public enum OutboxSource {
         config.put("connection.user", usual.get("database.user"));
         config.put("connection.password", usual.get("database.password"));
         config.put("table.name", usual.get("table.include.list"));
-        config.put("retry.backoff.max.ms", "500");
         return config;
     }
 }

@@ -1,6 +1,7 @@
 package io.effectivelyonce.endtoend.environment;
 
 import io.effectivelyonce.endtoend.Checkout;
+import io.effectivelyonce.endtoend.setup.ShopDatabase;
 import io.effectivelyonce.localstack.LocalStack;
 import io.effectivelyonce.localstack.LocalStackBuilder;
 import io.effectivelyonce.localstack.connect.ConnectRest;
@@ -24,18 +25,25 @@ public final class Pipeline implements AutoCloseable {
 
     private final Checkout checkout;
     private final LocalStack stack;
+    private final ShopDatabase shopDatabase;
     private final PostgresServer businessServer;
     private final MailProvider mail;
     private final Database shop;
     private final Database business;
     private final SearchApi search;
 
-    private Pipeline(Checkout checkout, LocalStack stack, PostgresServer businessServer, MailProvider mail) {
+    private Pipeline(
+            Checkout checkout,
+            LocalStack stack,
+            ShopDatabase shopDatabase,
+            PostgresServer businessServer,
+            MailProvider mail) {
         this.checkout = checkout;
         this.stack = stack;
         this.businessServer = businessServer;
         this.mail = mail;
-        this.shop = stack.postgres().database(SHOP);
+        this.shopDatabase = shopDatabase;
+        this.shop = shopDatabase.in(stack).database(SHOP);
         this.business = businessServer.database(BUSINESS);
         this.search = new SearchApi(stack.elasticsearch().url());
     }
@@ -44,10 +52,15 @@ public final class Pipeline implements AutoCloseable {
      * Creates the tables on a stack that was just started. The business tables may be on the same server as the shop's
      * or on another one.
      */
-    static Pipeline on(Checkout checkout, LocalStack stack, PostgresServer businessServer, MailProvider mail)
+    static Pipeline on(
+            Checkout checkout,
+            LocalStack stack,
+            ShopDatabase shopDatabase,
+            PostgresServer businessServer,
+            MailProvider mail)
             throws SQLException {
-        Pipeline pipeline = new Pipeline(checkout, stack, businessServer, mail);
-        pipeline.shop.run(checkout.sql(SHOP));
+        Pipeline pipeline = new Pipeline(checkout, stack, shopDatabase, businessServer, mail);
+        pipeline.shop.run(shopDatabase.tables(checkout));
         pipeline.business.run(checkout.sql(BUSINESS));
         return pipeline;
     }
@@ -79,7 +92,7 @@ public final class Pipeline implements AutoCloseable {
         try {
             LocalStack stack = plan.start();
             try {
-                return on(checkout, stack, stack.postgres(), mail);
+                return on(checkout, stack, ShopDatabase.POSTGRESQL, stack.postgres(), mail);
             } catch (SQLException | RuntimeException e) {
                 stack.close();
                 throw e;
@@ -125,12 +138,12 @@ public final class Pipeline implements AutoCloseable {
     }
 
     /** The checkout with the connectors' configurations. */
-    Checkout checkout() {
+    public Checkout checkout() {
         return checkout;
     }
 
     /** The server of the business tables. */
-    PostgresServer businessServer() {
+    public PostgresServer businessServer() {
         return businessServer;
     }
 
@@ -150,6 +163,11 @@ public final class Pipeline implements AutoCloseable {
 
     public ConnectRest rest() {
         return stack.connect().rest();
+    }
+
+    /** The kind of the server that has {@link #shop}. */
+    public ShopDatabase shopDatabase() {
+        return shopDatabase;
     }
 
     /** The database in which orders are placed. */

@@ -24,7 +24,7 @@ import org.apache.kafka.common.TopicPartition;
  * offset after the last record.
  */
 public final class QuiescenceDetector {
-    private static final String OUTBOX = "select id::text from outbox where aggregatetype = '%s'";
+    private static final String OUTBOX = "select %s from outbox where aggregatetype = '%s'";
     private static final String EMAIL_OUTBOX = "select id::text from email_outbox";
     /** The id and version of the order that was changed last. */
     private static final String LAST_ORDER =
@@ -34,13 +34,15 @@ public final class QuiescenceDetector {
     private final Admin admin;
     private final TopicWatch watch;
     private final Database shop;
+    private final String eventId;
     private final Database business;
 
-    QuiescenceDetector(Admin admin, TopicWatch watch, Database shop, Database business) {
+    QuiescenceDetector(Admin admin, TopicWatch watch, Pipeline pipeline) {
         this.admin = admin;
         this.watch = watch;
-        this.shop = shop;
-        this.business = business;
+        this.shop = pipeline.shop();
+        this.eventId = pipeline.shopDatabase().eventId();
+        this.business = pipeline.business();
     }
 
     /** A server didn't answer. */
@@ -71,7 +73,7 @@ public final class QuiescenceDetector {
     private List<String> look(Collection<Sink> sinks) {
         List<String> pending = new ArrayList<>();
         for (Topic topic : List.of(Topic.ORDERS, Topic.PRODUCTS)) {
-            addMissing(pending, topic, shop, OUTBOX.formatted(topic.aggregate()));
+            addMissing(pending, topic, shop, OUTBOX.formatted(eventId, topic.aggregate()));
         }
         if (pending.isEmpty() && sinks.stream().anyMatch(sink -> sink.topic().equals(TopicWatch.CHANGED_ORDERS))) {
             addMissingChange(pending);
@@ -99,7 +101,7 @@ public final class QuiescenceDetector {
     /** Whether every event of the shop for this topic was published. */
     public boolean hasArrived(Topic topic) {
         List<String> pending = new ArrayList<>();
-        addMissing(pending, topic, shop, OUTBOX.formatted(topic.aggregate()));
+        addMissing(pending, topic, shop, OUTBOX.formatted(eventId, topic.aggregate()));
         return pending.isEmpty();
     }
 

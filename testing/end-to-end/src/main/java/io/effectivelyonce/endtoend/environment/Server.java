@@ -6,7 +6,7 @@ import io.effectivelyonce.localstack.server.ManagedServer;
 public enum Server {
     /** The Kafka broker. */
     BROKER("broker"),
-    /** The PostgreSQL server of the shop. */
+    /** The database server of the shop. */
     SHOP_DATABASE("shop database"),
     /** The PostgreSQL server of the business tables. */
     BUSINESS_DATABASE("business database"),
@@ -27,7 +27,7 @@ public enum Server {
     ManagedServer in(Pipeline pipeline) {
         return switch (this) {
             case BROKER -> pipeline.stack().kafka();
-            case SHOP_DATABASE -> pipeline.stack().postgres();
+            case SHOP_DATABASE -> pipeline.shopDatabase().in(pipeline.stack());
             case BUSINESS_DATABASE -> pipeline.businessServer();
             case SEARCH -> pipeline.stack().elasticsearch();
         };

@@ -1,6 +1,7 @@
 package io.effectivelyonce.endtoend.fault;
 
 import io.effectivelyonce.endtoend.environment.OutboxSource;
+import io.effectivelyonce.endtoend.setup.ShopDatabase;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -26,8 +27,8 @@ public interface Fault {
         return Optional.empty();
     }
 
-    /** Whether the fault belongs in a run with this source. */
-    default boolean fits(OutboxSource source) {
+    /** Whether the fault belongs in a run with this source and this database. */
+    default boolean fits(OutboxSource source, ShopDatabase shop) {
         return true;
     }
 

@@ -3,10 +3,12 @@ package io.effectivelyonce.endtoend.workload;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.effectivelyonce.endtoend.setup.ShopDatabase;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.Optional;
 
 /**
  * Executes actions in the shop's database. The rows of each action and its outbox row are written in one transaction.
@@ -15,10 +17,12 @@ import java.sql.SQLException;
 public final class Shop implements AutoCloseable {
     private final ObjectMapper json = new ObjectMapper();
     private final Connection connection;
+    private final ShopDatabase database;
 
     /** Uses this connection, and closes it in {@link #close}. */
     public Shop(Connection connection) throws SQLException {
         this.connection = connection;
+        database = ShopDatabase.of(connection);
         connection.setAutoCommit(false);
     }
 
@@ -66,8 +70,9 @@ public final class Shop implements AutoCloseable {
 
     private ObjectNode change(Product product) throws SQLException {
         update(
-                "insert into products (sku, name, price_cents, version) values (?, ?, ?, ?) on conflict (sku) do update"
-                        + " set name = excluded.name, price_cents = excluded.price_cents, version = excluded.version",
+                "insert into products (sku, name, price_cents, version) values (?, ?, ?, ?) "
+                        + database.onConflict("sku")
+                        + " name = excluded.name, price_cents = excluded.price_cents, version = excluded.version",
                 product.sku(),
                 product.name(),
                 product.priceCents(),
@@ -85,13 +90,18 @@ public final class Shop implements AutoCloseable {
 
     /** Whether the action was committed. The caller doesn't know if the connection was lost during the COMMIT. */
     public boolean hasCommitted(ShopAction action) throws SQLException {
+        return eventId(action).isPresent();
+    }
+
+    private Optional<String> eventId(ShopAction action) throws SQLException {
         try (PreparedStatement statement = prepare(
-                        "select 1 from outbox where aggregatetype = ? and aggregateid = ? and version = ?",
+                        "select " + database.eventId()
+                                + " from outbox where aggregatetype = ? and aggregateid = ? and version = ?",
                         action.topic().aggregate(),
                         action.aggregateId(),
                         action.version());
                 ResultSet rows = statement.executeQuery()) {
-            return rows.next();
+            return rows.next() ? Optional.of(rows.getString(1)) : Optional.empty();
         }
     }
 
@@ -111,18 +121,15 @@ public final class Shop implements AutoCloseable {
     }
 
     private String insertEvent(ShopAction action, ObjectNode payload) throws SQLException {
-        try (PreparedStatement insert = prepare(
-                        "insert into outbox (aggregatetype, aggregateid, type, version, payload)"
-                                + " values (?, ?, ?, ?, ?::jsonb) returning id",
-                        action.topic().aggregate(),
-                        action.aggregateId(),
-                        action.type(),
-                        action.version(),
-                        payload.toString());
-                ResultSet inserted = insert.executeQuery()) {
-            inserted.next();
-            return inserted.getString(1);
-        }
+        update(
+                "insert into outbox (aggregatetype, aggregateid, type, version, payload) values (?, ?, ?, ?, "
+                        + database.payloadParameter() + ")",
+                action.topic().aggregate(),
+                action.aggregateId(),
+                action.type(),
+                action.version(),
+                payload.toString());
+        return eventId(action).orElseThrow();
     }
 
     private void update(String sql, Object... values) throws SQLException {

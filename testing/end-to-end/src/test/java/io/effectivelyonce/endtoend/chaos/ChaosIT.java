@@ -6,6 +6,7 @@ import io.effectivelyonce.endtoend.Checkout;
 import io.effectivelyonce.endtoend.Folder;
 import io.effectivelyonce.endtoend.audit.ViolationKind;
 import io.effectivelyonce.endtoend.environment.OutboxSource;
+import io.effectivelyonce.endtoend.setup.Setup;
 import io.effectivelyonce.localstack.Prerequisites;
 import io.effectivelyonce.localstack.mail.Mailpit;
 import java.io.IOException;
@@ -112,7 +113,8 @@ class ChaosIT {
         PrintStream screen = System.out;
         Round.Result round;
         try (RunLog log = new RunLog(screen, folder)) {
-            round = new Round(checkout, folder.resolve("round"), SEED, steps, LIMIT).run(source, pause, log);
+            round = new Round(checkout, folder.resolve("round"), SEED, steps, LIMIT)
+                    .run(source, Setup.SAMPLES, pause, log);
         }
 
         assertThat(round.result().report().violations()).isEmpty();

@@ -11,6 +11,7 @@ import io.effectivelyonce.endtoend.environment.OutboxSource;
 import io.effectivelyonce.endtoend.environment.Pipeline;
 import io.effectivelyonce.endtoend.fault.ShopRun;
 import io.effectivelyonce.endtoend.fault.servers.WidenColumn;
+import io.effectivelyonce.endtoend.setup.Setup;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -33,7 +34,7 @@ class FailedSourceIT {
     void restartsSourceDuringFault() throws Exception {
         Checkout checkout = Checkout.find();
         Path folder = Folder.emptied(checkout.target().resolve("tests/failed-source"));
-        try (Environment environment = Environment.ofFaultRun(checkout, folder, OutboxSource.POLLING);
+        try (Environment environment = Environment.ofFaultRun(checkout, folder, OutboxSource.POLLING, Setup.SAMPLES);
                 ShopRun run =
                         ShopRun.ofFaultRun(environment, new Random(Long.getLong("seed", 22) - 21), Round.FULL_LOAD)) {
             environment.awaitFlow();

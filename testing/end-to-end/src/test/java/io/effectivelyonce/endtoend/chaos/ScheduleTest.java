@@ -9,6 +9,13 @@ class ScheduleTest {
     private static final long SEED = Long.getLong("seed", 22);
 
     @Test
+    void alternatesChosenKinds() {
+        assertThat(new Schedule(1).steps(3, List.of("worker killed", "broker killed")))
+                .map(step -> step.fault().kind())
+                .containsExactly("worker killed", "broker killed", "worker killed");
+    }
+
+    @Test
     void theSeedDeterminesEveryFaultAndEveryPause() {
         assertThat(new Schedule(SEED).steps(100)).isEqualTo(new Schedule(SEED).steps(100));
         assertThat(new Schedule(SEED).steps(100)).isNotEqualTo(new Schedule(SEED + 1).steps(100));

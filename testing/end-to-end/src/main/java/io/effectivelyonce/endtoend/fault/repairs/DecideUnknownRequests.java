@@ -61,7 +61,8 @@ public record DecideUnknownRequests() implements Fault {
             List<String> subjects = environment
                     .pipeline()
                     .shop()
-                    .rows("select 'Your order ' || aggregateid from outbox where id = '" + id + "'");
+                    .rows("select concat('Your order ', aggregateid) from outbox where %s = '%s'"
+                            .formatted(environment.pipeline().shopDatabase().eventId(), id));
             return environment.mailWithoutKeys().accepted().stream()
                     .anyMatch(mail -> subjects.contains(mail.subject()));
         } catch (SQLException e) {

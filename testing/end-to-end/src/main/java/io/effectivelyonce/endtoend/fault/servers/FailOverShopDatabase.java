@@ -4,6 +4,7 @@ import io.effectivelyonce.endtoend.environment.Environment;
 import io.effectivelyonce.endtoend.environment.OutboxSource;
 import io.effectivelyonce.endtoend.fault.Fault;
 import io.effectivelyonce.endtoend.fault.ShopRun;
+import io.effectivelyonce.endtoend.setup.ShopDatabase;
 import io.effectivelyonce.localstack.database.Database;
 import io.effectivelyonce.localstack.database.Standby;
 import java.io.IOException;
@@ -31,10 +32,10 @@ public record FailOverShopDatabase(int rows) implements Fault {
         return kind() + ", those of " + rows + " rows";
     }
 
-    /** Debezium would lose its slot. */
+    /** Debezium would lose its slot, and the fault's SQL is PostgreSQL's. */
     @Override
-    public boolean fits(OutboxSource source) {
-        return source == OutboxSource.POLLING;
+    public boolean fits(OutboxSource source, ShopDatabase shop) {
+        return source == OutboxSource.POLLING && shop == ShopDatabase.POSTGRESQL;
     }
 
     @Override
