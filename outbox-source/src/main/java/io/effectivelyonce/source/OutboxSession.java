@@ -111,7 +111,13 @@ final class OutboxSession implements AutoCloseable {
         }
     }
 
-    /** Marks the rows that an earlier task has published but not marked, and logs what this one will do. */
+    /**
+     * Marks the rows that an earlier task has published but not marked, and logs what this one will do.
+     *
+     * <p>The committed offset is trusted, although Kafka 3's transaction protocol can commit it without its records
+     * (KAFKA-17754). An ordinary crash between Kafka's commit and the mark leaves the same offset and the same unmarked
+     * rows. So publishing them again would repeat events for the readers that rely on transactions.
+     */
     void recover(Optional<BatchOffset> committed, boolean firstTask) throws SQLException {
         begin();
         if (committed.isPresent()) {

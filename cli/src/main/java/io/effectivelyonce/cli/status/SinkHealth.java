@@ -171,7 +171,8 @@ record SinkHealth(Sink sink, Backlog backlog, ConnectorServers servers, Unsettle
     private Optional<Health> hangingTransaction() {
         return backlog.transactions.stream().filter(backlog::hangs).findFirst().map(hanging -> {
             String why = "a producer hasn't ended its transaction, and the sink can't read past it";
-            String remedy = "restart that producer, or stop it and wait for its transaction.timeout.ms. If the"
+            String remedy = "if that producer is Debezium, see " + DebeziumProgress.PAGE + ". Otherwise restart it,"
+                    + " or stop it and wait for its transaction.timeout.ms. If the"
                     + " transaction outlasts that, run kafka-transactions.sh"
                     + " --bootstrap-server $KAFKA find-hanging --topic "
                     + hanging.heldBack().partition().topic()
