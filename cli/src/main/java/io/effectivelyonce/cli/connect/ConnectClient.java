@@ -68,6 +68,11 @@ public final class ConnectClient {
                 .findValuesAsText("name"));
     }
 
+    /** Returns the version of Kafka that the answering worker runs, such as {@code 3.9.1}. */
+    public String version() {
+        return http.get("/").path("version").asText();
+    }
+
     /** Returns the versions of a plugin class that are installed on the workers. */
     public List<String> versions(String className) {
         return http.get("/connector-plugins?connectorsOnly=false")

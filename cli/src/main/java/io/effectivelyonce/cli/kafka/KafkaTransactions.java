@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.apache.kafka.clients.admin.DescribeFeaturesOptions;
 import org.apache.kafka.clients.admin.DescribeProducersResult;
+import org.apache.kafka.clients.admin.FinalizedVersionRange;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
 import org.apache.kafka.clients.admin.ListTransactionsOptions;
@@ -19,6 +21,9 @@ import org.apache.kafka.common.TopicPartition;
 
 /** Queries the brokers about the Kafka transactions that producers use in partitions. */
 public record KafkaTransactions(KafkaAdmin admin) {
+    /** Only advice needs the protocol's version, so brokers that hang must not delay a command for long. */
+    private static final int FEATURES_TIMEOUT_MS = 5_000;
+
     /**
      * An open transaction. A consumer with {@code read_committed} can't read past its first offset.
      *
@@ -51,6 +56,16 @@ public record KafkaTransactions(KafkaAdmin admin) {
                 .map(producer -> producer.coordinatorEpoch().isPresent()
                         || producer.currentTransactionStartOffset().isPresent())
                 .reduce(Boolean::logicalOr);
+    }
+
+    /** Returns the level of the cluster's feature {@code transaction.version}, which is 0 before Kafka 4. */
+    public int protocolVersion() {
+        DescribeFeaturesOptions options = new DescribeFeaturesOptions().timeoutMs(FEATURES_TIMEOUT_MS);
+        FinalizedVersionRange level = admin.result(
+                        admin.client.describeFeatures(options).featureMetadata(), "Describe on the cluster")
+                .finalizedFeatures()
+                .get("transaction.version");
+        return level == null ? 0 : level.maxVersionLevel();
     }
 
     private Map<TopicPartition, ListOffsetsResultInfo> ends(

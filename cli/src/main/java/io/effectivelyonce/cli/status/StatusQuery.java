@@ -1,5 +1,6 @@
 package io.effectivelyonce.cli.status;
 
+import io.effectivelyonce.cli.advice.TransactionProtocolAdvice;
 import io.effectivelyonce.cli.advice.UnsafeSettings;
 import io.effectivelyonce.cli.connect.Connector;
 import io.effectivelyonce.cli.connect.Polling;
@@ -83,6 +84,7 @@ public final class StatusQuery {
             status.health = ConnectHealth.of(connector)
                     .orElse(new Health(Health.State.CANNOT_KNOW, Texts.messageOf(e), "repair that, and ask again"));
         }
+        status.advice.addAll(TransactionProtocolAdvice.of(connector, cluster));
         status.advice.addAll(UnsafeSettings.of(connector, cluster));
         return status;
     }

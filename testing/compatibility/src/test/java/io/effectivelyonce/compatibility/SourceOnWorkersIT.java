@@ -13,6 +13,7 @@ import io.effectivelyonce.localstack.connect.ConnectRest;
 import io.effectivelyonce.localstack.connect.WorkerSettings;
 import io.effectivelyonce.localstack.database.Database;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,6 +24,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.FeatureUpdate;
+import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
@@ -166,7 +169,7 @@ class SourceOnWorkersIT {
     }
 
     @Test
-    @Order(Integer.MAX_VALUE)
+    @Order(Integer.MAX_VALUE - 1)
     void publishesOnceAfterTransactionalIdExpires() throws Exception {
         try (Admin admin = stack.kafka().admin()) {
             await().atMost(LIMIT)
@@ -199,6 +202,58 @@ class SourceOnWorkersIT {
 
         assertThat(keysUntil(shop, "b")).endsWith("a", "b");
         rest(false).delete(shop.name());
+    }
+
+    /** This test is the last one, because it changes the broker's protocol. */
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void namesSourceOnOldTransactionProtocol() throws Exception {
+        Archive cli = Archive.zipOf("cli");
+        cli.unpack(folder);
+        Path command = folder.resolve(cli.name().replace(".zip", "")).resolve("bin/effectively-once");
+        for (boolean exactlyOnce : List.of(true, false)) {
+            Database shop = shop("advised_" + exactlyOnce);
+            rest(exactlyOnce).put("advised", sample(shop));
+            publish(shop, "a");
+        }
+
+        setTransactionVersion(0, FeatureUpdate.UpgradeType.SAFE_DOWNGRADE);
+        assertThat(status(command, true)).contains("Kafka 3's transaction protocol", "transaction.version=2");
+        assertThat(status(command, false)).doesNotContain("transaction");
+
+        setTransactionVersion(2, FeatureUpdate.UpgradeType.UPGRADE);
+        String upgraded = status(command, true);
+        if (version.compareTo(WorkerVersion.V4_1) < 0) {
+            assertThat(upgraded).contains("upgrade them to Kafka 4").doesNotContain("transaction.version");
+        } else {
+            assertThat(upgraded).doesNotContain("transaction");
+        }
+    }
+
+    private static void setTransactionVersion(int level, FeatureUpdate.UpgradeType type) throws Exception {
+        String feature = "transaction.version";
+        try (Admin admin = stack.kafka().admin()) {
+            admin.updateFeatures(Map.of(feature, new FeatureUpdate((short) level, type)), new UpdateFeaturesOptions())
+                    .all()
+                    .get();
+            await().atMost(LIMIT)
+                    .until(() -> admin.describeFeatures()
+                                    .featureMetadata()
+                                    .get()
+                                    .finalizedFeatures()
+                                    .containsKey(feature)
+                            == (level > 0));
+        }
+    }
+
+    private static String status(Path command, boolean exactlyOnce) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder("sh", command.toString(), "status", "advised", "--verbose")
+                .redirectErrorStream(true);
+        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        builder.environment().putAll(stack.workers().get(exactlyOnce ? 0 : 1).commandEnvironment());
+        String output = new String(builder.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(output).contains("idle");
+        return output.replaceAll("\\s+", " ");
     }
 
     private static ConnectRest rest(boolean exactlyOnce) {
