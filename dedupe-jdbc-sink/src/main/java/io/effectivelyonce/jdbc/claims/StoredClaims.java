@@ -107,7 +107,7 @@ public final class StoredClaims implements DedupeTable {
             connection.setAutoCommit(false);
             begin.requireStorable(List.of(event));
             begin.createPartitions(day.stream().toList());
-            begin.claim(Optional.empty(), Map.of(event, day), Attempt.ALONE);
+            begin.insertMissing(Optional.empty(), Map.of(event, day), Attempt.ALONE);
             connection.commit();
             return null;
         });

@@ -120,7 +120,7 @@ final class TransactionWriter {
             Attempt attempt)
             throws DatabaseException {
         Map<EventId, Long> beforeClaims = offsetSteps.beforeClaims(records);
-        ClaimResult claims = newEvents.claim(session.start(), records, offsets, beforeClaims.keySet(), attempt);
+        ClaimResult claims = newEvents.beginTransaction(session.start(), records, offsets, beforeClaims.keySet(), attempt);
         if (offsets.isPresent()) {
             verifyOffsets(session, offsets.get());
             boolean readStarts = offsetSteps.refreshStarts(session, records, offsets.get());

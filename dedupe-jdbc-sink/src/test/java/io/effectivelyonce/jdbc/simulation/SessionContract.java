@@ -114,9 +114,8 @@ public abstract class SessionContract {
     private List<Integer> claim(WriteSession session, int... numbers) throws DatabaseException {
         try {
             Set<EventId> fresh = session.start()
-                    .claim(noOffsets(), ids(numbers), BATCH)
-                    .fresh()
-                    .orElseThrow();
+                    .insertMissing(noOffsets(), ids(numbers), BATCH)
+                    .fresh();
             return fresh.stream()
                     .map(id -> MemorySession.Claim.of(id).n())
                     .sorted()
@@ -228,7 +227,7 @@ public abstract class SessionContract {
         ids.replaceAll((id, none) -> Optional.of(today));
 
         LocalDate cutoff =
-                session.start().claim(noOffsets(), ids, Attempt.ALONE).cutoff().orElseThrow();
+                session.start().insertMissing(noOffsets(), ids, Attempt.ALONE).cutoff().orElseThrow();
 
         // midnight may have passed since the session was opened
         assertThat(cutoff.plusDays(Setup.RETENTION_DAYS)).isBetween(today.minusDays(1), today);
@@ -246,7 +245,7 @@ public abstract class SessionContract {
         JdbcOffsetStore<String> store = newStore();
         store.progress(Map.of(assignment, new PartitionProgress(begin, next, next, next)), List.of());
         OffsetUpdates updates = store.updatesFor(List.of());
-        session.start().claim(Optional.of(updates), ids(), BATCH);
+        session.start().insertMissing(Optional.of(updates), ids(), BATCH);
         updates.verify();
         return assignment.requestedRewind().map(Rewind::target).stream().toList();
     }
