@@ -220,10 +220,13 @@ public final class PostgresStatements implements Statements {
     @Override
     public void run(List<StatementRun> inEventOrder, BatchOrder order, boolean alone) throws DatabaseException {
         StatementBatcher batcher =
-                new StatementBatcher(this, lockTimeout, shared.isPresent() ? BatchOrder.EVENT : order, alone);
-        if (!alone || inEventOrder.isEmpty()) {
+                new StatementBatcher(this, lockTimeout, shared.isPresent() ? BatchOrder.EVENT : order);
+        if (!alone) {
             // A batch compares the catalog in the message of its commit.
-            batcher.run(inEventOrder);
+            batcher.runBatch(inEventOrder);
+            return;
+        }
+        if (inEventOrder.isEmpty()) {
             return;
         }
         if (singleEvents.confirmsMigration(this::areDefinitionsCurrent)) {
@@ -232,7 +235,7 @@ public final class PostgresStatements implements Statements {
             throw new RepeatException(RepeatReason.PARAMETER_TYPES_OUTDATED);
         }
         try {
-            batcher.run(inEventOrder);
+            batcher.runAlone(inEventOrder);
         } catch (RecordException e) {
             // The record may be invalid only for the outdated types.
             singleEvents.afterWrite(this::areDefinitionsCurrent);

@@ -31,61 +31,71 @@ final class StatementBatcher {
     private final PostgresStatements statements;
     private final LockTimeout lockTimeout;
     private final BatchOrder order;
-    private final boolean alone;
     private final List<Execution> pending = new ArrayList<>();
 
-    /** Names the statement that is running, for error messages. */
+    /** Names the statement that a batch is running, for error messages. */
     private Object running = "no statement";
 
-    /**
-     * @param alone whether the executions belong to a single event. Each statement is then sent separately, so that an
-     *     error names the statement that failed.
-     */
-    StatementBatcher(PostgresStatements statements, LockTimeout lockTimeout, BatchOrder order, boolean alone) {
+    StatementBatcher(PostgresStatements statements, LockTimeout lockTimeout, BatchOrder order) {
         this.statements = statements;
         this.lockTimeout = lockTimeout;
         this.order = order;
-        this.alone = alone;
     }
 
     /**
-     * Runs the executions in the current transaction.
+     * Runs the executions of a single event in the current transaction. Each statement is sent separately and exactly
+     * as configured, so that an error names the statement that failed, and can't come from combining executions.
      *
      * @throws DatabaseException if the server refuses a statement
      */
-    void run(List<StatementRun> inEventOrder) throws DatabaseException {
-        try {
-            if (!alone) {
-                chooseLockTimeout(inEventOrder);
+    void runAlone(List<StatementRun> inEventOrder) throws DatabaseException {
+        for (List<StatementRun> same : byStatement(inEventOrder)) {
+            StatementExecutor executor = statements.executor(same.get(0).statement());
+            try {
+                executor.runEach(executor.arguments(same));
+            } catch (SQLException e) {
+                throw SqlStateClassifier.ofStatement(DatabaseKind.POSTGRES, executor.toString(), executor.given(), e);
             }
-            if (!alone && statements.batchRestriction().isPresent()) {
-                runGroup(RunOrder.adjacent(statements.arranged(order, inEventOrder)));
-                return;
-            }
-            List<List<StatementRun>> groups = alone || order == BatchOrder.STATEMENT
-                    ? RunOrder.adjacent(statements.arranged(order, inEventOrder))
-                    : statements.groups().of(inEventOrder).stream()
-                            .map(group -> statements.arranged(order, group))
-                            .toList();
-            for (List<StatementRun> group : groups) {
-                runGroup(RunOrder.adjacent(group));
-            }
-        } catch (SQLException e) {
-            throw SqlStateClassifier.ofStatement(
-                    DatabaseKind.POSTGRES,
-                    running.toString(),
-                    alone && running instanceof StatementExecutor executor ? executor.given() : List.of(),
-                    e);
         }
     }
 
-    private void runGroup(List<List<StatementRun>> parts) throws SQLException, DatabaseException {
+    /**
+     * Runs the executions of several events in the current transaction.
+     *
+     * @throws DatabaseException if the server refuses a statement
+     */
+    void runBatch(List<StatementRun> inEventOrder) throws DatabaseException {
+        try {
+            chooseLockTimeout(inEventOrder);
+            if (statements.batchRestriction().isPresent()) {
+                runGroup(byStatement(inEventOrder));
+                return;
+            }
+            for (List<StatementRun> group : groups(inEventOrder)) {
+                runGroup(RunOrder.adjacent(group));
+            }
+        } catch (SQLException e) {
+            throw SqlStateClassifier.ofStatement(DatabaseKind.POSTGRES, running.toString(), e);
+        }
+    }
 
+    /** Arranges the executions in the order in which they are sent, and splits them wherever the statement changes. */
+    private List<List<StatementRun>> byStatement(List<StatementRun> inEventOrder) {
+        return RunOrder.adjacent(statements.arranged(order, inEventOrder));
+    }
+
+    private List<List<StatementRun>> groups(List<StatementRun> inEventOrder) {
+        return order == BatchOrder.STATEMENT
+                ? byStatement(inEventOrder)
+                : statements.groups().of(inEventOrder).stream()
+                        .map(group -> statements.arranged(order, group))
+                        .toList();
+    }
+
+    private void runGroup(List<List<StatementRun>> parts) throws SQLException, DatabaseException {
         for (List<StatementRun> same : parts) {
             StatementExecutor executor = statements.executor(same.get(0).statement());
-            // A single event runs exactly as configured, so that a failure can't come from combining executions.
-            boolean together =
-                    !alone && statements.batchRestriction().isEmpty() && (parts.size() == 1 || same.size() >= FEW);
+            boolean together = statements.batchRestriction().isEmpty() && (parts.size() == 1 || same.size() >= FEW);
             if (together && executor.plan().combines()) {
                 // The combined executions may be sent immediately, so the pending executions have to be sent first.
                 flush();
@@ -119,7 +129,7 @@ final class StatementBatcher {
         StatementExecutor first = pending.get(0).statement();
         boolean same = pending.stream().allMatch(each -> each.statement() == first);
         running = same ? first : "one of the statements";
-        if (!alone && pending.size() >= StatementBlock.FEW && statements.block().isPresent()) {
+        if (pending.size() >= StatementBlock.FEW && statements.block().isPresent()) {
             statements.block().get().run(pending);
         } else if (same) {
             first.runEach(pending.stream().map(Execution::arguments).toList());
