@@ -81,7 +81,27 @@ final class BulkAttempt {
         this.searchesServerErrors = searchesServerErrors;
     }
 
-    void run(List<QueuedOperation> operations) throws InterruptedException {
+    /**
+     * Says what the attempt has left to do. The task has already been told of the completed and rejected operations.
+     *
+     * @param retryReason why operations have to be retried; the last reason if there are several
+     * @param refusals the operations refused by indices that take no writes at the moment
+     * @param hasProgressed whether any operation was completed or rejected
+     * @param hasServerError whether a whole request failed with a server error
+     */
+    record Result(
+            List<QueuedOperation> toRetry,
+            String retryReason,
+            List<IndexRefusals.Refusal> refusals,
+            boolean hasProgressed,
+            boolean hasServerError) {}
+
+    /**
+     * Sends the operations. An attempt runs only once.
+     *
+     * @throws ConnectException if a mistake in the configuration has to stop the task
+     */
+    Result run(List<QueuedOperation> operations) throws InterruptedException {
         parts.add(operations);
         while (!parts.isEmpty() && !stopped && !queue.isClosed()) {
             List<QueuedOperation> part = withReadyIndex(nextPart());
@@ -90,39 +110,13 @@ final class BulkAttempt {
             }
         }
         parts.forEach(toRetry::addAll);
-        // checked last: if other operations have succeeded, the configuration is right
+        // This is checked last, because the configuration is right if other operations have succeeded.
         misconfiguredIndex.ifPresent(
                 index -> failIfNeverSucceeded(index.reason(), index.failsAfter().orElseThrow()));
-    }
-
-    /** The operations to retry. */
-    List<QueuedOperation> toRetry() {
-        return toRetry;
-    }
-
-    /** Why operations have to be retried; the last reason if there are several. */
-    String retryReason() {
-        return retryReason;
-    }
-
-    /** The operations refused by indices that take no writes at the moment. */
-    IndexRefusals refusals() {
-        return refusals;
-    }
-
-    /** Whether any operation was completed or rejected. */
-    boolean hasProgressed() {
-        return progressed;
-    }
-
-    /** Whether a whole request failed with a server error. */
-    boolean hasServerError() {
-        return serverError;
-    }
-
-    /** A mistake in the configuration that has to stop the task. */
-    Optional<ConnectException> failure() {
-        return failure;
+        if (failure.isPresent()) {
+            throw failure.get();
+        }
+        return new Result(toRetry, retryReason, refusals.all(), progressed, serverError);
     }
 
     private List<QueuedOperation> nextPart() {
@@ -204,18 +198,13 @@ final class BulkAttempt {
             stop(part, wrong.message());
         } else if (reply instanceof BulkReply.Unavailable unavailable) {
             part.forEach(QueuedOperation::markUnacknowledged);
-
             stop(part, unavailable.reason());
         }
     }
 
     private void handleItems(List<QueuedOperation> part, BulkReply.Accepted accepted) throws InterruptedException {
         ItemResults items = new ItemResults(part, accepted.items());
-        List<QueuedOperation> toRepeat = sync.syncConflicts(items);
-        if (!toRepeat.isEmpty()) {
-            BulkLog.repeating(toRepeat, "the documents behind their version conflicts may not be on disk yet");
-            parts.addFirst(toRepeat);
-        }
+        resolveConflicts(items);
         if (!items.completed().isEmpty() || !items.invalid().isEmpty()) {
             progress.update();
             progressed = true;
@@ -228,6 +217,17 @@ final class BulkAttempt {
         refusals.addAll(items.refusals());
         retryReason = items.retryReason().orElse(retryReason);
         toRetry.addAll(poisonPills.checkItems(items.serverErrors(), accepted.node()));
+    }
+
+    /** Completes the conflicts whose documents are durable, and has the other operations sent again. */
+    private void resolveConflicts(ItemResults items) throws InterruptedException {
+        ShardSync.Result conflicts = sync.syncConflicts(items.unsynced());
+        items.synced(conflicts.durable());
+        conflicts.postponed().forEach(each -> items.syncFailed(each.operations(), each.reason()));
+        if (!conflicts.toRepeat().isEmpty()) {
+            BulkLog.repeating(conflicts.toRepeat(), "the documents behind their version conflicts may not be on disk yet");
+            parts.addFirst(conflicts.toRepeat());
+        }
     }
 
     /**

@@ -94,34 +94,31 @@ final class BulkWorker {
                     limit,
                     sync,
                     serverErrors >= SERVER_ERRORS_BEFORE_SEARCH);
-            attempt.run(toSend);
-            if (attempt.failure().isPresent()) {
-                throw attempt.failure().get();
-            }
-            serverErrors = attempt.hasServerError() ? serverErrors + 1 : 0;
-            attempt.refusals().all().forEach(refusal -> unavailableIndices.refused(refusal, attempt.hasProgressed()));
-            if (attempt.hasProgressed()) {
+            BulkAttempt.Result result = attempt.run(toSend);
+            serverErrors = result.hasServerError() ? serverErrors + 1 : 0;
+            result.refusals().forEach(refusal -> unavailableIndices.refused(refusal, result.hasProgressed()));
+            if (result.hasProgressed()) {
                 outage.end();
             }
-            if (attempt.toRetry().isEmpty()) {
+            if (result.toRetry().isEmpty()) {
                 outage.reset();
-            } else if (!pauseAfter(attempt)) {
+            } else if (!pauseAfter(result)) {
                 return;
             }
-            toSend = queue.stillNeeded(attempt.toRetry());
+            toSend = queue.stillNeeded(result.toRetry());
         }
     }
 
     /** Pauses before the next attempt. Returns false if the queue was closed in the meantime. */
-    private boolean pauseAfter(BulkAttempt attempt) throws InterruptedException {
+    private boolean pauseAfter(BulkAttempt.Result result) throws InterruptedException {
         if (queue.isClosed()) {
             return false; // the task stops: a request that it has given up is no outage
         }
-        BulkLog.repeating(attempt.toRetry(), attempt.retryReason());
+        BulkLog.repeating(result.toRetry(), result.retryReason());
         Duration pause = outage.failed(
-                attempt.retryReason(),
-                attempt.toRetry().size() + " operations are waiting to be retried: " + attempt.retryReason());
-        if (attempt.hasProgressed()) {
+                result.retryReason(),
+                result.toRetry().size() + " operations are waiting to be retried: " + result.retryReason());
+        if (result.hasProgressed()) {
             outage.reset(); // a server that takes a part of each request is only busy
         }
         return queue.pause(pause);

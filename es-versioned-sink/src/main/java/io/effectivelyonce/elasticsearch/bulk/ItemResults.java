@@ -40,7 +40,6 @@ final class ItemResults {
     }
 
     private void add(QueuedOperation queued, Item item) {
-
         ItemResult result = BulkItemClassifier.classify(queued.operation(), item);
         if (result instanceof ItemResult.Completed done) {
             complete(queued, done);
