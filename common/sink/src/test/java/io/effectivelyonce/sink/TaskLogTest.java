@@ -9,14 +9,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.TaskScenario;
-import java.lang.reflect.Field;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
-import org.slf4j.simple.SimpleLogger;
 
 /** Tests the lines that all sinks log at DEBUG and TRACE. */
 class TaskLogTest {
@@ -24,25 +21,15 @@ class TaskLogTest {
     private final LogCapture log = new LogCapture();
 
     @BeforeEach
-    void raiseLevel() throws ReflectiveOperationException {
-        setLevel(Level.TRACE);
+    void raiseLevel() {
+        List.of(StartedSinkTask.class, Backpressure.class, CommittableOffsets.class, Rewinder.class)
+                .forEach(type -> log.withLevel(type.getName(), Level.TRACE));
         scenario.worker.assign(P0);
     }
 
     @AfterEach
-    void restoreLevel() throws ReflectiveOperationException {
-        setLevel(Level.INFO);
+    void restoreLevel() {
         log.close();
-    }
-
-    /** The tests' logger has no method that changes its level. */
-    private static void setLevel(Level level) throws ReflectiveOperationException {
-        Field field = SimpleLogger.class.getDeclaredField("currentLogLevel");
-        field.setAccessible(true);
-        for (Class<?> type :
-                List.of(StartedSinkTask.class, Backpressure.class, CommittableOffsets.class, Rewinder.class)) {
-            field.set(LoggerFactory.getLogger(type), level.toInt());
-        }
     }
 
     @Test

@@ -44,6 +44,10 @@ final class TransactionLog {
         }
     }
 
+    static void limited(int records) {
+        LOG.debug("Limiting the batch size to {} after a rejection; each committed record raises the limit", records);
+    }
+
     private static String describe(List<PendingRecord<JdbcEvent>> records) {
         return records.isEmpty() ? "only offsets" : BatchSummary.of(records);
     }

@@ -46,6 +46,12 @@ final class BulkLog {
         }
     }
 
+    static void overwriting(List<QueuedOperation> operations, String reason) {
+        if (LOG.isDebugEnabled()) {
+            LOG.debug("Overwriting the equal versions of {}: {}", describe(operations), reason);
+        }
+    }
+
     static void splitting(List<QueuedOperation> operations, String reason) {
         if (LOG.isDebugEnabled()) {
             LOG.debug("Splitting {}: {}", describe(operations), reason);

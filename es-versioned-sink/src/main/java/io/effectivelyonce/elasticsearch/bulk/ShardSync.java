@@ -67,6 +67,7 @@ final class ShardSync {
             check.awaitReplicas(sequenceNumbers);
             check.confirmPrimaries();
         }
+        check.overwritesByReason.forEach((reason, operations) -> BulkLog.overwriting(operations, reason));
         return new Result(check.durable, check.toRepeat, check.postponed);
     }
 
@@ -76,15 +77,16 @@ final class ShardSync {
         private final List<QueuedOperation> durable = new ArrayList<>();
         private final List<QueuedOperation> toRepeat = new ArrayList<>();
         private final List<Postponed> postponed = new ArrayList<>();
+        private final Map<String, List<QueuedOperation>> overwritesByReason = new LinkedHashMap<>();
 
         void groupByShard(Map<QueuedOperation, Unsynced> conflicts) {
             conflicts.forEach((queued, conflict) -> {
                 if (queued.isUnacknowledged() && !indices.writesOnce()) {
-                    overwrite(List.of(queued));
+                    overwrite(List.of(queued), "an earlier request with them got no response");
                 } else if (conflict.shard().number().isEmpty()) {
-                    overwrite(List.of(queued));
+                    overwrite(List.of(queued), "the response doesn't name their shard");
                 } else if (indices.spreadsRouting(queued.operation().key().index())) {
-                    overwrite(List.of(queued));
+                    overwrite(List.of(queued), "their index spreads a routing value over several shards");
                 } else {
                     undecided.computeIfAbsent(conflict.shard(), absent -> new ArrayList<>()).add(queued);
                 }
@@ -112,7 +114,7 @@ final class ShardSync {
                 if (indices.writesOnce() && shards.hasStatistics(behind.index())) {
                     postponed.add(new Postponed(operations, "the replicas of index " + behind.index() + " are behind"));
                 } else {
-                    overwrite(operations);
+                    overwrite(operations, "the server hasn't shown that the replicas have their documents");
                 }
             }
         }
@@ -147,7 +149,7 @@ final class ShardSync {
                 } else if (answer instanceof Unavailable unavailable) {
                     postponed.add(new Postponed(undecided.remove(shard), unavailable.reason()));
                 } else {
-                    overwrite(undecided.remove(shard));
+                    overwrite(undecided.remove(shard), "the server has refused to sync their shard");
                 }
             }
             return onSamePrimary;
@@ -158,9 +160,10 @@ final class ShardSync {
             return undecided.get(shard).get(0).operation().key().in(shard.index());
         }
 
-        private void overwrite(List<QueuedOperation> operations) {
+        private void overwrite(List<QueuedOperation> operations, String reason) {
             operations.forEach(QueuedOperation::overwriteEqualVersion);
             toRepeat.addAll(operations);
+            overwritesByReason.computeIfAbsent(reason, absent -> new ArrayList<>()).addAll(operations);
         }
     }
 }

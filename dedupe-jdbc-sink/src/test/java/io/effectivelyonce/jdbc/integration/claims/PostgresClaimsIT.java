@@ -5,9 +5,11 @@ import static io.effectivelyonce.sink.testing.SinkRecords.payment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.effectivelyonce.jdbc.claims.EventClaimer;
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.localstack.PostgresExtension;
 import io.effectivelyonce.postgres.UuidArray;
+import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.util.ArrayList;
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.event.Level;
 
 /** Tests claims on PostgreSQL alone. What holds on every database is in {@code AbstractClaimsIT}. */
 class PostgresClaimsIT {
@@ -44,6 +47,23 @@ class PostgresClaimsIT {
         assertThat(balance()).isEqualTo("7");
         assertThat(postgres.rows("SELECT event_id FROM processed_events ORDER BY 1"))
                 .containsExactlyInAnyOrder(id(1).toString(), id(2).toString());
+    }
+
+    @Test
+    void logsRepeatedClaimAndSmallerBatches() {
+        postgres.run("ALTER TABLE accounts ADD CHECK (balance < 100)");
+        try (LogCapture log = new LogCapture()
+                        .withLevel(EventClaimer.class.getName(), Level.DEBUG)
+                        .withLevel("io.effectivelyonce.jdbc.writer.TransactionLog", Level.DEBUG);
+                SinkTaskHarness task = JdbcSinkProperties.payments(postgres).start()) {
+            task.write(payment(0, id(1), 5));
+            task.write(payment(1, id(1), 5));
+            task.write(payment(2, id(2), 100));
+
+            assertThat(log.text())
+                    .containsSubsequence("Repeating the claim, because not all", "Limiting the batch size to 100")
+                    .doesNotContain(id(1).toString());
+        }
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.effectivelyonce.elasticsearch.integration.FakeElasticsearch.Reply;
 import io.effectivelyonce.elasticsearch.integration.FakeElasticsearch.Sent;
 import io.effectivelyonce.elasticsearch.integration.TestConfigs;
 import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.sink.testing.LogCapture;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.slf4j.event.Level;
 
 /**
  * When a conflict with an equal version counts as success if the shard has a replica, depending on the global
@@ -48,6 +50,15 @@ class ReplicatedConflictsTest {
         };
         assertThat(versionTypes(refusal)).containsExactly("external", "external", "external_gte");
         assertThat(questions).hasValue(1);
+    }
+
+    @Test
+    void logsReasonForOverwriting() throws IOException {
+        try (LogCapture log = new LogCapture().withLevel("io.effectivelyonce.elasticsearch.bulk.BulkLog", Level.DEBUG)) {
+            versionTypes(() -> FakeElasticsearch.error(403));
+
+            assertThat(log.text()).containsPattern("Overwriting the equal versions of 1 record .*: .* the replicas");
+        }
     }
 
     @Test
