@@ -2,6 +2,7 @@ package io.effectivelyonce.endtoend;
 
 import io.effectivelyonce.endtoend.environment.OutboxSource;
 import io.effectivelyonce.endtoend.environment.Pipeline;
+import io.effectivelyonce.localstack.connect.WorkerSettings;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -103,7 +104,8 @@ public final class Demo implements Callable<Integer> {
         try (Terminal terminal = new Terminal(screen, orders, bar)) {
             terminal.tell("Seed " + chosen + "; logs in " + fromHere(stack.resolve("logs")));
             terminal.tell("Starting PostgreSQL, Kafka, Elasticsearch and a Connect worker");
-            try (Pipeline pipeline = Pipeline.start(checkout, stack)) {
+            // The orders go on while the worker restarts, so a slow restart would leave none for the later faults.
+            try (Pipeline pipeline = Pipeline.start(checkout, stack, WorkerSettings::quickRestarts, plan -> {})) {
                 pipeline.createQueues();
                 return new DemoScenario(pipeline, orders, chosen, terminal).run(source, began);
             }

@@ -127,6 +127,11 @@ public final class ConnectWorker extends JavaServer {
         return "127.0.0.1:" + exporterPort;
     }
 
+    @Override
+    protected boolean restartsOften() {
+        return settings.restartsOften();
+    }
+
     public boolean isLater() {
         return settings.isLater();
     }

@@ -40,6 +40,7 @@ public final class WorkerSettings extends BaseSettings<WorkerSettings> {
     private Optional<Path> connectorFiles = Optional.empty();
     private RestAccess access = RestAccess.OPEN;
     private boolean later;
+    private boolean restartsOften;
     private boolean usesDefaults = true;
 
     public WorkerSettings() {
@@ -183,6 +184,12 @@ public final class WorkerSettings extends BaseSettings<WorkerSettings> {
         return this;
     }
 
+    /** Lets the first start take longer if that makes all restarts quick. */
+    public WorkerSettings quickRestarts() {
+        restartsOften = true;
+        return this;
+    }
+
     String partOr(String usual) {
         return part.orElse(usual);
     }
@@ -197,6 +204,10 @@ public final class WorkerSettings extends BaseSettings<WorkerSettings> {
 
     boolean usesDefaults() {
         return usesDefaults;
+    }
+
+    boolean restartsOften() {
+        return restartsOften;
     }
 
     boolean isLater() {

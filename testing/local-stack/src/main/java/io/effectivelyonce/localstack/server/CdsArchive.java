@@ -68,8 +68,12 @@ final class CdsArchive {
         return contents;
     }
 
-    /** The options for the next JVM, which uses the archive or lists its classes for it. */
-    List<String> options() throws IOException {
+    /**
+     * The options for the next JVM, which uses the archive or lists its classes for it.
+     *
+     * @param manyStartsFollow whether the archive is known to be worth writing, however few starts there have been
+     */
+    List<String> options(boolean manyStartsFollow) throws IOException {
         if (Files.isDirectory(archive)) {
             return List.of("-XX:SharedArchiveFile=" + archive.resolve(FILE));
         }
@@ -77,7 +81,7 @@ final class CdsArchive {
             return List.of();
         }
         int start = countStart();
-        if (start % LISTING_INTERVAL != FIRST_LISTING) {
+        if (!manyStartsFollow && start % LISTING_INTERVAL != FIRST_LISTING) {
             return List.of();
         }
         classList = Optional.of(beside(start + ".list"));

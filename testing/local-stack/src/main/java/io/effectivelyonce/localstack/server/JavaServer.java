@@ -43,10 +43,16 @@ public abstract class JavaServer extends AbstractServer {
         return command;
     }
 
+    /** Returns whether the first start writes a missing archive, so that no restart has to wait for that. */
+    protected boolean restartsOften() {
+        return false;
+    }
+
     private List<String> archiving(Jdk jdk, Path target, Path lib) {
         try {
+            boolean isFirstStart = classes == null;
             classes = CdsArchive.of(target, jdk, lib);
-            return classes.options();
+            return classes.options(isFirstStart && restartsOften());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

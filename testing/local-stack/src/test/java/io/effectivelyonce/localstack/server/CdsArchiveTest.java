@@ -16,10 +16,20 @@ class CdsArchiveTest {
         Path lib = Files.createDirectory(folder.resolve("lib"));
         List<Integer> asked = new ArrayList<>();
         for (int start = 1; start <= 20; start++) {
-            if (!CdsArchive.of(folder, Jdk.current(), lib).options().isEmpty()) {
+            if (!CdsArchive.of(folder, Jdk.current(), lib).options(false).isEmpty()) {
                 asked.add(start);
             }
         }
         assertThat(asked).containsExactly(3, 13);
+    }
+
+    @Test
+    void listsClassesBeforeManyStarts(@TempDir Path folder) throws IOException {
+        Path lib = Files.createDirectory(folder.resolve("lib"));
+
+        assertThat(CdsArchive.of(folder, Jdk.current(), lib).options(true))
+                .singleElement()
+                .asString()
+                .startsWith("-XX:DumpLoadedClassList=");
     }
 }
