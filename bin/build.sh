@@ -7,6 +7,11 @@ maven() {
   "$(command -v mvn || echo "$root/mvnw")" --batch-mode --no-transfer-progress --file "$root/pom.xml" "$@"
 }
 
+# Passes on the lines that BuildProgress prints. A build that prints none has not failed.
+only_progress() {
+  grep --line-buffered '[0-9]  building$' || true
+}
+
 # Builds what the commands of a module run, unless nothing that is built was changed since. A folder's own time tells of files that are gone.
 build() {
   local root=$1 module=${2:-testing/end-to-end}
@@ -28,7 +33,10 @@ build() {
   fi
   local log
   log=$(mktemp)
-  if ! maven "$root" --quiet -Pquick --projects "$module" --also-make "${goals[@]}" >"$log" 2>&1; then
+  if ! (
+    set -o pipefail
+    maven "$root" --quiet -Pquick --projects "$module" --also-make "${goals[@]}" 2>&1 | tee "$log" | only_progress
+  ); then
     cat "$log" >&2
     rm -f "$log"
     return 1
