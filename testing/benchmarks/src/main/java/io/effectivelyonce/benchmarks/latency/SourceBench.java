@@ -41,6 +41,9 @@ public final class SourceBench implements Callable<Integer> {
     private static final Map<String, String> STATUS_OPTIONS =
             Map.of("pending.condition", "status = 'pending'", "published.assignments", "status = 'sent'");
 
+    /** Debezium's rate rises for this many rounds, so counting them would favour outbox-source. */
+    private static final int WARM_UP_ROUNDS = 4;
+
     @Mixin
     private BenchmarkOptions options;
 
@@ -105,13 +108,13 @@ public final class SourceBench implements Callable<Integer> {
         return options.number(options.quick() ? 1 : 3);
     }
 
-    /** Round 0 is the warm-up. */
     private Map<String, List<Double>> drainRates(List<MeasuredSource> sources) throws Exception {
         Map<String, List<Double>> rates = new LinkedHashMap<>();
-        for (int round = 0; round <= rounds(); round++) {
+        int warmUp = options.quick() ? 1 : WARM_UP_ROUNDS;
+        for (int round = 1 - warmUp; round <= rounds(); round++) {
             for (MeasuredSource source : sources) {
                 double rate = source.drainRate(options.quick() ? 30_000 : 60_000);
-                System.out.printf("round %d, %s: %,.0f events/s%n", round, source.name(), rate);
+                System.out.printf("%s, %s: %,.0f events/s%n", round > 0 ? "round " + round : "warm-up", source.name(), rate);
                 if (round > 0) {
                     rates.computeIfAbsent(source.name(), name -> new ArrayList<>())
                             .add(rate);
