@@ -1,4 +1,4 @@
-# Read by the commands beside it.
+# The commands in bin source this file to build and start their Java programs.
 
 # Runs an installed Maven on the checkout, or else the one that mvnw downloads.
 maven() {
@@ -12,10 +12,11 @@ only_progress() {
   grep --line-buffered '[0-9]  building$' || true
 }
 
-# Builds what the commands of a module run, unless nothing that is built was changed since. A folder's own time tells of files that are gone.
+# Builds a module and the modules that it needs, unless no source and no POM is newer than the last build.
+# Folders are compared too, because deleting a file changes only the time of its folder.
 build() {
   local root=$1 module=${2:-testing/end-to-end}
-  local built=$root/$module/target/built # written after each whole build
+  local built=$root/$module/target/built # Each successful build touches this file.
   if [ -f "$built" ] &&
     [ -z "$(find "$root" -name target -prune -o \( -path '*/src/main*' -o -path '*/src/assembly*' -o -name pom.xml \) \
       -newer "$built" -print -quit)" ]; then
@@ -27,7 +28,7 @@ build() {
   fi
   echo "Building (the first time, this also downloads the servers) ..."
   local goals=(package)
-  # These two POMs have the versions, and the jars of earlier ones would stay beside the new ones.
+  # These two POMs set the libraries' versions. Without a clean, a library's old jar would stay beside its new one.
   if [ -f "$built" ] && [[ $root/pom.xml -nt $built || $root/testing/local-stack/parts/pom.xml -nt $built ]]; then
     goals=(clean package)
   fi
@@ -45,7 +46,8 @@ build() {
   touch "$built"
 }
 
-# Goes on as a program of end-to-end, which lives for minutes beside servers: what the JVM's better compiler would save comes too late.
+# Replaces the shell with a Java program of testing/end-to-end. The JVM's optimising compiler is off, because it would
+# take more processor time from the servers than it saves in a run of a few minutes.
 become() {
   local root=$1 log=$2
   shift 2

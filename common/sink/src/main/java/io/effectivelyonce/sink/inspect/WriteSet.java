@@ -24,10 +24,6 @@ public record WriteSet(Set<Object> touches, Set<Object> overwrites, OptionalLong
         return new WriteSet(touches, overwrites ? touches : Set.of(), OptionalLong.empty());
     }
 
-    public WriteSet withVersion(OptionalLong given) {
-        return new WriteSet(touches, overwrites, given, deletes);
-    }
-
     /** Returns the element that stands for everything written under the record's key. */
     public static Object keyOf(SinkRecord record) {
         return List.of("key", nameOf(record.key()));
