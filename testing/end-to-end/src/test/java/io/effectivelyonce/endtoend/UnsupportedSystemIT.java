@@ -38,13 +38,14 @@ class UnsupportedSystemIT {
     @BeforeEach
     void copyCommands() throws IOException {
         try (Stream<Path> files = Files.list(bin)) {
-            commands = files.map(file -> file.getFileName().toString())
+            commands = files.filter(Files::isRegularFile)
+                    .map(file -> file.getFileName().toString())
                     .filter(name -> !name.contains("."))
                     .toList();
         }
         assertThat(commands).contains("demo", "stack");
-        Files.createDirectory(folder.resolve("bin"));
-        Files.copy(bin.resolve("system.sh"), folder.resolve("bin/system.sh"));
+        Files.createDirectories(folder.resolve("bin/lib"));
+        Files.copy(bin.resolve("lib/system.sh"), folder.resolve("bin/lib/system.sh"));
         for (String command : commands) {
             List<String> first = Files.readAllLines(bin.resolve(command)).stream()
                     .filter(line -> !line.isBlank() && !line.startsWith("#"))

@@ -1,4 +1,4 @@
-# Stops a command on a system that it doesn't support. The commands beside this file call it before anything else,
+# Stops a command on a system that it doesn't support. The commands in bin call it before anything else,
 # because macOS has bash 3.2, which fails on their later lines. So this file uses only the syntax of POSIX.
 
 # The servers are programs for Linux with the GNU C library, and are watched through /proc.
