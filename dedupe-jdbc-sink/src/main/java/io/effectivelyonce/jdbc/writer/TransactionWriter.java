@@ -120,7 +120,8 @@ final class TransactionWriter {
             Attempt attempt)
             throws DatabaseException {
         Map<EventId, Long> beforeClaims = offsetSteps.beforeClaims(records);
-        ClaimResult claims = newEvents.beginTransaction(session.start(), records, offsets, beforeClaims.keySet(), attempt);
+        ClaimResult claims =
+                newEvents.beginTransaction(session.start(), records, offsets, beforeClaims.keySet(), attempt);
         if (offsets.isPresent()) {
             verifyOffsets(session, offsets.get());
             boolean readStarts = offsetSteps.refreshStarts(session, records, offsets.get());

@@ -226,8 +226,10 @@ public abstract class SessionContract {
         SortedMap<EventId, Optional<LocalDate>> ids = ids(1);
         ids.replaceAll((id, none) -> Optional.of(today));
 
-        LocalDate cutoff =
-                session.start().insertMissing(noOffsets(), ids, Attempt.ALONE).cutoff().orElseThrow();
+        LocalDate cutoff = session.start()
+                .insertMissing(noOffsets(), ids, Attempt.ALONE)
+                .cutoff()
+                .orElseThrow();
 
         // midnight may have passed since the session was opened
         assertThat(cutoff.plusDays(Setup.RETENTION_DAYS)).isBetween(today.minusDays(1), today);

@@ -225,7 +225,8 @@ final class BulkAttempt {
         items.synced(conflicts.durable());
         conflicts.postponed().forEach(each -> items.syncFailed(each.operations(), each.reason()));
         if (!conflicts.toRepeat().isEmpty()) {
-            BulkLog.repeating(conflicts.toRepeat(), "the documents behind their version conflicts may not be on disk yet");
+            BulkLog.repeating(
+                    conflicts.toRepeat(), "the documents behind their version conflicts may not be on disk yet");
             parts.addFirst(conflicts.toRepeat());
         }
     }

@@ -71,7 +71,9 @@ final class ShardSync {
         return new Result(check.durable, check.toRepeat, check.postponed);
     }
 
-    /** Checks the conflicts of one request. Each step moves the operations that it decides out of {@link #undecided}. */
+    /**
+     * Checks the conflicts of one request. Each step moves the operations that it decides out of {@link #undecided}.
+     */
     private final class Check {
         private final Map<Shard, List<QueuedOperation>> undecided = new LinkedHashMap<>();
         private final List<QueuedOperation> durable = new ArrayList<>();
@@ -88,7 +90,9 @@ final class ShardSync {
                 } else if (indices.spreadsRouting(queued.operation().key().index())) {
                     overwrite(List.of(queued), "their index spreads a routing value over several shards");
                 } else {
-                    undecided.computeIfAbsent(conflict.shard(), absent -> new ArrayList<>()).add(queued);
+                    undecided
+                            .computeIfAbsent(conflict.shard(), absent -> new ArrayList<>())
+                            .add(queued);
                 }
             });
         }
@@ -134,7 +138,8 @@ final class ShardSync {
                 return onSamePrimary;
             }
             List<Shard> asked = List.copyOf(undecided.keySet());
-            Iterator<SyncResult> answers = shards.sync(asked.stream().map(this::documentIn).toList()).iterator();
+            Iterator<SyncResult> answers =
+                    shards.sync(asked.stream().map(this::documentIn).toList()).iterator();
             for (Shard shard : asked) {
                 SyncResult answer = answers.next();
                 if (answer instanceof Synced synced) {
@@ -163,7 +168,9 @@ final class ShardSync {
         private void overwrite(List<QueuedOperation> operations, String reason) {
             operations.forEach(QueuedOperation::overwriteEqualVersion);
             toRepeat.addAll(operations);
-            overwritesByReason.computeIfAbsent(reason, absent -> new ArrayList<>()).addAll(operations);
+            overwritesByReason
+                    .computeIfAbsent(reason, absent -> new ArrayList<>())
+                    .addAll(operations);
         }
     }
 }

@@ -54,7 +54,8 @@ class ReplicatedConflictsTest {
 
     @Test
     void logsReasonForOverwriting() throws IOException {
-        try (LogCapture log = new LogCapture().withLevel("io.effectivelyonce.elasticsearch.bulk.BulkLog", Level.DEBUG)) {
+        try (LogCapture log =
+                new LogCapture().withLevel("io.effectivelyonce.elasticsearch.bulk.BulkLog", Level.DEBUG)) {
             versionTypes(() -> FakeElasticsearch.error(403));
 
             assertThat(log.text()).containsPattern("Overwriting the equal versions of 1 record .*: .* the replicas");

@@ -114,7 +114,8 @@ public final class SourceBench implements Callable<Integer> {
         for (int round = 1 - warmUp; round <= rounds(); round++) {
             for (MeasuredSource source : sources) {
                 double rate = source.drainRate(options.quick() ? 30_000 : 60_000);
-                System.out.printf("%s, %s: %,.0f events/s%n", round > 0 ? "round " + round : "warm-up", source.name(), rate);
+                System.out.printf(
+                        "%s, %s: %,.0f events/s%n", round > 0 ? "round " + round : "warm-up", source.name(), rate);
                 if (round > 0) {
                     rates.computeIfAbsent(source.name(), name -> new ArrayList<>())
                             .add(rate);
