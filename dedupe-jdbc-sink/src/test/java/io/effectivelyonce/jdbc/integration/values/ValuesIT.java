@@ -350,6 +350,30 @@ class ValuesIT {
     }
 
     @Test
+    void keepsLocalTimeInKeyOfRow() {
+        postgres.run(
+                "CREATE TABLE readings (at timestamp PRIMARY KEY, seen timestamp, version bigint); INSERT INTO readings VALUES ('2026-03-24 10:00', NULL, 0)");
+        JdbcSinkProperties sink = JdbcSinkProperties.rows(postgres)
+                .set("table.name.format", "readings")
+                .set("insert.mode", "upsert")
+                .set("pk.mode", "record_value")
+                .set("pk.fields", "at")
+                .set("version.from", "offset")
+                .set("version.column", "version");
+        String time = "20260324T100000+0100";
+
+        String log = LogCapture.during(() -> {
+            try (SinkTaskHarness task = sink.start()) {
+                task.write(event(1, id(1), "X", Map.of("at", time, "seen", time)));
+            }
+        });
+
+        assertThat(postgres.rows("SELECT at::time || ' ' || seen::time FROM readings"))
+                .containsExactly("10:00:00 09:00:00");
+        assertThat(log).containsOnlyOnce("a key seems to have a time zone");
+    }
+
+    @Test
     void storesEachSpellingOfOffsetInUtc() {
         Object[] times = Stream.of(
                         "20260324T100000+0100",

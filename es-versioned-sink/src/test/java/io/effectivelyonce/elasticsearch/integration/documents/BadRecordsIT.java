@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.effectivelyonce.elasticsearch.integration.ElasticsearchExtension;
 import io.effectivelyonce.elasticsearch.integration.TestConfigs;
 import io.effectivelyonce.sink.Outcome;
+import io.effectivelyonce.sink.testing.ExtremeRecords;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
 import java.math.BigDecimal;
@@ -119,5 +120,22 @@ class BadRecordsIT {
                     .satisfies(letter -> assertThat(letter.reason()).contains("too large"));
         }
         assertThat(server.count(topic.name())).isEqualTo(40);
+    }
+
+    @Test
+    void writesOrRejectsEveryRecord() {
+        server.ask("PUT", "/" + topic.name(), """
+        {"mappings": {"properties": {
+          "whole": {"type": "long"}, "real": {"type": "float"}, "at": {"type": "date"}, "word": {"type": "keyword"},
+          "any": {"enabled": false}, "id": {"enabled": false}, "version": {"enabled": false}}}}""");
+        Map<String, String> options = Map.of("document.id.from", "value.id", "version.from", "value.version");
+        try (SinkTaskHarness task = TestConfigs.start(server.url(), options)) {
+            long applied = new ExtremeRecords(topic)
+                    .withValuesIn(List.of("whole", "real", "at", "word", "any", "id", "version"))
+                    .withNames()
+                    .assertWrittenOrInvalid(task);
+
+            assertThat(server.count(topic.name())).isEqualTo(applied);
+        }
     }
 }
