@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.effectivelyonce.cli.connect.Connector;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,8 +70,9 @@ class ConnectHealthTest {
 
     @Test
     void advisesNoRebalanceWithoutTasks() {
-        assertThat(remedy("RUNNING", "connector.class", "MirrorSource")).contains("something to read");
-        assertThat(remedy("UNASSIGNED", "connector.class", "MirrorSource")).contains("wait for the rebalance");
+        assertThat(remedy("RUNNING", Map.of("connector.class", "MirrorSource"))).contains("something to read");
+        assertThat(remedy("UNASSIGNED", Map.of("connector.class", "MirrorSource")))
+                .contains("wait for the rebalance");
     }
 
     @ParameterizedTest
@@ -80,29 +82,32 @@ class ConnectHealthTest {
         "FAILED, MirrorCheckpointConnector"
     })
     void warnsAgainstStartingMirror(String state, String type) {
-        assertThat(remedy(state, "connector.class", type))
+        assertThat(remedy(state, Map.of("connector.class", type)))
                 .containsSubsequence("don't start the mirror", "another-cluster.md", "Otherwise");
     }
 
     @ParameterizedTest
     @CsvSource({
-        "event.id.from, 'topic, partition, offset', true",
-        "document.id.from, 'offset,partition', true",
-        "version.from, offset, true",
-        "key.ignore, true, true",
-        "version.from, value.offset, false",
-        "event.id.from, header.id, false"
+        "DedupeJdbcSink, event.id.from, 'topic, partition, offset', true",
+        "VersionedElasticsearchSink, document.id.from, 'offset,partition', true",
+        "DedupeJdbcSink, version.from, offset, true",
+        "VersionedElasticsearchSink, key.ignore, true, true",
+        "DedupeJdbcSink, version.from, value.offset, false",
+        "DedupeJdbcSink, event.id.from, header.id, false"
     })
-    void warnsBeforeResumingSinkWithOffsets(String option, String value, boolean warns) {
-        assertThat(remedy("STOPPED", option, value).contains("another-cluster.md"))
+    void warnsBeforeResumingSinkWithOffsets(String type, String option, String value, boolean warns) {
+        assertThat(remedy("STOPPED", Map.of("connector.class", type, option, value))
+                        .contains("another-cluster.md"))
                 .isEqualTo(warns);
     }
 
-    private static String remedy(String state, String option, String value) {
+    private static String remedy(String state, Map<String, String> options) {
+        Map<String, String> config = new HashMap<>(options);
+        config.put("name", "orders");
         Map<String, String> connector =
                 state.equals("FAILED") ? Map.of("state", state, "trace", "Failure") : Map.of("state", state);
         JsonNode status = new ObjectMapper().valueToTree(Map.of("connector", connector));
-        return ConnectHealth.of(new Connector(Map.of("name", "orders", option, value), Optional.of(status)))
+        return ConnectHealth.of(new Connector(config, Optional.of(status)))
                 .orElseThrow()
                 .remedy();
     }
