@@ -38,6 +38,21 @@ class ConnectConfigsTest {
     }
 
     @Test
+    void requiresTransactionsOnlyForCopies() throws IOException {
+        List<String> requiring = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(checkout.configs())) {
+            for (Path file :
+                    files.filter(each -> each.toString().endsWith(".json")).toList()) {
+                if (Files.readString(file).contains("exactly.once.support")) {
+                    requiring.add(checkout.configs().relativize(file).toString());
+                }
+            }
+        }
+
+        assertThat(requiring).containsExactlyInAnyOrder("source-tables.json", "mysql/source-tables.json");
+    }
+
+    @Test
     void knowsEveryFileOfTheFolder() throws IOException {
         try (Stream<Path> files = Files.list(checkout.configs())) {
             assertThat(files.map(file -> file.getFileName().toString()).filter(name -> name.endsWith(".json")))
@@ -95,6 +110,7 @@ class ConnectConfigsTest {
         assertThat(worker())
                 .containsEntry("exactly.once.source.support", "enabled")
                 .containsEntry("consumer.isolation.level", "read_committed")
+                .containsEntry("isolation.level", "read_committed")
                 .containsEntry("header.converter", "org.apache.kafka.connect.storage.StringConverter");
     }
 
