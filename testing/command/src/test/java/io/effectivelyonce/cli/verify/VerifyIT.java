@@ -440,7 +440,12 @@ class VerifyIT extends AbstractVerifyIT {
     void knowsThatStandaloneWorkerHasNoHistory() throws Exception {
         jdbcSink();
         pay(1);
-        deployAt(1);
+        deploy();
+        awaitOffset(1);
+        // The history matters only for a record that was passed without an effect, after the claims have begun.
+        connect().stop(name);
+        pay(2);
+        await().atMost(LIMIT).ignoreExceptions().untilAsserted(() -> commit(2));
         String standalone = Files.readString(Path.of(stack.plainWorkerConfig()))
                 .replace("config.storage.topic", "offset.storage.file.filename");
 
