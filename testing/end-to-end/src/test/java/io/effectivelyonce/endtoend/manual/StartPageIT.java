@@ -83,6 +83,8 @@ class StartPageIT {
     void runsQuickstartAndItsReplay() throws Exception {
         List<Block> blocks = blocks("docs/getting-started/quickstart.md", "Write a payment once", "Next steps");
         int last = blocks.size() - 2;
+        // The README's rejected record may have left a warning.
+        int earlierLines = Files.readAllLines(worker.log()).size();
         follow(blocks.subList(0, last));
 
         RawTopic orders = new RawTopic(kafka, "quickstart-orders");
@@ -94,7 +96,7 @@ class StartPageIT {
 
         assertThat(typed(blocks.get(last).text()))
                 .isEqualToIgnoringWhitespace(blocks.get(last + 1).text());
-        assertThat(Files.readAllLines(worker.log()))
+        assertThat(Files.readAllLines(worker.log()).stream().skip(earlierLines))
                 .filteredOn(line -> line.contains("io.effectivelyonce."))
                 .isNotEmpty()
                 .noneMatch(line -> line.contains("WARN"));
