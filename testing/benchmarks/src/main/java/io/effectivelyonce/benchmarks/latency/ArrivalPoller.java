@@ -24,31 +24,19 @@ interface ArrivalPoller {
     void look(Run run, BooleanSupplier stopped) throws Exception;
 
     /** The events at one rate. Their numbers continue from run to run. */
-    record Run(
-            int first,
-            int sampledEvery,
-            ArrivalTimes commits,
-            ArrivalTimes consumed,
-            ArrivalTimes rows,
-            ArrivalTimes documents) {
+    record Run(int first, int sampledEvery, ArrivalTimes commits, ArrivalTimes consumed, ArrivalTimes written) {
         static Run of(int first, int events, int sampledEvery) {
             return new Run(
-                    first,
-                    sampledEvery,
-                    new ArrivalTimes(events),
-                    new ArrivalTimes(events),
-                    new ArrivalTimes(events),
-                    new ArrivalTimes(events));
+                    first, sampledEvery, new ArrivalTimes(events), new ArrivalTimes(events), new ArrivalTimes(events));
         }
 
-        int documentsWanted() {
+        /** The number of events that are looked for in the target. */
+        int sampled() {
             return (commits.events() + sampledEvery - 1) / sampledEvery;
         }
 
         boolean complete() {
-            return consumed.count() == commits.events()
-                    && rows.count() == commits.events()
-                    && documents.count() == documentsWanted();
+            return consumed.count() == commits.events() && written.count() == sampled();
         }
     }
 
@@ -91,7 +79,7 @@ interface ArrivalPoller {
                     try (ResultSet rows = query.executeQuery()) {
                         while (rows.next()) {
                             place = rows.getLong(1);
-                            run.rows().note(rows.getInt(2) - run.first());
+                            run.written().note(rows.getInt(2) - run.first());
                         }
                     }
                     Thread.sleep(PAUSE.toMillis());
@@ -115,7 +103,7 @@ interface ArrivalPoller {
                     next++;
                 }
                 for (int number : getter.found(waiting)) {
-                    run.documents().note(number - run.first());
+                    run.written().note(number - run.first());
                     waiting.remove(number);
                 }
                 Thread.sleep(PAUSE.toMillis());

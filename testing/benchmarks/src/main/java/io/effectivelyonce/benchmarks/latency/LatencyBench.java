@@ -19,6 +19,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * Commits outbox rows at constant rates, and measures the time from the COMMIT until each event reaches a plain
  * consumer, the table of the JDBC sink and the index of the Elasticsearch sink. The latency that a sink adds is the
  * time between the plain consumer and the row or document of the same event.
+ *
+ * <p>Each sink is measured on servers of its own, because Elasticsearch on the same cores would delay the rows.
  */
 public final class LatencyBench {
     private static final int USUAL = 200;
@@ -27,11 +29,12 @@ public final class LatencyBench {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final Pipeline pipeline;
-    private final ObjectNode report = new ObjectMapper().createObjectNode();
+    private final Target target;
     private int next;
 
-    private LatencyBench(Pipeline pipeline) {
+    private LatencyBench(Pipeline pipeline, Target target) {
         this.pipeline = pipeline;
+        this.target = target;
     }
 
     /**
@@ -50,23 +53,17 @@ public final class LatencyBench {
         Length length = List.of(arguments).contains("--quick") ? Length.QUICK : Length.FULL;
         Path root = Path.of(System.getProperty("project.root"));
         Files.createDirectories(file.getParent());
-        try (Pipeline pipeline = Pipeline.start(root, Files.createTempDirectory(file.getParent(), "latency-"))) {
-            ObjectNode report = new LatencyBench(pipeline).run(length);
-            new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT).writeValue(file.toFile(), report);
-        }
-    }
-
-    private ObjectNode run(Length length) throws Exception {
+        ObjectNode report = new ObjectMapper().createObjectNode();
         report.put("benchmark", "latency");
         report.put("length", length.name());
         report.put("at", Instant.now().toString());
         report.put("processors", Runtime.getRuntime().availableProcessors());
-        System.out.println("warm-up");
-        flow(HIGHEST, length.warmUpSeconds());
         ObjectNode rates = report.putObject("eventsPerSecond");
-        System.out.printf("%n%-10s %-34s %10s %10s%n", "events/s", "milliseconds", "p50", "p99");
-        for (int rate : new int[] {20, USUAL, HIGHEST}) {
-            tell(rate, flow(rate, length.seconds()), rates.putObject(Integer.toString(rate)));
+        for (Target target : Target.values()) {
+            Path folder = Files.createTempDirectory(file.getParent(), "latency-");
+            try (Pipeline pipeline = Pipeline.start(root, folder, target)) {
+                new LatencyBench(pipeline, target).measure(length, rates);
+            }
         }
         JsonNode usual = rates.path(Integer.toString(USUAL));
         ObjectNode ratios = report.putObject("ratios");
@@ -74,21 +71,30 @@ public final class LatencyBench {
         ratios.set("p99_added_ms", usual.path("row_added").path("p99_ms"));
         ratios.set("document_p50_added_ms", usual.path("document_added").path("p50_ms"));
         ratios.set("document_p99_added_ms", usual.path("document_added").path("p99_ms"));
-        return report;
+        new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT).writeValue(file.toFile(), report);
+    }
+
+    private void measure(Length length, ObjectNode rates) throws Exception {
+        System.out.println("warm-up");
+        flow(HIGHEST, length.warmUpSeconds());
+        System.out.printf("%n%-10s %-34s %10s %10s%n", "events/s", "milliseconds", "p50", "p99");
+        for (int rate : new int[] {20, USUAL, HIGHEST}) {
+            tell(rate, flow(rate, length.seconds()), rates.withObjectProperty(Integer.toString(rate)));
+        }
     }
 
     private ArrivalPoller.Run flow(int rate, int seconds) throws Exception {
         int events = rate * seconds;
-        ArrivalPoller.Run run = ArrivalPoller.Run.of(next, events, Math.max(1, rate / DOCUMENTS_PER_SECOND));
+        int sampledEvery = target == Target.POSTGRESQL ? 1 : Math.max(1, rate / DOCUMENTS_PER_SECOND);
+        ArrivalPoller.Run run = ArrivalPoller.Run.of(next, events, sampledEvery);
         next += events;
         AtomicBoolean stopped = new AtomicBoolean();
-        ExecutorService watchers = Executors.newFixedThreadPool(3);
+        ExecutorService watchers = Executors.newFixedThreadPool(2);
         try {
             List<Future<?>> watching = new ArrayList<>();
             for (ArrivalPoller watch : List.of(
                     new ArrivalPoller.OfTopic(pipeline),
-                    new ArrivalPoller.OfRows(pipeline),
-                    new ArrivalPoller.OfDocuments(pipeline))) {
+                    target == Target.POSTGRESQL ? new ArrivalPoller.OfRows(pipeline) : new ArrivalPoller.OfDocuments(pipeline))) {
                 watching.add(watchers.submit(() -> {
                     watch.look(run, stopped::get);
                     return null;
@@ -117,36 +123,31 @@ public final class LatencyBench {
             }
             if (System.nanoTime() > end) {
                 throw new IllegalStateException("Of " + run.commits().events() + " events "
-                        + run.consumed().count() + " were consumed, "
-                        + run.rows().count() + " have a row, and "
-                        + run.documents().count() + " of " + run.documentsWanted() + " a document after " + PATIENCE);
+                        + run.consumed().count() + " were consumed, and "
+                        + run.written().count() + " of " + run.sampled() + " are written after " + PATIENCE);
             }
             Thread.sleep(20);
         }
     }
 
-    private static void tell(int rate, ArrivalPoller.Run run, ObjectNode json) {
-        tell(rate, "commit to a bare consumer", Delay.between(run.commits(), run.consumed()), json.putObject("kafka"));
+    private void tell(int rate, ArrivalPoller.Run run, ObjectNode json) {
+        String consumer = target.consumerField();
+        tell(rate, "commit to a bare consumer", Delay.between(run.commits(), run.consumed()), json.putObject(consumer));
         // If the halves differ much, the servers weren't warm, or couldn't keep up with the rate.
         int events = run.commits().events();
         tell(
                 rate,
                 "  in the first half",
                 Delay.between(run.commits(), run.consumed(), 0, events / 2),
-                json.putObject("kafka_first_half"));
+                json.putObject(consumer + "_first_half"));
         tell(
                 rate,
                 "  in the second half",
                 Delay.between(run.commits(), run.consumed(), events / 2, events),
-                json.putObject("kafka_second_half"));
-        tell(rate, "commit to row", Delay.between(run.commits(), run.rows()), json.putObject("row"));
-        tell(rate, "bare consumer to row", Delay.between(run.consumed(), run.rows()), json.putObject("row_added"));
-        tell(rate, "commit to document", Delay.between(run.commits(), run.documents()), json.putObject("document"));
-        tell(
-                rate,
-                "bare consumer to document",
-                Delay.between(run.consumed(), run.documents()),
-                json.putObject("document_added"));
+                json.putObject(consumer + "_second_half"));
+        String effect = target.effect();
+        tell(rate, "commit to " + effect, Delay.between(run.commits(), run.written()), json.putObject(effect));
+        tell(rate, "bare consumer to " + effect, Delay.between(run.consumed(), run.written()), json.putObject(effect + "_added"));
     }
 
     private static void tell(int rate, String what, Delay delay, ObjectNode json) {

@@ -2,6 +2,7 @@ package io.effectivelyonce.benchmarks.latency;
 
 import io.effectivelyonce.benchmarks.BundleArchive;
 import io.effectivelyonce.localstack.LocalStack;
+import io.effectivelyonce.localstack.LocalStackBuilder;
 import io.effectivelyonce.localstack.database.Database;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,7 +13,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.Map;
 
-/** Outbox table, Debezium, Kafka and both sinks. Worker and source have the shipped configurations. */
+/** Outbox table, Debezium, Kafka and one sink. Worker and source have the shipped configurations. */
 final class Pipeline implements AutoCloseable {
     static final String TOPIC = "outbox.event.order";
     static final String INDEX = "orders";
@@ -33,26 +34,27 @@ final class Pipeline implements AutoCloseable {
         this.business = stack.postgres().database("business");
     }
 
-    static Pipeline start(Path root, Path folder) throws SQLException, IOException {
+    static Pipeline start(Path root, Path folder, Target target) throws SQLException, IOException {
         Path configs = root.resolve("connect-configs");
         Path bundle = BundleArchive.in(root);
-        LocalStack stack = LocalStack.in(folder)
+        LocalStackBuilder servers = LocalStack.in(folder)
                 .postgres()
                 .kafka(kafka -> kafka.jvm("-Xmx1g"))
-                // with both JIT compilers, as in production; without the second one, a node needs longer for each
-                // request
-                .elasticsearch(node -> node.jvm("-Xms1g", "-Xmx1g"))
                 .connect(worker -> worker.jvm("-Xms1g", "-Xmx1g")
                         .properties(configs.resolve("worker.properties"))
                         .plugin("debezium-postgres")
-                        .plugin(bundle))
-                .start();
+                        .plugin(bundle));
+        if (target == Target.ELASTICSEARCH) {
+            // The node gets both JIT compilers, as in production, because each request takes longer without the second.
+            servers.elasticsearch(server -> server.jvm("-Xms1g", "-Xmx1g"));
+        }
+        LocalStack stack = servers.start();
         try {
             Pipeline pipeline = new Pipeline(stack);
             execute(pipeline.shop, Files.readString(configs.resolve("sql").resolve("shop.sql")));
             execute(pipeline.business, ROWS);
             stack.kafka().createTopic(TOPIC, 1);
-            pipeline.register(Files.readString(configs.resolve("source-outbox.json")));
+            pipeline.register(Files.readString(configs.resolve("source-outbox.json")), target);
             return pipeline;
         } catch (SQLException | IOException | RuntimeException e) {
             stack.close();
@@ -67,14 +69,12 @@ final class Pipeline implements AutoCloseable {
         }
     }
 
-    private void register(String source) {
+    private void register(String source, Target target) {
         var rest = stack.connect().rest();
         rest.put(source);
-        rest.put("rows", rows());
-        rest.put("documents", documents());
-        for (String each : new String[] {"source-outbox", "rows", "documents"}) {
-            rest.awaitRunning(each, START);
-        }
+        rest.put("sink", target == Target.POSTGRESQL ? rows() : documents());
+        rest.awaitRunning("source-outbox", START);
+        rest.awaitRunning("sink", START);
     }
 
     private Map<String, String> rows() {
