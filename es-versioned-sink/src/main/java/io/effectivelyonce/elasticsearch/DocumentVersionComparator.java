@@ -69,7 +69,8 @@ final class DocumentVersionComparator {
                             new Evidence(
                                     Finding.OTHER_CONTENT,
                                     found.get(i).reason()
-                                            + " with other contents: the document was edited, or two events have this version, or a transform has changed"));
+                                            + " with other contents: the document was edited, or two events have this"
+                                            + " version, or a transform has changed"));
                 }
             }
         };

@@ -39,7 +39,7 @@ final class EventTimestamp {
         if (timestamp != null && maxAheadMs != OutboxOptions.UNLIMITED && timestamp - clock.millis() > maxAheadMs) {
             throw row.invalid(
                     origin,
-                    "a time at most " + maxAheadMs + " ms ahead of the worker's clock" + " ("
+                    "a time at most " + maxAheadMs + " ms ahead of the worker's clock ("
                             + OutboxOptions.TIMESTAMP_MAX_AHEAD + ")",
                     "a later one");
         }

@@ -43,7 +43,7 @@ final class TopicRouter {
             throw row.invalid(
                     row.names().route(),
                     "a value that results in a valid topic name",
-                    "one that results" + " in " + flaw.get());
+                    "one that results in " + flaw.get());
         }
         return topic;
     }

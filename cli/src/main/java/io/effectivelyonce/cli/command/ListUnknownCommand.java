@@ -15,7 +15,8 @@ import picocli.CommandLine.Command;
 @Command(
         name = "list",
         description =
-                "Lists the requests and mails that a server may or may not have accepted. With --values, shows their bodies or Message-IDs.",
+                "Lists the requests and mails that a server may or may not have accepted. With --values, shows their"
+                        + " bodies or Message-IDs.",
         footer = "  effectively-once unknown list sink-emails --values")
 final class ListUnknownCommand extends AbstractQueryCommand {
 

@@ -34,7 +34,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "preview",
         description =
-                "Shows the SQL, document, request or mail that a record becomes, and the harmful edits in a connector's file. Writes and sends nothing.",
+                "Shows the SQL, document, request or mail that a record becomes, and the harmful edits in a connector's"
+                        + " file. Writes and sends nothing.",
         footer = {
             "  effectively-once preview sink-business --record outbox.event.order:2:41",
             "  effectively-once preview payments.json --value-file paid.json \\%n    --header eventType=OrderPaid"

@@ -34,7 +34,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "replay",
         description =
-                "Checks whether a sink can read its topics again, and then lets it. Also switches between a sink and an application's consumer group.",
+                "Checks whether a sink can read its topics again, and then lets it. Also switches between a sink and an"
+                        + " application's consumer group.",
         footer = {
             "  effectively-once replay sink-business --from 6h",
             "  effectively-once replay sink-business --from beginning --execute",

@@ -126,7 +126,8 @@ final class TestCommand extends ReportingCommand {
         if (hasTable != deliveryTable.isPresent()) {
             throw CommandException.usage(
                     hasTable
-                            ? "the connector has a delivery table, and a test never writes to its own; give the JDBC URL of a test database with --delivery-table"
+                            ? "the connector has a delivery table, and a test never writes to its own; give the JDBC"
+                                    + " URL of a test database with --delivery-table"
                             : "the connector has no delivery.table; leave out --delivery-table");
         }
         return options;

@@ -97,7 +97,8 @@ final class TraceCommand extends AbstractQueryCommand {
                             + open.heldBack().partition().topic() + " may hide the newest records."));
             report.note(
                     "No such event is in " + (sinks.isEmpty() ? "the outbox" : topics)
-                            + ". Its key or id may be spelt otherwise, it may have expired, or the source may not have published it: see status.");
+                            + ". Its key or id may be spelt otherwise, it may have expired, or the source may not have"
+                            + " published it: see status.");
         }
         // Each failed sink has exactly one row, so further rows are records that were found.
         return rows.size() > failed.size() || failed.isEmpty() ? ExitCodes.okIf(!rows.isEmpty()) : ExitCodes.FAILED;

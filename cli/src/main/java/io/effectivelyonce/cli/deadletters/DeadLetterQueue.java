@@ -113,7 +113,8 @@ public final class DeadLetterQueue {
         if (!whole) {
             throw new CommandException(
                     connector + " has more than " + MOST_REJECTIONS
-                            + " dead letters, which is more than the CLI can keep in memory; close the old ones, and delete them from the queue");
+                            + " dead letters, which is more than the CLI can keep in memory; close the old ones, and"
+                            + " delete them from the queue");
         }
     }
 

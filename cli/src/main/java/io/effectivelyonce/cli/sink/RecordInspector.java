@@ -235,7 +235,8 @@ public final class RecordInspector {
     public UnrecognisedRetry explainRetry(ConsumerRecord<byte[], byte[]> record, ConsumerRecord<byte[], byte[]> retry) {
         if (!id(record).equals(id(retry))) {
             return new UnrecognisedRetry(
-                    "the event id comes from the offset, or a transform makes a new one each time; set event.id.from to an id that the producer gives each event, such as header.id",
+                    "the event id comes from the offset, or a transform makes a new one each time; set event.id.from to"
+                            + " an id that the producer gives each event, such as header.id",
                     false);
         }
         Optional<WriteSet> first = writeSet(record);
@@ -249,14 +250,16 @@ public final class RecordInspector {
         if (evidence.finding() == Finding.REPEATABLE
                 && evidence.protectedUntil().isPresent()) {
             return new UnrecognisedRetry(
-                    "the request was sent again with the same idempotency key, because there is no delivery.table; only the service prevents a second effect",
+                    "the request was sent again with the same idempotency key, because there is no delivery.table; only"
+                            + " the service prevents a second effect",
                     true);
         }
         boolean versioned = evidence.finding() == Finding.REPEATABLE
                 || !first.map(WriteSet::version).equals(second.map(WriteSet::version));
         return new UnrecognisedRetry(
                 versioned
-                        ? "the version comes from the offset, so a late retry replaces newer data; set version.from to a version that the producer gives each event"
+                        ? "the version comes from the offset, so a late retry replaces newer data; set version.from to"
+                                + " a version that the producer gives each event"
                         : evidence.reason(),
                 false);
     }

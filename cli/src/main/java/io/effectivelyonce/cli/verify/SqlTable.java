@@ -59,7 +59,8 @@ final class SqlTable {
 
     private static final String POSTGRES_INDEXED = """
             SELECT attname FROM pg_index JOIN pg_attribute ON attrelid = indrelid AND attnum = indkey[0]
-            WHERE indrelid = to_regclass(?) AND indisvalid AND coalesce(pg_get_expr(indpred, indrelid) ~ '^\\(\\S+ IS NOT NULL\\)$', true)""";
+            WHERE indrelid = to_regclass(?) AND indisvalid
+                AND coalesce(pg_get_expr(indpred, indrelid) ~ '^\\(\\S+ IS NOT NULL\\)$', true)""";
     private static final String POSTGRES_TABLES = """
             SELECT nspname::text, relname::text FROM pg_class JOIN pg_namespace n ON n.oid = relnamespace
             WHERE relkind IN ('r', 'p') AND NOT relispartition AND nspname !~ '^(pg_|information_schema$)'""";

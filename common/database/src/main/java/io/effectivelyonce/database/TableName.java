@@ -47,7 +47,7 @@ public record TableName(List<String> parts, IdentifierSyntax syntax) {
             }
         }
         throw new IllegalArgumentException(
-                "must be table or schema.table; put names with special characters in" + " double quotes");
+                "must be table or schema.table; put names with special characters in double quotes");
     }
 
     /** Returns the parts of a name in the database of this URL, or the whole text if it isn't a valid name. */

@@ -114,7 +114,8 @@ public final class PostgresTableDescription {
             FROM pg_attribute a JOIN pg_type t ON t.oid = a.atttypid
                 LEFT JOIN pg_type base ON base.oid = t.typbasetype
                 LEFT JOIN LATERAL (WITH RECURSIVE nested AS (SELECT t.typbasetype, t.typtypmod
-                        UNION ALL SELECT under.typbasetype, under.typtypmod FROM nested JOIN pg_type under ON under.oid = nested.typbasetype)
+                        UNION ALL SELECT under.typbasetype, under.typtypmod
+                            FROM nested JOIN pg_type under ON under.oid = nested.typbasetype)
                     SELECT * FROM nested WHERE typtypmod >= 0 LIMIT 1) limited ON true
                 JOIN pg_type cast_to ON cast_to.oid = coalesce(limited.typbasetype, t.oid)
                 JOIN pg_namespace n ON n.oid = cast_to.typnamespace

@@ -39,7 +39,8 @@ final class UnknownRequests {
         metrics.unknown(choice);
         if (warning.isDue("")) {
             LOG.warn(
-                    "{}: it is unknown whether the request was processed ({}), and {} is {}. The metric unknown-total counts all such requests.",
+                    "{}: it is unknown whether the request was processed ({}), and {} is {}. The metric unknown-total"
+                            + " counts all such requests.",
                     delivery,
                     delivery.doubt().orElseThrow().reason(),
                     DeliveryOptions.ON_UNKNOWN,

@@ -132,7 +132,8 @@ public final class ConnectionProbe {
             return Optional.of(
                     new Problem(
                             option,
-                            "leads to a server that doesn't complete the TLS handshake in time; either it is slow, or it uses no TLS on this port"));
+                            "leads to a server that doesn't complete the TLS handshake in time; either it is slow, or"
+                                    + " it uses no TLS on this port"));
         } catch (SSLException e) {
             return Optional.of(
                     HttpSender.isCausedBy(CertificateException.class, e)

@@ -64,6 +64,6 @@ public final class CustomHeaders {
         return HeaderSyntax.isValue(value)
                 ? Optional.empty()
                 : Optional.of(
-                        "has a value with a line break or a non-ASCII character, which can't be sent in a" + " header");
+                        "has a value with a line break or a non-ASCII character, which can't be sent in a header");
     }
 }

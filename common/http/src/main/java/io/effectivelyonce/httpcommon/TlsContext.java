@@ -85,7 +85,7 @@ public record TlsContext(SSLContext context, SSLParameters parameters) {
         List<String> chosen = settings.list(setting);
         if (!List.of(supported).containsAll(chosen)) {
             throw settings.invalid(
-                    setting, "contains a value that this JVM doesn't support; it" + " supports " + List.of(supported));
+                    setting, "contains a value that this JVM doesn't support; it supports " + List.of(supported));
         }
         return chosen.isEmpty() ? Optional.empty() : Optional.of(chosen.toArray(new String[0]));
     }

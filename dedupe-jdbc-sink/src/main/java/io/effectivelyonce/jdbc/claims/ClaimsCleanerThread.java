@@ -86,7 +86,7 @@ public final class ClaimsCleanerThread implements AutoCloseable {
             // A lock timeout is not logged, because it is normal for the claims table to be locked for a moment.
             if (!problem.equals(lastProblem) && SqlStateClassifier.causeOf(kind, e) != FailureCause.LOCK_TIMEOUT) {
                 LOG.warn(
-                        "{}. It is retried every {} seconds; until then old claims are" + " not deleted.{}",
+                        "{}. It is retried every {} seconds; until then old claims are not deleted.{}",
                         problem,
                         RETRY.toSeconds(),
                         advice(SqlStateClassifier.causeOf(kind, e)));

@@ -24,9 +24,10 @@ public final class RetentionOptions {
                 LAYOUT,
                 List.of("plain", "daily"),
                 Importance.MEDIUM,
-                "Layout of the claims table. plain: one table, from which old claims are deleted in batches; this suits up"
-                        + " to some ten million claims. daily: a partition for each UTC day of event.time.from, created in advance"
-                        + " and dropped as a whole. The daily layout needs PostgreSQL, and the role must own the table and have CREATE on its schema.");
+                "Layout of the claims table. plain: one table, from which old claims are deleted in batches; this suits"
+                        + " up to some ten million claims. daily: a partition for each UTC day of event.time.from,"
+                        + " created in advance and dropped as a whole. The daily layout needs PostgreSQL, and the role"
+                        + " must own the table and have CREATE on its schema.");
         group.add(
                 TIME_FROM,
                 ConfigDef.Type.STRING,

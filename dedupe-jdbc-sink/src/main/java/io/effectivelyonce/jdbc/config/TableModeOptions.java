@@ -75,8 +75,10 @@ public final class TableModeOptions {
                 TableConfig.InsertMode.INSERT,
                 Importance.HIGH,
                 "How a record changes its row. insert: the row must be new. upsert: the row is inserted or updated."
-                        + " update: the row must exist, and is updated. Only the fields that a record has are written: a"
-                        + " column whose field is missing keeps its value, and one whose field is null becomes null. A record with a schema has all fields of that schema, so a field that the producer has left unset clears its column, unless the converter fills in a default.");
+                        + " update: the row must exist, and is updated. Only the fields that a record has are written:"
+                        + " a column whose field is missing keeps its value, and one whose field is null becomes null."
+                        + " A record with a schema has all fields of that schema, so a field that the producer has left"
+                        + " unset clears its column, unless the converter fills in a default.");
         group.choice(
                 PK_MODE,
                 TableConfig.KeyMode.NONE,

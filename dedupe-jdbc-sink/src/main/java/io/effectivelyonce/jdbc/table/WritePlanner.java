@@ -92,8 +92,9 @@ public final class WritePlanner {
             missing();
         } else if (!state.exists() && !row.kept().isEmpty()) {
             throw new RecordException("column " + ColumnValue.quoted(row.kept().get(0))
-                    + " has no value in the record, because the source omits large values that didn't change, and there is no row that has it; "
-                    + "take a new snapshot of the source table, or set REPLICA IDENTITY FULL on it");
+                    + " has no value in the record, because the source omits large values that didn't change, and there"
+                    + " is no row that has it; take a new snapshot of the source table, or set REPLICA IDENTITY FULL on"
+                    + " it");
         } else {
             boolean update = config.mode() == InsertMode.UPDATE || (state.exists() && row.lacksRequired());
             write(

@@ -26,7 +26,8 @@ final class BulkItemClassifier {
 
     /** Parts of error types that are caused by disks, shards, nodes or the network, not by a document. */
     private static final Pattern INFRASTRUCTURE_ERRORS = Pattern.compile(
-            "i_o_|io_exception|mapper_exception|translog|corrupt|closed|engine|shard|node|transport|timeout|memory|interrupted|cluster|recovery");
+            "i_o_|io_exception|mapper_exception|translog|corrupt|closed|engine|shard|node|transport|timeout|memory"
+                    + "|interrupted|cluster|recovery");
 
     /** A processor of an ingest pipeline that lacks a field, or can't convert it, also causes status 400. */
     private static final String CHECK_INDEX =

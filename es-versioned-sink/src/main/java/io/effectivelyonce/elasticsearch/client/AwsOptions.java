@@ -47,9 +47,11 @@ public final class AwsOptions {
                         PROVIDER,
                         List.of(KEYS, WEB_IDENTITY, CONTAINER),
                         Importance.LOW,
-                        "Where the credentials come from; no other place is tried. keys: see aws.access_key_id. web_identity: the role of a"
-                                + " Kubernetes service account (AWS_ROLE_ARN and AWS_WEB_IDENTITY_TOKEN_FILE in the worker's environment). container: the"
-                                + " role of an ECS task or of EKS Pod Identity (AWS_CONTAINER_CREDENTIALS_RELATIVE_URI or _FULL_URI).")
+                        "Where the credentials come from; no other place is tried. keys: see aws.access_key_id."
+                                + " web_identity: the role of a Kubernetes service account (AWS_ROLE_ARN and"
+                                + " AWS_WEB_IDENTITY_TOKEN_FILE in the worker's environment). container: the role of an"
+                                + " ECS task or of EKS Pod Identity (AWS_CONTAINER_CREDENTIALS_RELATIVE_URI or"
+                                + " _FULL_URI).")
                 .text(
                         ACCESS_KEY_ID,
                         Importance.LOW,
@@ -63,9 +65,9 @@ public final class AwsOptions {
                 .text(
                         CREDENTIALS_FILE,
                         Importance.LOW,
-                        "A credentials file in the format of the AWS command line, on every worker. The profile is the one in"
-                                + " AWS_PROFILE, or default. The file is read for each request, so the key can be replaced at any time, even"
-                                + " a temporary one with an aws_session_token.");
+                        "A credentials file in the format of the AWS command line, on every worker. The profile is the"
+                                + " one in AWS_PROFILE, or default. The file is read for each request, so the key can"
+                                + " be replaced at any time, even a temporary one with an aws_session_token.");
     }
 
     private static void roles(OptionGroup group) {

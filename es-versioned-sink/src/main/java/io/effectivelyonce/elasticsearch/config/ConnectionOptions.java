@@ -46,9 +46,10 @@ public final class ConnectionOptions {
                         60_000,
                         Range.between(1, 3_600_000),
                         Importance.LOW,
-                        "How long to wait for the response to a request, in milliseconds. A request without a response is sent again,"
-                                + " which is safe but means more work for the server: Confluent's 3000 makes a slow cluster slower, because a"
-                                + " bulk request may have to wait for replicas and throttled merges.")
+                        "How long to wait for the response to a request, in milliseconds. A request without a response"
+                                + " is sent again, which is safe but means more work for the server: Confluent's 3000"
+                                + " makes a slow cluster slower, because a bulk request may have to wait for replicas"
+                                + " and throttled merges.")
                 .flag(
                         COMPRESSION,
                         Importance.LOW,
@@ -57,7 +58,8 @@ public final class ConnectionOptions {
                 .enabledFlag(
                         ServerCheck.ENABLED,
                         Importance.LOW,
-                        "Whether to contact the server when the configuration is validated, for at most 30 seconds. Set it to"
-                                + " false to create the connector before the server exists; its tasks start without the server in any case.");
+                        "Whether to contact the server when the configuration is validated, for at most 30 seconds. Set"
+                                + " it to false to create the connector before the server exists; its tasks start"
+                                + " without the server in any case.");
     }
 }

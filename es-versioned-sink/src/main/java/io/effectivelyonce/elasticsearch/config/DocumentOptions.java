@@ -49,12 +49,14 @@ public final class DocumentOptions {
                         "${topic}",
                         IndexNameFormat.VALIDATOR,
                         Importance.HIGH,
-                        "The index (or alias of one index) for a record: text with placeholders, such as ${topic} (in lower case),"
-                                + " ${topic.table} (the part after its last dot, as in Debezium's prefix.schema.table), other selectors such"
-                                + " as ${header.tenant} or ${value.region}, or the record's time in UTC, as in ${timestamp.yyyy-MM-dd}. A"
-                                + " document must stay in one index: if a part of the name changes, a copy stays in the old index, so use times"
-                                + " only for documents that are written once. Data streams, aliases of several indices and aliases that a"
-                                + " policy rolls over need write.method=create, because a version doesn't protect documents there.")
+                        "The index (or alias of one index) for a record: text with placeholders, such as ${topic} (in"
+                                + " lower case), ${topic.table} (the part after its last dot, as in Debezium's"
+                                + " prefix.schema.table), other selectors such as ${header.tenant} or ${value.region},"
+                                + " or the record's time in UTC, as in ${timestamp.yyyy-MM-dd}. A document must stay in"
+                                + " one index: if a part of the name changes, a copy stays in the old index, so use"
+                                + " times only for documents that are written once. Data streams, aliases of several"
+                                + " indices and aliases that a policy rolls over need write.method=create, because a"
+                                + " version doesn't protect documents there.")
                 .add(
                         TOPIC_MAP,
                         ConfigDef.Type.STRING,

@@ -51,9 +51,10 @@ record IndexState(String name, List<Concrete> indices) {
     /** The path of the request. Its filter keeps the response small even for thousands of fields. */
     static String path(String name) {
         return "/" + encoded(name)
-                + "?filter_path=*.data_stream,*.aliases.**.is_write_index,*.mappings._meta,*.mappings.properties.**.type,*.mappings.dynamic*,"
-                + "*.mappings.properties.**.format,*.mappings.properties.**.dynamic,*.mappings.properties.**.enabled,*.mappings.enabled,"
-                + "*.mappings.*_detection,*.settings.index";
+                + "?filter_path=*.data_stream,*.aliases.**.is_write_index,*.mappings._meta"
+                + ",*.mappings.properties.**.type,*.mappings.dynamic*,*.mappings.properties.**.format"
+                + ",*.mappings.properties.**.dynamic,*.mappings.properties.**.enabled,*.mappings.enabled"
+                + ",*.mappings.*_detection,*.settings.index";
     }
 
     static String encoded(String name) {

@@ -27,7 +27,8 @@ public final class RefusedField {
             new Reason(
                     "failed\\sto\\sparse\\sfield\\s\\[([^\\]]*)]\\sof\\stype\\s\\[(long|integer|short|byte|double|float)]",
                     in -> "field '" + in.group(1) + "' has the type " + in.group(2)
-                            + " in the mapping, but the value is not such a number (if its type has changed at the source, move to a new index)"),
+                            + " in the mapping, but the value is not such a number (if its type has changed at the"
+                            + " source, move to a new index)"),
             new Reason(
                     "failed\\sto\\sparse\\sfield\\s\\[([^\\]]*)]\\sof\\stype\\s\\[keyword]",
                     in -> "field '" + in.group(1)
@@ -79,7 +80,8 @@ public final class RefusedField {
             new Reason(
                     "(?i)(field\\sname|object\\sfield)\\s(cannot\\s(be\\san\\sempty|contain\\sonly)|starting\\sor\\sending\\swith)",
                     in ->
-                            "a field has no name, or one that begins or ends with a dot; rename or drop it with a transform (ReplaceField)"));
+                            "a field has no name, or one that begins or ends with a dot; rename or drop it with a"
+                                    + " transform (ReplaceField)"));
 
     /** A message begins with the reason. The rest may quote a long value, in which a search takes quadratic time. */
     private static final int SEARCHED_LENGTH = 4_096;

@@ -48,10 +48,11 @@ public final class CredentialOptions {
                         TYPE,
                         List.of("NONE", "BASIC", "BEARER", "API_KEY", "OAUTH2"),
                         Importance.HIGH,
-                        "The kind of credentials. BASIC: connection.user and connection.password. BEARER: bearer.token. API_KEY:"
-                                + " api.key.value in the header api.key.name. OAUTH2: a token that is fetched with client"
-                                + " credentials or a refresh token, and replaced before it expires. If the receiver refuses the credentials, the sink reads them"
-                                + " from the config provider again.")
+                        "The kind of credentials. BASIC: connection.user and connection.password. BEARER: bearer.token."
+                                + " API_KEY: api.key.value in the header api.key.name. OAUTH2: a token that is fetched"
+                                + " with client credentials or a refresh token, and replaced before it expires. If the"
+                                + " receiver refuses the credentials, the sink reads them from the config provider"
+                                + " again.")
                 .text(USER, Importance.MEDIUM, "The user for auth.type=BASIC.")
                 .password(
                         PASSWORD,
@@ -70,9 +71,10 @@ public final class CredentialOptions {
                         FILE,
                         Importance.MEDIUM,
                         "A properties file on every worker whose entries override the options with the same names:"
-                                + " connection.user, connection.password, bearer.token, api.key.value, oauth2.client.id,"
-                                + " oauth2.client.secret, oauth2.client.fields, webhook.secrets and hmac.secret. It is read again when it changes, so credentials can be"
-                                + " replaced without a restart.");
+                                + " connection.user, connection.password, bearer.token, api.key.value,"
+                                + " oauth2.client.id, oauth2.client.secret, oauth2.client.fields, webhook.secrets and"
+                                + " hmac.secret. It is read again when it changes, so credentials can be replaced"
+                                + " without a restart.");
     }
 
     private static void oauth(OptionGroup group) {

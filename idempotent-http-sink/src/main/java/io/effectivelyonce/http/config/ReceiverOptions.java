@@ -56,8 +56,9 @@ public final class ReceiverOptions {
                 .enabledFlag(
                         ServerCheck.ENABLED,
                         Importance.LOW,
-                        "Whether to connect to the receiver and the delivery table when the configuration is validated, and to fetch a"
-                                + " token if one is needed, for at most 30 seconds. No request is sent to the receiver. Set it to false to create"
-                                + " the connector before the receiver can be reached; its tasks start without the receiver in any case.");
+                        "Whether to connect to the receiver and the delivery table when the configuration is validated,"
+                                + " and to fetch a token if one is needed, for at most 30 seconds. No request is sent"
+                                + " to the receiver. Set it to false to create the connector before the receiver can be"
+                                + " reached; its tasks start without the receiver in any case.");
     }
 }

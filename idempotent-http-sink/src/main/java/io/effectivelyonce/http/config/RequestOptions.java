@@ -31,10 +31,11 @@ public final class RequestOptions {
                         ConfigDef.NO_DEFAULT_VALUE,
                         null,
                         Importance.HIGH,
-                        "The address of the requests, such as https://api.example.com/orders/${key}/mails?locale=${value.locale}."
-                                + " Selectors are allowed in the path and the query; their values are percent-encoded, so they can't change another"
-                                + " part of the address. Scheme, host and port are fixed. The address is hidden like a password, because webhook"
-                                + " addresses often contain a secret.")
+                        "The address of the requests, such as"
+                                + " https://api.example.com/orders/${key}/mails?locale=${value.locale}. Selectors are"
+                                + " allowed in the path and the query; their values are percent-encoded, so they can't"
+                                + " change another part of the address. Scheme, host and port are fixed. The address is"
+                                + " hidden like a password, because webhook addresses often contain a secret.")
                 .choice(
                         METHOD,
                         List.of("POST", "PUT", "PATCH", "DELETE"),
@@ -43,26 +44,30 @@ public final class RequestOptions {
                 .password(
                         HEADERS,
                         Importance.MEDIUM,
-                        "Headers of the requests, as in Accept:application/json|X-Tenant:${value.tenant}|traceparent:${header.traceparent?}."
-                                + " A record's own headers are sent only if they are listed like this; one with a question mark may be missing."
-                                + " Values must be printable ASCII; otherwise the record is rejected.")
+                        "Headers of the requests, as in"
+                                + " Accept:application/json|X-Tenant:${value.tenant}|traceparent:${header.traceparent?}."
+                                + " A record's own headers are sent only if they are listed like this; one with a"
+                                + " question mark may be missing. Values must be printable ASCII; otherwise the record"
+                                + " is rejected.")
                 .name(HEADER_SEPARATOR, DEFAULT_SEPARATOR, Importance.LOW, "The separator between the headers.")
                 .choice(
                         BODY_FORMAT,
                         RequestConfig.BodyFormat.JSON,
                         Importance.MEDIUM,
-                        "The format of the body. json: objects, lists and numbers are written as JSON; text and bytes must already contain"
-                                + " JSON and are sent unchanged. string: the same, sent as text/plain, or as application/octet-stream for bytes."
-                                + " form: fields as in an HTML form (application/x-www-form-urlencoded).")
+                        "The format of the body. json: objects, lists and numbers are written as JSON; text and bytes"
+                                + " must already contain JSON and are sent unchanged. string: the same, sent as"
+                                + " text/plain, or as application/octet-stream for bytes. form: fields as in an HTML"
+                                + " form (application/x-www-form-urlencoded).")
                 .text(
                         BODY,
                         Importance.HIGH,
-                        "A template for the body. For JSON, such as {\"to\": \"${value.to}\", \"text\": \"Order ${value.id}\"}: a string that is"
-                                + " only a selector becomes the value with its type, a selector within other text becomes text, and the"
-                                + " result is always valid JSON. ${name} is short for ${value.name}, and a field that is only"
-                                + " ${value.cc?} is left out if there is no value. ${value.name ?? customer} has a default, and ${event.id}"
-                                + " is the event id. For a form: to=${value.to}&amount=${value.amount}, sent in this order."
-                                + " Empty: the record's value is the body.")
+                        "A template for the body. For JSON, such as {\"to\": \"${value.to}\", \"text\": \"Order"
+                                + " ${value.id}\"}: a string that is only a selector becomes the value with its type, a"
+                                + " selector within other text becomes text, and the result is always valid JSON."
+                                + " ${name} is short for ${value.name}, and a field that is only ${value.cc?} is left"
+                                + " out if there is no value. ${value.name ?? customer} has a default, and ${event.id}"
+                                + " is the event id. For a form: to=${value.to}&amount=${value.amount}, sent in this"
+                                + " order. Empty: the record's value is the body.")
                 .flag(
                         AS_ARRAY,
                         Importance.LOW,
@@ -90,7 +95,7 @@ public final class RequestOptions {
                 List.of("ignore", "log", "delete", "reject", "fail"),
                 Importance.MEDIUM,
                 "What to do with a record whose value is null. ignore: skip it (counted as filtered). log: the same."
-                        + " delete: send a DELETE request without a body. reject: apply errors.tolerance, with the dead letter queue. fail: stop the task"
-                        + " at this record.");
+                        + " delete: send a DELETE request without a body. reject: apply errors.tolerance, with the dead"
+                        + " letter queue. fail: stop the task at this record.");
     }
 }

@@ -44,16 +44,19 @@ public final class TableOptions {
                         DeliveryOptions.ON_UNKNOWN,
                         List.of("", "resend", "skip", "fail", "reconcile"),
                         Importance.HIGH,
-                        "What to do with a request without a valid idempotency key if it is unknown, after a crash or a timeout, whether it"
-                                + " was processed. resend: send it again; it may take effect twice (at-least-once). skip: don't send it again; it may"
-                                + " never take effect (at-most-once). fail: stop the task at the record. reconcile: ask the receiver at reconcile.url. All"
-                                + " but resend require the delivery table. Default: fail with a delivery table, resend without."
-                                + " If this is set, the id of a signed webhook doesn't count as a key, because receivers needn't honour it.")
+                        "What to do with a request without a valid idempotency key if it is unknown, after a crash or a"
+                                + " timeout, whether it was processed. resend: send it again; it may take effect twice"
+                                + " (at-least-once). skip: don't send it again; it may never take effect"
+                                + " (at-most-once). fail: stop the task at the record. reconcile: ask the receiver at"
+                                + " reconcile.url. All but resend require the delivery table. Default: fail with a"
+                                + " delivery table, resend without. If this is set, the id of a signed webhook doesn't"
+                                + " count as a key, because receivers needn't honour it.")
                 .password(
                         RECONCILE_URL,
                         Importance.MEDIUM,
-                        "Where the receiver shows whether it has processed a request, as in https://api.example.com/mails?reference=${header.id}."
-                                + " The sink sends a GET request, with the headers and credentials of the other requests. Selectors work as in"
+                        "Where the receiver shows whether it has processed a request, as in"
+                                + " https://api.example.com/mails?reference=${header.id}. The sink sends a GET request,"
+                                + " with the headers and credentials of the other requests. Selectors work as in"
                                 + " http.api.url.")
                 .add(
                         RECONCILE_SETTLE,
@@ -61,8 +64,9 @@ public final class TableOptions {
                         60_000L,
                         ConfigDef.Range.between(0, DAY),
                         Importance.MEDIUM,
-                        "How long after a failed attempt the receiver may still process it, or not yet show it at reconcile.url, in milliseconds."
-                                + " Only after this time does the sink believe that a request wasn't processed.")
+                        "How long after a failed attempt the receiver may still process it, or not yet show it at"
+                                + " reconcile.url, in milliseconds. Only after this time does the sink believe that a"
+                                + " request wasn't processed.")
                 .add(
                         RECONCILE_STATUSES,
                         ConfigDef.Type.STRING,

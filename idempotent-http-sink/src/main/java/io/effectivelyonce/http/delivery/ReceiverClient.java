@@ -156,7 +156,8 @@ final class ReceiverClient {
                             AttemptResult.of(
                                     AttemptOutcome.INVALID,
                                     "record",
-                                    "the request can't be sent: its address or one of its headers contains characters that HTTP doesn't allow there")));
+                                    "the request can't be sent: its address or one of its headers contains characters"
+                                            + " that HTTP doesn't allow there")));
         }
     }
 

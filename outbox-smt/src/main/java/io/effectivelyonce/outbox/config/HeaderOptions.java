@@ -35,8 +35,9 @@ final class HeaderOptions {
                         BinaryIds.OPTION,
                         BinaryIds.Mode.BYTES,
                         Importance.MEDIUM,
-                        "What the header 'id' and the record key are if their column is binary, such as binary(16) or bytea. bytes: they stay bytes, which"
-                                + " StringConverter can't write. text: a UUID for 16 bytes, otherwise hexadecimal digits.")
+                        "What the header 'id' and the record key are if their column is binary, such as binary(16) or"
+                                + " bytea. bytes: they stay bytes, which StringConverter can't write. text: a UUID for"
+                                + " 16 bytes, otherwise hexadecimal digits.")
                 .add(
                         OutboxOptions.TYPE_HEADER,
                         ConfigDef.Type.STRING,

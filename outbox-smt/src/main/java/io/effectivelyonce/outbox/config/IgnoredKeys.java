@@ -46,6 +46,6 @@ public final class IgnoredKeys {
         TRACING.stream()
                 .filter(configured::containsKey)
                 .forEach(key ->
-                        LOGGER.warn("The option '{}' has no effect, because this transform writes no" + " spans", key));
+                        LOGGER.warn("The option '{}' has no effect, because this transform writes no spans", key));
     }
 }

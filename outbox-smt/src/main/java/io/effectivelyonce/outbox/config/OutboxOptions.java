@@ -162,9 +162,10 @@ public final class OutboxOptions {
                         EXPAND,
                         Importance.MEDIUM,
                         "Whether a payload that is a JSON object or array as text is expanded to a value with an"
-                                + " inferred schema. It stays text if an array mixes types, a number is out of range"
-                                + " of INT64 and FLOAT64, a name occurs twice, it is nested deeper than 200 levels, or"
-                                + " it is not valid JSON. Each object in an array gets the fields of all the others; the row is invalid if that adds more than two million fields.")
+                                + " inferred schema. It stays text if an array mixes types, a number is out of range of"
+                                + " INT64 and FLOAT64, a name occurs twice, it is nested deeper than 200 levels, or it"
+                                + " is not valid JSON. Each object in an array gets the fields of all the others; the"
+                                + " row is invalid if that adds more than two million fields.")
                 .choice(
                         EXPANSION_FORM,
                         JsonExpansion.Form.SCHEMA,
@@ -251,10 +252,11 @@ public final class OutboxOptions {
                         UNLIMITED,
                         ConfigDef.Range.atLeast(-1),
                         Importance.MEDIUM,
-                        "The maximum size of an event in bytes, before the converter adds quotation marks or schemas;"
-                                + " a larger event makes the row invalid. A row whose key or payload is itself larger can't be quarantined, and is handled as with behavior.on.invalid.row=fail. Set the limit slightly below max.request.size of"
-                                + " the producer and max.message.bytes of the topics: an event that exceeds those"
-                                + " stops the connector, and the error doesn't name the row. -1 for no limit: the log"
-                                + " then names rows with a payload above 768 KiB.");
+                        "The maximum size of an event in bytes, before the converter adds quotation marks or schemas; a"
+                                + " larger event makes the row invalid. A row whose key or payload is itself larger"
+                                + " can't be quarantined, and is handled as with behavior.on.invalid.row=fail. Set the"
+                                + " limit slightly below max.request.size of the producer and max.message.bytes of the"
+                                + " topics: an event that exceeds those stops the connector, and the error doesn't name"
+                                + " the row. -1 for no limit: the log then names rows with a payload above 768 KiB.");
     }
 }

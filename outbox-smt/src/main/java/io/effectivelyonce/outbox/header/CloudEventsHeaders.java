@@ -37,7 +37,7 @@ public record CloudEventsHeaders(String source, String contentType) implements H
         try {
             if (value.toString().isEmpty()) {
                 throw new ConfigException(
-                        key, value, "must not be empty; remove the option if you don't need" + " CloudEvents");
+                        key, value, "must not be empty; remove the option if you don't need CloudEvents");
             }
             new URI(value.toString());
         } catch (URISyntaxException e) {

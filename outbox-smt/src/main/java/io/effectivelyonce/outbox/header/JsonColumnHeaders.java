@@ -28,7 +28,7 @@ public record JsonColumnHeaders(String column, Set<String> reserved) implements 
                 throw row.invalid(
                         column,
                         "a JSON object with names that no other header of the event has",
-                        "the" + " name '" + name + "'");
+                        "the name '" + name + "'");
             }
             HeaderWriter.set(headers, name, member.text(), Schema.OPTIONAL_STRING_SCHEMA);
         });

@@ -73,7 +73,7 @@ public sealed interface JsonExpansion permits SchemaJsonExpansion, SchemalessJso
             throw new UnusableJsonException("the exponent of a number exceeds 32 bits");
         } catch (JsonProcessingException e) {
             throw new UnusableJsonException("the text is not a valid JSON document with unique names and at most "
-                    + DEEPEST + " nesting" + " levels");
+                    + DEEPEST + " nesting levels");
         }
     }
 }

@@ -36,7 +36,7 @@ final class MessageRowBuilder {
     Struct of(String topic, RowIdentity identity, Map<String, Member> members) {
         if (members.containsKey("")) {
             throw new InvalidRowException(
-                    identity, "content", "a JSON object whose members all have a name", "a" + " member without one");
+                    identity, "content", "a JSON object whose members all have a name", "a member without one");
         }
         List<Column> columns = new ArrayList<>(members.size());
         members.forEach((name, member) -> columns.add(new Column(name, type(name, member))));

@@ -40,7 +40,7 @@ public final class EventIdReader {
         String text = textOf(stored)
                 .orElseThrow(() -> row.invalid(
                         column,
-                        "an event id that is text, a number or" + " bytes",
+                        "an event id that is text, a number or bytes",
                         TypeDescription.type(row.schema(column))));
         if (text.isBlank()) {
             throw row.invalid(column, "an event id", "blank text");
@@ -52,7 +52,7 @@ public final class EventIdReader {
             throw row.invalid(
                     column,
                     "a UUID (event.id.format)",
-                    "another value of" + " type " + TypeDescription.type(row.schema(column)));
+                    "another value of type " + TypeDescription.type(row.schema(column)));
         }
         return text.toLowerCase(Locale.ROOT);
     }

@@ -26,7 +26,7 @@ public final class ValueValidator {
         } catch (DataException e) {
             throw row.invalid(
                     column,
-                    "a value that matches its" + " schema, " + TypeDescription.type(part.schema()),
+                    "a value that matches its schema, " + TypeDescription.type(part.schema()),
                     "one that doesn't");
         }
     }

@@ -26,7 +26,7 @@ public record WholeNumberReader(long min, long max) {
         }
         BigDecimal number = decimal(stored)
                 .orElseThrow(() -> row.invalid(
-                        column, expected(), "another value of" + " type " + TypeDescription.type(row.schema(column))));
+                        column, expected(), "another value of type " + TypeDescription.type(row.schema(column))));
         if (number.scale() > 0 && Decimals.withoutTrailingZeros(number).scale() > 0) {
             throw row.invalid(column, expected(), "a fraction");
         }

@@ -136,8 +136,9 @@ public final class SourceOptions extends ConnectorOptions {
                 25L,
                 ConfigDef.Range.between(1, 60_000),
                 Importance.MEDIUM,
-                "The time from one poll to the next, in milliseconds. A backlog is read without pauses."
-                        + " While the database is slow to find that no row waits, the task pauses four times as long as that search takes, up to two seconds, and at most 80 times this interval.");
+                "The time from one poll to the next, in milliseconds. A backlog is read without pauses. While the"
+                        + " database is slow to find that no row waits, the task pauses four times as long as that"
+                        + " search takes, up to two seconds, and at most 80 times this interval.");
         group.add(
                 BATCH_SIZE,
                 ConfigDef.Type.INT,

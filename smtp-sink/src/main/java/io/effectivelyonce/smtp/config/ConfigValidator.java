@@ -35,8 +35,9 @@ final class ConfigValidator {
         if (!values.isSet(DeliveryOptions.ON_UNKNOWN)) {
             rules.refuse(
                     DeliveryOptions.ON_UNKNOWN,
-                    "is required, because after a crash it can be unknown whether the server has accepted a mail. Set skip if"
-                            + " a second mail is worse than a missing one, resend if a missing mail is worse, or fail to stop until you decide");
+                    "is required, because after a crash it can be unknown whether the server has accepted a mail. Set"
+                            + " skip if a second mail is worse than a missing one, resend if a missing mail is worse,"
+                            + " or fail to stop until you decide");
         }
         if (rules.areValid(DeliveryOptions.RULES)
                 && ResponseRules.parse(values.text(DeliveryOptions.RULES)).stream()

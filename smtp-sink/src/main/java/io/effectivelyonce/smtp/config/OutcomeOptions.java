@@ -30,9 +30,10 @@ final class OutcomeOptions {
                         DeliveryOptions.ON_UNKNOWN,
                         List.of("", "skip", "resend", "fail"),
                         Importance.HIGH,
-                        "What to do with a mail if it is unknown, after a crash or a lost connection, whether the server has accepted it."
-                                + " This option is required. skip: don't send it again, so it may be missing; it stays listed until you"
-                                + " decide. resend: send it again, so it may arrive twice. fail: stop the task at the record until you decide.")
+                        "What to do with a mail if it is unknown, after a crash or a lost connection, whether the"
+                                + " server has accepted it. This option is required. skip: don't send it again, so it"
+                                + " may be missing; it stays listed until you decide. resend: send it again, so it may"
+                                + " arrive twice. fail: stop the task at the record until you decide.")
                 .enabledFlag(
                         DeliveryOptions.RESEND_REJECTED,
                         Importance.LOW,

@@ -14,7 +14,8 @@ public record HeaderTemplate(String name, RecordTemplate value) {
 
     /** The headers that the sink writes, and those that name recipients. */
     private static final Pattern RESERVED = Pattern.compile(
-            "(?i)from|to|cc|bcc|reply-to|subject|date|message-id|mime-version|return-path|resent-.*|content-(type|transfer-encoding|disposition|length)");
+            "(?i)from|to|cc|bcc|reply-to|subject|date|message-id|mime-version|return-path|resent-.*|content-(type"
+                    + "|transfer-encoding|disposition|length)");
 
     /**
      * Parses headers such as {@code X-Tenant:${tenant}|Auto-Submitted:auto-generated}.

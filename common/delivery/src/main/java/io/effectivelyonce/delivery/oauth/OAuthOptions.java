@@ -42,14 +42,16 @@ public final class OAuthOptions {
                 .flag(
                         RAW,
                         Importance.LOW,
-                        "Whether basic authentication uses the id and secret unchanged. The standard requires them to be form-encoded,"
-                                + " which only changes characters other than letters, digits and *-._; some token servers don't expect that.")
+                        "Whether basic authentication uses the id and secret unchanged. The standard requires them to"
+                                + " be form-encoded, which only changes characters other than letters, digits and *-._;"
+                                + " some token servers don't expect that.")
                 .password(
                         FIELDS,
                         Importance.LOW,
-                        "Additional fields of the token request, such as audience=https://api.example.com&resource=mails."
-                                + " They are sent unchanged, so write a + in a value as %2B. With grant_type=refresh_token&refresh_token=TOKEN,"
-                                + " a refresh token replaces the grant client_credentials. The sink stores no new refresh token,"
+                        "Additional fields of the token request, such as"
+                                + " audience=https://api.example.com&resource=mails. They are sent unchanged, so write"
+                                + " a + in a value as %2B. With grant_type=refresh_token&refresh_token=TOKEN, a refresh"
+                                + " token replaces the grant client_credentials. The sink stores no new refresh token,"
                                 + " so the token server must accept the same one again.")
                 .password(
                         TOKEN_HEADERS,

@@ -42,8 +42,9 @@ public final class SharedIdWarning {
         }
         if (!first.matches(content) && warning.isDue("")) {
             LOG.warn(
-                    "{}: an earlier record had the same event id in {}, but other contents. Only one of them has an effect. Unless this one"
-                            + " repairs a rejected record, set event.id.from to an id that each event has for itself; that of an order or a customer is not one.",
+                    "{}: an earlier record had the same event id in {}, but other contents. Only one of them has an"
+                            + " effect. Unless this one repairs a rejected record, set event.id.from to an id that each"
+                            + " event has for itself; that of an order or a customer is not one.",
                     Coordinates.of(record),
                     places);
         }

@@ -33,8 +33,9 @@ public final class EventFilter<E> implements RecordConverter<E> {
         group.list(
                         IN,
                         Importance.MEDIUM,
-                        "The types of event that the sink handles, such as OrderPlaced,OrderPaid; empty for all. Other records are counted as"
-                                + " filtered, and each of their types is logged once. A tombstone without a type is always handled.")
+                        "The types of event that the sink handles, such as OrderPlaced,OrderPaid; empty for all. Other"
+                                + " records are counted as filtered, and each of their types is logged once. A"
+                                + " tombstone without a type is always handled.")
                 .add(
                         FROM,
                         ConfigDef.Type.STRING,

@@ -60,8 +60,9 @@ public final class ExactJsonConverter implements Converter, Versioned {
                     "precise",
                     ConfigDef.CaseInsensitiveValidString.in("precise", "double", "string"),
                     ConfigDef.Importance.LOW,
-                    "What becomes of a number without a schema that has a fraction or more than 64 bits. precise: a decimal, which Kafka's Flatten and Cast"
-                            + " refuse. double: a double; the record is invalid if that would change the number. string: its digits as text.")
+                    "What becomes of a number without a schema that has a fraction or more than 64 bits. precise: a"
+                            + " decimal, which Kafka's Flatten and Cast refuse. double: a double; the record is invalid"
+                            + " if that would change the number. string: its digits as text.")
             .define(
                     EXPAND,
                     ConfigDef.Type.LIST,
@@ -113,7 +114,8 @@ public final class ExactJsonConverter implements Converter, Versioned {
                     EXPAND,
                     listed,
                     "can't name a field with " + SCHEMAS
-                            + "=true, because the record's schema says that the field is text; let the producer write JSON without schemas");
+                            + "=true, because the record's schema says that the field is text; let the producer write"
+                            + " JSON without schemas");
         }
     }
 
@@ -207,7 +209,8 @@ public final class ExactJsonConverter implements Converter, Versioned {
             if (first == null) {
                 throw new DataException(
                         subject
-                                + " is empty or contains only spaces, which is not JSON; a tombstone must be null, and so must a field without a value");
+                                + " is empty or contains only spaces, which is not JSON; a tombstone must be null, and"
+                                + " so must a field without a value");
             }
             Object read = JsonObjects.value(parser, first, at -> number(decimals, at));
             if (parser.nextToken() != null) {

@@ -42,8 +42,8 @@ public final class MySqlStatementValidator {
         if (all.has(0, "CALL") && MySqlCatalog.lacksXa(connection)) {
             return Optional.of(
                     "statement '" + statement + "' calls a procedure. Only an XA transaction keeps that from committing"
-                            + " by itself, and this server has none, as in a Galera cluster; make it a stored function and write SELECT name(...), or configure its"
-                            + " statements one by one");
+                            + " by itself, and this server has none, as in a Galera cluster; make it a stored function"
+                            + " and write SELECT name(...), or configure its statements one by one");
         }
         for (TableReference table : TableReference.in(all)) {
             Optional<String> problem = MySqlCatalog.engineProblem(connection, table.name());

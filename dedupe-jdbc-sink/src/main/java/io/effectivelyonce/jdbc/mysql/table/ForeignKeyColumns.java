@@ -20,7 +20,8 @@ import java.util.Optional;
  */
 final class ForeignKeyColumns {
     private static final String LINKS = """
-            SELECT constraint_name, table_schema, table_name, column_name, referenced_table_schema, referenced_table_name, referenced_column_name
+            SELECT constraint_name, table_schema, table_name, column_name,
+                referenced_table_schema, referenced_table_name, referenced_column_name
             FROM information_schema.key_column_usage WHERE referenced_table_name IS NOT NULL
                 AND ((table_schema = ? AND table_name = ? AND column_name = ?)
                     OR (referenced_table_schema = ? AND referenced_table_name = ? AND referenced_column_name = ?))""";

@@ -184,7 +184,8 @@ final class MySqlRowStore implements RowStore {
             if (!columns.add(column)) {
                 throw new RecordException(
                         "column " + ColumnValue.quoted(column)
-                                + " would get two values, because the server ignores the case of its name; spell it alike in the key, the value and the options, or rename a field");
+                                + " would get two values, because the server ignores the case of its name; spell it"
+                                + " alike in the key, the value and the options, or rename a field");
             }
         }
         named.computeIfAbsent(form.definition().sql(), table -> MySqlTableCatalog.inAnyCase(List.of()))

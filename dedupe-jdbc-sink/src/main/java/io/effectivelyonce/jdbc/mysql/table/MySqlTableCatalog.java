@@ -66,7 +66,8 @@ final class MySqlTableCatalog implements TableCatalog {
         Optional<String> problem = view
                 ? Optional.of(
                         table
-                                + " is a view, whose keys and engine the server doesn't show; name its table, or write to it with statements")
+                                + " is a view, whose keys and engine the server doesn't show; name its table, or write"
+                                + " to it with statements")
                 : MySqlCatalog.engineProblem(connection, table);
         List<String> lines = view
                 ? List.of()

@@ -61,7 +61,8 @@ public final class CalledFunctions {
     private static final String HARMLESS =
             """
             (%s AND NOT proretset AND (provolatile = 'i' OR proname = ANY ('{%s,%s,%s}') OR provolatile = 's' AND p.oid < 16384
-                AND p.oid IN (SELECT oprcode::oid FROM pg_operator UNION ALL SELECT castfunc FROM pg_cast)))""".formatted(SHIPPED, FORMATTING, String.join(",", RISING), String.join(",", RANDOM));
+                AND p.oid IN (SELECT oprcode::oid FROM pg_operator UNION ALL SELECT castfunc FROM pg_cast)))\
+            """.formatted(SHIPPED, FORMATTING, String.join(",", RISING), String.join(",", RANDOM));
 
     /**
      * Selects the reasons why a statement's calls are not known to be harmless. A statement can use a user-defined

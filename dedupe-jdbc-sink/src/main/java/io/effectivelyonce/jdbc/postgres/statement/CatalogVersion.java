@@ -50,7 +50,8 @@ public record CatalogVersion(Map<String, String> digests, List<String> functions
                     UNION ALL (WITH RECURSIVE types (type) AS (
                             SELECT atttypid FROM pg_attribute WHERE attrelid = id AND atttypid >= 16384
                                 AND (id = named OR (SELECT NOT relispartition FROM pg_class WHERE oid = id))
-                            UNION SELECT (SELECT coalesce(nullif(typbasetype, 0), nullif(typelem, 0)) FROM pg_type WHERE oid = type) FROM types)
+                            UNION SELECT (SELECT coalesce(nullif(typbasetype, 0), nullif(typelem, 0))
+                                FROM pg_type WHERE oid = type) FROM types)
                         SELECT unnest(ARRAY(SELECT xmin FROM pg_type WHERE oid = type
                                             UNION ALL SELECT xmin FROM pg_constraint WHERE contypid = type)) FROM types)
                     UNION ALL SELECT xmin FROM pg_publication_rel WHERE prrelid = id)) AS written
@@ -66,7 +67,8 @@ public record CatalogVersion(Map<String, String> digests, List<String> functions
                 UNION ALL SELECT 1, '0'::xid WHERE row_security_active(named)
                 UNION ALL SELECT oid, xmin %s
                 UNION ALL SELECT oid, xmin FROM pg_proc WHERE proname = ANY ((SELECT ?::text[])::name[])) AS entries)
-            FROM unnest((SELECT ?::text[])) AS name, to_regclass(name) AS named LIMIT (SELECT NULL::bigint)""".formatted(RowOrder.SLOTS_OF_ALL_TABLES, TimestampTrigger.FROM_FUNCTIONS_WITH_SAME_NAME);
+            FROM unnest((SELECT ?::text[])) AS name, to_regclass(name) AS named LIMIT (SELECT NULL::bigint)\
+            """.formatted(RowOrder.SLOTS_OF_ALL_TABLES, TimestampTrigger.FROM_FUNCTIONS_WITH_SAME_NAME);
 
     /**
      * SQL has no conditional COMMIT, so this query makes a cast fail for an altered table, and the server then skips

@@ -49,7 +49,8 @@ final class PostgresTableCatalog implements TableCatalog {
                 AND NOT\s""" + RowOrder.OTHER_COLLATION;
 
     private static final String TABLE = "SELECT quote_ident(nspname) || '.' || quote_ident(relname), " + COUNTS_ROWS
-            + ", EXISTS (SELECT FROM pg_constraint WHERE contype = 'f' AND family && ARRAY[conrelid, confrelid]), relkind = 'v', relkind = 'p', "
+            + ", EXISTS (SELECT FROM pg_constraint WHERE contype = 'f' AND family && ARRAY[conrelid, confrelid]),"
+            + " relkind = 'v', relkind = 'p', "
             + RowOrder.DECODED
             // Upserts aren't safe on a table with inheriting tables: ON CONFLICT doesn't see the rows that a trigger
             // sends there.
