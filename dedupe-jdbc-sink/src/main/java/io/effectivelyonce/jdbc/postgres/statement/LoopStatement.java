@@ -138,7 +138,7 @@ public final class LoopStatement {
         String declarations = SqlFragments.joined(
                 types.size(),
                 "",
-                i -> variable(i) + types.get(i) + " := \"loop input\"[\"loop at\ + (i + 1) + "];");
+                i -> variable(i) + types.get(i) + " := \"loop input\"[\"loop at\" + " + (i + 1) + "];");
         return "WHEN '%d' THEN DECLARE %s BEGIN %s \"loop at\" := \"loop at\" + %d; END;\n"
                 .formatted(label, declarations, body, types.size() + 1);
     }
