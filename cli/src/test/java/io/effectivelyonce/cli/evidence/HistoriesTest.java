@@ -56,10 +56,10 @@ class HistoriesTest {
                 .containsKeys(RecordState.APPLIED, RecordState.NOT_APPLIED, RecordState.REJECTED, RecordState.DISMISSED)
                 .doesNotContainKey(RecordState.CANNOT_KNOW);
         assertThat(histories.stream().mapToInt(history -> history.safeReplays).sum())
-                .isGreaterThan(HISTORIES / 4);
+                .isGreaterThan(HISTORIES / 8);
         assertThat(histories.stream().mapToInt(history -> history.idle).sum()).isGreaterThan(HISTORIES);
         assertThat(histories.stream().mapToInt(history -> history.written).sum())
-                .isGreaterThan(HISTORIES / 4);
+                .isGreaterThan(HISTORIES / 8);
     }
 
     @Test

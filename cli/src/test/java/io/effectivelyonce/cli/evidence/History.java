@@ -131,13 +131,15 @@ final class History {
     }
 
     private void expire() {
-        switch (random.nextInt(4)) {
+        switch (random.nextInt(5)) {
             case 0 -> sink.logStart += random.nextInt(sink.topic.size() - sink.logStart + 1) / 2;
             case 1 ->
                 sink.deadLetters
                         .subList(0, random.nextInt(sink.deadLetters.size() + 1))
                         .clear();
             case 2 -> sink.time = sink.time.plus(Duration.ofHours(13));
+            // The whole topic expires, because the first case hardly ever removes a record that is still unread.
+            case 3 -> sink.logStart = sink.topic.size();
             default -> {
                 sink.running = false;
                 sink.failedAt = Optional.empty();
