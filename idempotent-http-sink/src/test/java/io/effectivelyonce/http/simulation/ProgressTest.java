@@ -153,7 +153,8 @@ class ProgressTest {
      * The limits on requests are a quarter to two thirds above what the server would get if every refusal paused all
      * records. The hourly quota has a wider limit. When a quota runs out, successes and refusals arrive in any order,
      * so a few records are taken to have limits of their own. If the last ten records are such, each repeats its
-     * request after every Retry-After of the last hour, which makes up to 1,200 requests.
+     * request after every Retry-After of the last hour, which makes up to 1,200 requests. With a quota of one, each
+     * success lets one more record repeat on its own, and the random pauses decide how early that begins.
      */
     @ParameterizedTest
     @CsvSource({
