@@ -95,10 +95,9 @@ final class TraceCommand extends AbstractQueryCommand {
                     .findFirst()
                     .ifPresent(open -> report.note("An open transaction in "
                             + open.heldBack().partition().topic() + " may hide the newest records."));
-            report.note(
-                    "No such event is in " + (sinks.isEmpty() ? "the outbox" : topics)
-                            + ". Its key or id may be spelt otherwise, it may have expired, or the source may not have"
-                            + " published it: see status.");
+            report.note("No such event is in " + (sinks.isEmpty() ? "the outbox" : topics)
+                    + ". Its key or id may be spelt otherwise, it may have expired, or the source may not have"
+                    + " published it: see status.");
         }
         // Each failed sink has exactly one row, so further rows are records that were found.
         return rows.size() > failed.size() || failed.isEmpty() ? ExitCodes.okIf(!rows.isEmpty()) : ExitCodes.FAILED;

@@ -111,10 +111,9 @@ public final class DeadLetterQueue {
      */
     public void requireWhole() {
         if (!whole) {
-            throw new CommandException(
-                    connector + " has more than " + MOST_REJECTIONS
-                            + " dead letters, which is more than the CLI can keep in memory; close the old ones, and"
-                            + " delete them from the queue");
+            throw new CommandException(connector + " has more than " + MOST_REJECTIONS
+                    + " dead letters, which is more than the CLI can keep in memory; close the old ones, and"
+                    + " delete them from the queue");
         }
     }
 

@@ -20,10 +20,9 @@ final class InvalidSniHostWorkaround {
             return host;
         }
         if (tls == TlsMode.VERIFY_IDENTITY) {
-            throw MySqlError.ofSettings(
-                    "the driver can't check a certificate for the host " + name
-                            + ", because TLS allows no underscore and no final dot in a name; give the host another"
-                            + " name, or set sslMode=VERIFY_CA");
+            throw MySqlError.ofSettings("the driver can't check a certificate for the host " + name
+                    + ", because TLS allows no underscore and no final dot in a name; give the host another"
+                    + " name, or set sslMode=VERIFY_CA");
         }
         try {
             InetAddress address = InetAddress.getByName(name);

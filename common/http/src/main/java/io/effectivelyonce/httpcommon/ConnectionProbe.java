@@ -129,11 +129,10 @@ public final class ConnectionProbe {
             }
             return Optional.empty();
         } catch (SocketTimeoutException e) {
-            return Optional.of(
-                    new Problem(
-                            option,
-                            "leads to a server that doesn't complete the TLS handshake in time; either it is slow, or"
-                                    + " it uses no TLS on this port"));
+            return Optional.of(new Problem(
+                    option,
+                    "leads to a server that doesn't complete the TLS handshake in time; either it is slow, or"
+                            + " it uses no TLS on this port"));
         } catch (SSLException e) {
             return Optional.of(
                     HttpSender.isCausedBy(CertificateException.class, e)

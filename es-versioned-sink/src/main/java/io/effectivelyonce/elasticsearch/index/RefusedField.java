@@ -79,9 +79,8 @@ public final class RefusedField {
                             + "' occurs twice in an object; change the producer to write it once"),
             new Reason(
                     "(?i)(field\\sname|object\\sfield)\\s(cannot\\s(be\\san\\sempty|contain\\sonly)|starting\\sor\\sending\\swith)",
-                    in ->
-                            "a field has no name, or one that begins or ends with a dot; rename or drop it with a"
-                                    + " transform (ReplaceField)"));
+                    in -> "a field has no name, or one that begins or ends with a dot; rename or drop it with a"
+                            + " transform (ReplaceField)"));
 
     /** A message begins with the reason. The rest may quote a long value, in which a search takes quadratic time. */
     private static final int SEARCHED_LENGTH = 4_096;

@@ -151,13 +151,11 @@ final class ReceiverClient {
         } catch (NoCredentialsException e) {
             thread.execute(() -> notSent.accept(AttemptResult.withoutCredentials(e)));
         } catch (IllegalArgumentException e) { // its message quotes the value
-            thread.execute(
-                    () -> notSent.accept(
-                            AttemptResult.of(
-                                    AttemptOutcome.INVALID,
-                                    "record",
-                                    "the request can't be sent: its address or one of its headers contains characters"
-                                            + " that HTTP doesn't allow there")));
+            thread.execute(() -> notSent.accept(AttemptResult.of(
+                    AttemptOutcome.INVALID,
+                    "record",
+                    "the request can't be sent: its address or one of its headers contains characters"
+                            + " that HTTP doesn't allow there")));
         }
     }
 

@@ -82,10 +82,9 @@ public final class FormFields {
     private void reserve(long characters) {
         remainingCharacters -= characters;
         if (remainingCharacters < 0) {
-            throw new RecordException(
-                    "the form would be more than " + MOST_ADDED_CHARACTERS
-                            + " characters longer than the value's JSON, because of a large exponent or of long names"
-                            + " around many values; correct the record");
+            throw new RecordException("the form would be more than " + MOST_ADDED_CHARACTERS
+                    + " characters longer than the value's JSON, because of a large exponent or of long names"
+                    + " around many values; correct the record");
         }
     }
 }

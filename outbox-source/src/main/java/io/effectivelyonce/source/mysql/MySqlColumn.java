@@ -181,10 +181,9 @@ record MySqlColumn(
         try {
             return Long.valueOf(text);
         } catch (NumberFormatException e) {
-            throw new ConnectException(
-                    "An unpublished row has a number above " + Long.MAX_VALUE + " in column " + name
-                            + ", which Connect's int64 can't hold. Make the column decimal(20), which is published as"
-                            + " text; then restart the task");
+            throw new ConnectException("An unpublished row has a number above " + Long.MAX_VALUE + " in column " + name
+                    + ", which Connect's int64 can't hold. Make the column decimal(20), which is published as"
+                    + " text; then restart the task");
         }
     }
 

@@ -207,10 +207,9 @@ public final class ExactJsonConverter implements Converter, Versioned {
         try (JsonParser parser = input.open()) {
             JsonToken first = parser.nextToken();
             if (first == null) {
-                throw new DataException(
-                        subject
-                                + " is empty or contains only spaces, which is not JSON; a tombstone must be null, and"
-                                + " so must a field without a value");
+                throw new DataException(subject
+                        + " is empty or contains only spaces, which is not JSON; a tombstone must be null, and"
+                        + " so must a field without a value");
             }
             Object read = JsonObjects.value(parser, first, at -> number(decimals, at));
             if (parser.nextToken() != null) {

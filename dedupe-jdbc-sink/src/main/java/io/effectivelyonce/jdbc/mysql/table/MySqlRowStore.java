@@ -182,10 +182,9 @@ final class MySqlRowStore implements RowStore {
         Set<String> columns = MySqlTableCatalog.inAnyCase(List.of());
         for (String column : form.columns()) {
             if (!columns.add(column)) {
-                throw new RecordException(
-                        "column " + ColumnValue.quoted(column)
-                                + " would get two values, because the server ignores the case of its name; spell it"
-                                + " alike in the key, the value and the options, or rename a field");
+                throw new RecordException("column " + ColumnValue.quoted(column)
+                        + " would get two values, because the server ignores the case of its name; spell it"
+                        + " alike in the key, the value and the options, or rename a field");
             }
         }
         named.computeIfAbsent(form.definition().sql(), table -> MySqlTableCatalog.inAnyCase(List.of()))

@@ -64,10 +64,9 @@ final class MySqlTableCatalog implements TableCatalog {
         names.put(entry.name().sql(), entry.name());
         boolean view = entry.type().equals("VIEW");
         Optional<String> problem = view
-                ? Optional.of(
-                        table
-                                + " is a view, whose keys and engine the server doesn't show; name its table, or write"
-                                + " to it with statements")
+                ? Optional.of(table
+                        + " is a view, whose keys and engine the server doesn't show; name its table, or write"
+                        + " to it with statements")
                 : MySqlCatalog.engineProblem(connection, table);
         List<String> lines = view
                 ? List.of()

@@ -94,7 +94,9 @@ public final class LatencyBench {
             List<Future<?>> watching = new ArrayList<>();
             for (ArrivalPoller watch : List.of(
                     new ArrivalPoller.OfTopic(pipeline),
-                    target == Target.POSTGRESQL ? new ArrivalPoller.OfRows(pipeline) : new ArrivalPoller.OfDocuments(pipeline))) {
+                    target == Target.POSTGRESQL
+                            ? new ArrivalPoller.OfRows(pipeline)
+                            : new ArrivalPoller.OfDocuments(pipeline))) {
                 watching.add(watchers.submit(() -> {
                     watch.look(run, stopped::get);
                     return null;
@@ -147,7 +149,11 @@ public final class LatencyBench {
                 json.putObject(consumer + "_second_half"));
         String effect = target.effect();
         tell(rate, "commit to " + effect, Delay.between(run.commits(), run.written()), json.putObject(effect));
-        tell(rate, "bare consumer to " + effect, Delay.between(run.consumed(), run.written()), json.putObject(effect + "_added"));
+        tell(
+                rate,
+                "bare consumer to " + effect,
+                Delay.between(run.consumed(), run.written()),
+                json.putObject(effect + "_added"));
     }
 
     private static void tell(int rate, String what, Delay delay, ObjectNode json) {
