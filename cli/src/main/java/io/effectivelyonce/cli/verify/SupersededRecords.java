@@ -91,7 +91,8 @@ final class SupersededRecords {
                 .toList());
         search(period);
         // A version that isn't an offset may also come from a record before the period, or from the index's first load.
-        if (sink.traits().hasOffsetsAsVersions()) {
+        // With key.ignore alone, each record has its own document, so a higher version holds back no later record.
+        if (sink.traits().hasOffsetsAsVersions() && sink.settings().has("version.from")) {
             held.values().forEach(each -> tally.add(Grade.WRONG, RecordState.SUPERSEDED, 1, example(each)));
             return;
         }

@@ -118,6 +118,20 @@ class VerifyIT extends AbstractVerifyIT {
     }
 
     @Test
+    void passesEditedDocumentWithoutKey() throws Exception {
+        searchSink();
+        config.keySet().removeAll(List.of("version.from", "document.id.from", "behavior.on.null.values"));
+        set("key.ignore=true");
+        pay(1, 2);
+        deploy();
+        awaitOffset(2);
+
+        inIndex("POST", "/_update/" + name + "%2B0%2B1", "{\"doc\":{\"seen\":true}}");
+
+        run("verify NAME").exits(0).prints("documents that are newer");
+    }
+
+    @Test
     void aNewerDocumentIsCorrectOnlyIfANewerRecordExplainsIt() throws Exception {
         searchSink();
         set("version.from=offset");
