@@ -11,6 +11,7 @@ import io.effectivelyonce.sink.json.JsonObjects;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -99,7 +100,7 @@ final class DocumentVersionComparator {
 
     private static Object parsed(String document) {
         try {
-            return JsonObjects.value(document);
+            return JsonObjects.lenientObject(document.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -107,20 +108,31 @@ final class DocumentVersionComparator {
 
     /** A field that only one side has is no difference, because a mapping can keep fields out of {@code _source}. */
     private static boolean differs(Object written, Object stored) {
+        // Streams in place of these loops would overflow the stack in a deeply nested document.
         if (written instanceof Map<?, ?> fields) {
-            return stored instanceof Map<?, ?> others
-                    && fields.entrySet().stream()
-                            .anyMatch(field -> others.containsKey(field.getKey())
-                                    && differs(field.getValue(), others.get(field.getKey())));
+            Map<?, ?> others = stored instanceof Map<?, ?> map ? map : Map.of();
+            for (Map.Entry<?, ?> field : fields.entrySet()) {
+                if (others.containsKey(field.getKey()) && differs(field.getValue(), others.get(field.getKey()))) {
+                    return true;
+                }
+            }
+            return false;
         }
         if (written instanceof List<?> elements && stored instanceof List<?> others) {
-            return elements.size() != others.size()
-                    || IntStream.range(0, elements.size()).anyMatch(i -> differs(elements.get(i), others.get(i)));
+            boolean differs = elements.size() != others.size();
+            for (int i = 0; i < elements.size() && !differs; i++) {
+                differs = differs(elements.get(i), others.get(i));
+            }
+            return differs;
         }
-        if (written instanceof Number && stored instanceof Number) {
-            return new BigDecimal(written.toString()).compareTo(new BigDecimal(stored.toString())) != 0;
+        if (written instanceof Number one && stored instanceof Number other) {
+            return decimal(one).compareTo(decimal(other)) != 0;
         }
         return !Objects.equals(written, stored);
+    }
+
+    private static BigDecimal decimal(Number number) {
+        return number instanceof BigDecimal decimal ? decimal : new BigDecimal(number.toString());
     }
 
     private static Map<String, String> address(DocumentKey key) {

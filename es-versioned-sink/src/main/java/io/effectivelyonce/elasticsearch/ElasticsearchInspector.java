@@ -22,9 +22,11 @@ import io.effectivelyonce.sink.inspect.SearchCluster;
 import io.effectivelyonce.sink.inspect.SinkInspector;
 import io.effectivelyonce.sink.inspect.TestTarget;
 import io.effectivelyonce.sink.inspect.WriteSet;
+import io.effectivelyonce.sink.json.JsonObjects;
 import io.effectivelyonce.sink.replay.TooOldBehavior;
 import io.effectivelyonce.sink.task.DetachedTask;
 import io.effectivelyonce.sink.task.SinkOptions;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -217,7 +219,11 @@ public final class ElasticsearchInspector extends SinkInspector<BulkOperation> {
                                     ? "the server throttles requests; run the command again later"
                                     : response.reason()));
         }
-        return Optional.of(response.json());
+        try {
+            return Optional.of(JsonObjects.lenientObject(response.body()));
+        } catch (IOException e) {
+            return Optional.of(Map.of());
+        }
     }
 
     @Override

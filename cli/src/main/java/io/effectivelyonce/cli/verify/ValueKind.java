@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -167,7 +168,7 @@ enum ValueKind {
     private static Object tree(String json) {
         try {
             return json == null ? null : withPlainNumbers(JsonObjects.value(json));
-        } catch (IOException e) {
+        } catch (IOException | NumberFormatException e) {
             return json;
         }
     }
@@ -179,7 +180,12 @@ enum ValueKind {
             return plain;
         }
         if (value instanceof List<?> elements) {
-            return elements.stream().map(ValueKind::withPlainNumbers).toList();
+            // A stream would overflow the stack in a deeply nested value.
+            List<Object> plain = new ArrayList<>();
+            for (Object element : elements) {
+                plain.add(withPlainNumbers(element));
+            }
+            return plain;
         }
         return value instanceof Number ? new BigDecimal(value.toString()).stripTrailingZeros() : value;
     }

@@ -2,6 +2,7 @@ package io.effectivelyonce.cli.verify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -35,5 +36,16 @@ class ValueKindTest {
         assertThat(kind.same(source, other)).isFalse();
         assertThat(kind.same(source, null)).isFalse();
         assertThat(kind.same(null, same)).isFalse();
+    }
+
+    @Test
+    void comparesExtremeJson() {
+        String deep = "[".repeat(1000) + "%s" + "]".repeat(1000);
+
+        assertThat(ValueKind.JSON.same("[10e2147483647]", "[10e2147483647]")).isTrue();
+        assertThat(ValueKind.JSON.same(deep.formatted("1"), deep.formatted("1.0")))
+                .isTrue();
+        assertThat(ValueKind.JSON.same(deep.formatted("1"), deep.formatted("2")))
+                .isFalse();
     }
 }

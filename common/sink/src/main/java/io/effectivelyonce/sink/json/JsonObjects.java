@@ -3,6 +3,7 @@ package io.effectivelyonce.sink.json;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -19,6 +20,16 @@ public final class JsonObjects {
     private static final JsonFactory JSON = new JsonFactory();
     private static final ValueFormat FORMAT = new ValueFormat(true, false, UnavailableValue.NONE);
 
+    /** A server's response puts a few levels around a document that may have the greatest depth itself. */
+    private static final JsonFactory LENIENT = JsonFactory.builder()
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxNestingDepth(StreamReadConstraints.DEFAULT_MAX_DEPTH + 10)
+                    .maxNumberLength(Integer.MAX_VALUE)
+                    .maxNameLength(Integer.MAX_VALUE)
+                    .maxStringLength(Integer.MAX_VALUE)
+                    .build())
+            .build();
+
     /** Reads the number that is the current token of a parser. */
     interface NumberReader {
         Object read(JsonParser json) throws IOException;
@@ -33,26 +44,33 @@ public final class JsonObjects {
      */
     public static Map<String, Object> object(String text) throws IOException {
         try (JsonParser json = JSON.createParser(text)) {
-            return object(json);
+            return object(json, JsonObjects::exact);
         }
     }
 
     /** Reads a file in any encoding that JSON allows, with or without a byte order mark. */
     public static Map<String, Object> object(byte[] text) throws IOException {
         try (JsonParser json = JSON.createParser(text)) {
-            return object(json);
+            return object(json, JsonObjects::exact);
         }
     }
 
-    private static Map<String, Object> object(JsonParser json) throws IOException {
+    private static Map<String, Object> object(JsonParser json, NumberReader numbers) throws IOException {
         if (json.nextToken() != JsonToken.START_OBJECT) {
             throw new IOException("not a JSON object");
         }
-        Map<String, Object> object = members(json, JsonObjects::exact);
+        Map<String, Object> object = members(json, numbers);
         if (json.nextToken() != null) {
             throw new IOException("more data after the JSON object");
         }
         return object;
+    }
+
+    /** Reads an object that contains records' values. A number that is too long or too large stays text. */
+    public static Map<String, Object> lenientObject(byte[] text) throws IOException {
+        try (JsonParser json = LENIENT.createParser(text)) {
+            return object(json, JsonObjects::exactOrText);
+        }
     }
 
     private static Map<String, Object> members(JsonParser json, NumberReader numbers) throws IOException {
@@ -104,6 +122,14 @@ public final class JsonObjects {
             return json.hasToken(JsonToken.VALUE_NUMBER_INT) ? json.getBigIntegerValue() : json.getDecimalValue();
         } catch (NumberFormatException e) {
             throw new StreamConstraintsException("the exponent of a number exceeds 32 bits");
+        }
+    }
+
+    private static Object exactOrText(JsonParser json) throws IOException {
+        try {
+            return json.getTextLength() > StreamReadConstraints.DEFAULT_MAX_NUM_LEN ? json.getText() : exact(json);
+        } catch (StreamConstraintsException e) {
+            return json.getText();
         }
     }
 

@@ -118,6 +118,25 @@ class VerifyIT extends AbstractVerifyIT {
     }
 
     @Test
+    void comparesExtremeDocuments() throws Exception {
+        searchSink();
+        useQueue();
+        set("value.converter=io.effectivelyonce.sink.json.ExactJsonConverter");
+        inIndex("PUT", "", "{\"mappings\":{\"dynamic\":false,\"properties\":{\"n\":{\"type\":\"float\"}}}}");
+        send("huge", "{\"v\":1,\"note\":10e2147483647}");
+        send("deep", "{\"v\":1,\"note\":" + "[".repeat(998) + "]".repeat(998) + "}");
+        send("refused", "{\"v\":1,\"n\":10e2147483647}");
+        deploy();
+        awaitOffset(3);
+
+        run("dead-letters redrive NAME --key refused --execute --value-file " + stack.file("{\"v\":1,\"n\":1}"))
+                .exits(0);
+
+        run("dead-letters list NAME").exits(0);
+        verify("NAME", 0, "applied=3");
+    }
+
+    @Test
     void passesEditedDocumentWithoutKey() throws Exception {
         searchSink();
         config.keySet().removeAll(List.of("version.from", "document.id.from", "behavior.on.null.values"));
