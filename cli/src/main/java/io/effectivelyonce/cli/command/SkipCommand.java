@@ -177,7 +177,7 @@ final class SkipCommand extends AbstractRepairCommand {
     private void refuseIfOffsetMayBeReused(RecordEvidence record) {
         if (new RepairAdvice(record).mayHaveReusedOffset()
                 && !sink.connector().is("RUNNING")
-                && sink.traits().reliesOnOffsets()) {
+                && sink.traits().mayStopAtReusedOffset()) {
             throw CommandException.refused("nothing was changed: " + connector
                     + " isn't running, so Connect doesn't show whether a reused offset has stopped it at "
                     + record.position()

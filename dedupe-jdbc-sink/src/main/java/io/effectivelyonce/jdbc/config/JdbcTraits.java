@@ -94,6 +94,12 @@ final class JdbcTraits extends SinkTraits {
         return super.reliesOnOffsets() || (!hasClaims && values.is(PK_MODE, "kafka"));
     }
 
+    /** The task doesn't look for reused offsets if they are only the keys of its rows. */
+    @Override
+    public boolean mayStopAtReusedOffset() {
+        return hasOffsetsAsVersions() || hasOffsetsAsEventIds();
+    }
+
     @Override
     public Optional<String> versionSource() {
         return isTableMode ? values.optional(VERSION_FROM) : Optional.empty();

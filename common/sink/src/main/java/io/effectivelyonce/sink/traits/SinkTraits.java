@@ -102,6 +102,11 @@ public abstract class SinkTraits {
         return hasOffsetsAsVersions() || hasOffsetsAsEventIds();
     }
 
+    /** Returns whether a task may have failed because a new event has the offset of an earlier one. */
+    public boolean mayStopAtReusedOffset() {
+        return reliesOnOffsets();
+    }
+
     public final boolean hasOffsetsAsVersions() {
         return versionSource().equals(Optional.of("offset"));
     }

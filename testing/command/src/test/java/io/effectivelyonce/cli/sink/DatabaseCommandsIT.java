@@ -178,6 +178,22 @@ class DatabaseCommandsIT extends AbstractOffsetsIT {
         assertThat(amounts()).containsExactly("1", "5", "703");
     }
 
+    @Test
+    void skipsWithOffsetsAsKeys() throws Exception {
+        sql("create table NAME (t text, p int, o bigint, amount int, primary key (t, p, o))");
+        useDatabase("connection.");
+        set("connector.class=DedupeJdbcSink", "dedupe.mode=none");
+        set("insert.mode=upsert", "pk.mode=kafka", "pk.fields=t,p,o");
+        pay(1);
+        deploy();
+        awaitOffset(1);
+        connect().stop(name);
+        awaitCommand().until(() -> connect().status(name).path("tasks").isEmpty());
+        pay(2);
+
+        run("skip NAME --record NAME:0:1").exits(0).prints("Reused offsets", "verdict: safe");
+    }
+
     private void upsertByOffset() throws Exception {
         sql("create table NAME (id int primary key, amount int constraint small check (amount < 100), version bigint)");
         useDatabase("connection.");
