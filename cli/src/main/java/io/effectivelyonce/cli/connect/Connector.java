@@ -108,11 +108,11 @@ public record Connector(Map<String, String> config, Optional<JsonNode> status) {
         return is("STOPPED") || (!failures().isEmpty() && taskStates().stream().allMatch("FAILED"::equals));
     }
 
-    /** Returns whether the connector has started no task, and is of a kind that does so if it has nothing to read. */
+    /** MirrorMaker's connectors start no task while they have nothing to copy, or if heartbeats are turned off. */
     public boolean mayNeedNoTask() {
         return is("RUNNING")
                 && taskStates().isEmpty()
-                && (kind() == ConnectorKind.MIRROR || kind() == ConnectorKind.OTHER);
+                && (kind() == ConnectorKind.MIRROR || written("connector.class").contains("MirrorHeartbeat"));
     }
 
     public List<String> taskStates() {

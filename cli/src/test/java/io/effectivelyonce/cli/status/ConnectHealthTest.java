@@ -101,6 +101,17 @@ class ConnectHealthTest {
                 .isEqualTo(warns);
     }
 
+    @ParameterizedTest
+    @CsvSource({"MirrorSource, false", "MirrorHeartbeatConnector, false", "S3SinkConnector, true", "SmtpSink, true"})
+    void raisesAlertWithoutTasks(String type, boolean alerts) {
+        JsonNode running = new ObjectMapper().valueToTree(Map.of("connector", Map.of("state", "RUNNING")));
+        ConnectorStatus status =
+                new ConnectorStatus(new Connector(Map.of("connector.class", type), Optional.of(running)));
+        status.health = ConnectHealth.of(status.connector).orElseThrow();
+
+        assertThat(status.isStalled()).isEqualTo(alerts);
+    }
+
     private static String remedy(String state, Map<String, String> options) {
         Map<String, String> config = new HashMap<>(options);
         config.put("name", "orders");
