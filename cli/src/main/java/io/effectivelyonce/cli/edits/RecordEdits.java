@@ -60,7 +60,12 @@ record RecordEdits(Sink before, Sink after) {
     }
 
     /** Reads one part of what a sink makes of a record. */
-    private interface Reading extends BiFunction<RecordInspector, ConsumerRecord<byte[], byte[]>, Optional<?>> {}
+    private interface Reading extends BiFunction<RecordInspector, ConsumerRecord<byte[], byte[]>, Optional<?>> {
+        default boolean acceptsAny(Sink sink, List<ConsumerRecord<byte[], byte[]>> records) {
+            return records.stream()
+                    .anyMatch(record -> apply(sink.records(), record).isPresent());
+        }
+    }
 
     private static Reading ofWrites(Function<WriteSet, ?> part) {
         return (sink, record) -> sink.writeSet(record).map(part);
@@ -79,11 +84,23 @@ record RecordEdits(Sink before, Sink after) {
                 return List.of(HarmfulEdit.of(harm, optionsOfDecoding(), evidence));
             }
         }
-        return compared
+        return compared || repairsNewSink(records, reading)
                 ? List.of()
                 : doubtAbout(
                         optionsOfDecoding(),
                         "no recent record is accepted both before and after it; give one with --value-file");
+    }
+
+    /**
+     * A sink that was deployed with the wrong converter has written nothing, and no record would suit both converters.
+     * The topics' first records tell that from a sink whose producer has changed its format.
+     */
+    private boolean repairsNewSink(List<ConsumerRecord<byte[], byte[]>> recent, Reading reading) {
+        return reading.acceptsAny(after, recent)
+                && !reading.acceptsAny(before, recent)
+                && !before.mayHaveHiddenTopics()
+                && before.ranges().stream().allMatch(all -> all.from() == 0)
+                && !reading.acceptsAny(before, lastBefore(all -> OFFSETS_PER_PARTITION));
     }
 
     /** Without evidence, an edit is harmless only if the sink's topics have never had a record. */

@@ -127,6 +127,37 @@ class EditsIT extends AbstractCommandIT {
     }
 
     @Test
+    void passesRepairOfNewSink() throws Exception {
+        searchSink();
+        useQueue();
+        set("value.converter=org.apache.kafka.connect.json.JsonConverter");
+        send("a", "{\"v\":1}");
+        deploy();
+        awaitOffset(1);
+
+        assertHarmless("value.converter.schemas.enable=false");
+    }
+
+    @Test
+    void doubtsNewFormatOfProducer() throws Exception {
+        searchSink();
+        useQueue();
+        send("a", "{\"v\":1}");
+        for (int i = 0; i < 20; i++) {
+            send("a", "{\"order\":{\"v\":2}}");
+        }
+        deploy();
+        awaitOffset(21);
+
+        assertNamed(
+                changed(
+                        "transforms=order",
+                        "transforms.order.type=" + TRANSFORMS + "ExtractField$Value",
+                        "transforms.order.field=order"),
+                "can't be checked");
+    }
+
+    @Test
     void endsLinesWhenOffsetsAreSet() throws Exception {
         try (Service service = new Service(200)) {
             httpSink(service);
