@@ -108,7 +108,7 @@ class TestCommandTest {
         String withTopic = PAID.replace("{\"key", "{\"topic\": \"orders\", \"key");
 
         test(withTopic, "--set=topics=", "--set=topics.regex=*ders")
-                .exits(2)
+                .exits(3)
                 .prints("topics.regex", "no regular expression");
         test(withTopic, "--set=topics=", "--set=topics.regex=.*ders").exits(0);
     }

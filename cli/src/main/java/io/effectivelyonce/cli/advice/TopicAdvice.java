@@ -50,7 +50,6 @@ public final class TopicAdvice {
                     .check(new AdviceList(sink.settings(), sink.cluster().report()));
         } catch (CommandException e) {
             // Whoever previews a file without Kafka's address expects no check of the topics.
-            // An invalid topics.regex is refused by Connect, which says why.
             if (e.exitCode() != ExitCodes.USAGE) {
                 sink.cluster().report().warn("the settings of the topics are not checked: " + e.getMessage());
             } else {
