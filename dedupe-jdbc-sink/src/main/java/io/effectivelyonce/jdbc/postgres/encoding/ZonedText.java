@@ -60,7 +60,7 @@ final class ZonedText {
                     .withResolverStyle(ResolverStyle.STRICT))
             .toList();
 
-    private static final String WEEKDAYS = "(?:mon|tue|wed|thu|fri|sat|sun)(?:[a-z]{0,3}day)?";
+    private static final String WEEKDAYS = "(?:mon|tue|wed|thu|fri|sat|sun)(?:[a-z]{0,3}day|r?s?)";
     private static final Pattern DATE_SEPARATORS = Pattern.compile("(?i)(?:[-/.,\\s]|" + WEEKDAYS + ")++");
 
     /** Matches an offset other than zero. A minus is a part of the date unless it follows a space or a time of day. */
@@ -70,7 +70,8 @@ final class ZonedText {
     /** Matches each word that is not known to be harmless. */
     private static final Pattern ZONE_NAME = Pattern.compile(
             "(?i)(?<![a-z])(?!(?:" + WEEKDAYS + "|(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*+"
-                    + "|t|z|ut|utc|gmt|am|pm|ad|bc|at|infinity|epoch|now|today|null|empty)(?![a-z]))[a-z]");
+                    + "|t|j|z|zulu|ut|etc|utc|gmt|am|pm|ad|bc|at|infinity|epoch|allballs"
+                    + "|now|today|tomorrow|yesterday|null|empty)(?![a-z]))[a-z]");
 
     private ZonedText() {}
 
