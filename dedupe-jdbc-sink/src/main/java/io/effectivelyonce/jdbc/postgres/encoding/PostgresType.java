@@ -99,9 +99,10 @@ public record PostgresType(String name, boolean partOfKey) implements ColumnType
         if (encoded != null && ZonedText.losesZone(encoded, this)) {
             warnings.accept(
                     partOfKey
-                            ? "a key seems to have a time zone in an unusual spelling. The database ignores that zone,"
-                                    + " and stores the local time, so two instants can share a row. To get UTC, correct"
-                                    + " the stored keys, and send each time as in 2026-03-04T10:00:00+01:00."
+                            ? "a text seems to have a time zone in an unusual spelling. The sink leaves it as it is,"
+                                    + " because existing rows may be found by such times. The database ignores that"
+                                    + " zone, and stores the local time, so two instants can share a row. To get UTC,"
+                                    + " correct the stored times, and send each time as in 2026-03-04T10:00:00+01:00."
                             : "a text seems to have a time zone that the sink can't read. The database ignores that"
                                     + " zone, and stores the local time instead of UTC. Send each time as in"
                                     + " 2026-03-04T10:00:00+01:00, or use a type with time zone, which a range needs in"

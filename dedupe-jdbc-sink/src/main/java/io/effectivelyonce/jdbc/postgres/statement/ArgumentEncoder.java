@@ -10,13 +10,27 @@ import io.effectivelyonce.sink.RecordException;
 import io.effectivelyonce.sink.selector.SelectedValue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Converts the arguments of a statement's executions to the text that is sent to the server.
  *
  * @param types the types of the parameters, in order, as the server described them
+ * @param timesAreKeys whether times are encoded as {@linkplain PostgresType#inKey in a key}
  */
-record ArgumentEncoder(StatementConfig statement, List<PostgresType> types) {
+record ArgumentEncoder(StatementConfig statement, List<PostgresType> types, boolean timesAreKeys) {
+    private static final Set<String> TIMES_WITHOUT_ZONE = Set.of("timestamp", "time", "_timestamp", "_time");
+
+    /** Returns the indexes of the parameters that can get a text for a time without time zone. */
+    Set<Integer> timeParameters() {
+        return IntStream.range(0, types.size())
+                .filter(index -> TIMES_WITHOUT_ZONE.contains(types.get(index).name()))
+                .filter(index -> !statement.sql().parameters().get(index).isTimestamp())
+                .boxed()
+                .collect(Collectors.toSet());
+    }
 
     /**
      * Returns the text of each argument, with null for SQL NULL.
@@ -49,7 +63,7 @@ record ArgumentEncoder(StatementConfig statement, List<PostgresType> types) {
     private String text(List<SelectedValue> arguments, int index) {
         NamedParameter parameter = statement.sql().parameters().get(index);
         SelectedValue argument = arguments.get(index);
-        PostgresType type = types.get(index);
+        PostgresType type = timesAreKeys ? types.get(index).inKey() : types.get(index);
         return statement
                 .encoder()
                 .of(

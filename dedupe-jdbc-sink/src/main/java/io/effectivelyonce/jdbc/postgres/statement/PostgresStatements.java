@@ -78,6 +78,7 @@ public final class PostgresStatements implements Statements {
                 doing = "statement '" + statement + "'";
                 byPosition.add(new StatementExecutor(connection, statement));
             }
+            keepTimesOfKeys(config.statements());
             doing = "looking at the tables of the statements";
             Optional<BatchRestriction> obstacle = SharedTransactionProof.obstacle(
                     connection, byPosition.stream().map(StatementExecutor::plan).toList());
@@ -99,6 +100,23 @@ public final class PostgresStatements implements Statements {
     public static PostgresStatements describe(Connection connection, JdbcSinkConfig config, LockTimeout lockTimeout)
             throws DatabaseException {
         return new PostgresStatements(connection, config, lockTimeout);
+    }
+
+    /**
+     * Encodes all times as keys if one of them may be a key, so that existing rows are still found. This can't be
+     * decided for each parameter, because one statement can store the time by which another one finds the row.
+     */
+    private void keepTimesOfKeys(List<StatementConfig> statements) {
+        Set<String> compared = new HashSet<>();
+        for (StatementConfig statement : statements) {
+            compared.addAll(TableStatement.find(statement.sql())
+                    .map(TableStatement::condition)
+                    .orElse(statement.sql().expression())
+                    .names());
+        }
+        if (byPosition.stream().anyMatch(each -> each.mayUseTimeAsKey(compared))) {
+            byPosition.forEach(StatementExecutor::encodeTimesAsKeys);
+        }
     }
 
     private CatalogVersion readVersion(List<StatementConfig> statements) throws SQLException {

@@ -6,6 +6,7 @@ import io.effectivelyonce.database.DatabaseException;
 import io.effectivelyonce.jdbc.config.StatementConfig;
 import io.effectivelyonce.jdbc.encoding.KeyType;
 import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
+import io.effectivelyonce.jdbc.sql.TableStatement;
 import io.effectivelyonce.jdbc.statement.AffectedRows;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import java.sql.Connection;
@@ -30,12 +31,12 @@ public final class StatementExecutor {
     private final String sql;
     private final PreparedStatement prepared;
     private final List<String> types;
-    private final ArgumentEncoder encoder;
     private final List<KeyType> sortTypes;
     private final boolean returnsRows;
     private final LoopStatement inLoop;
     private final StatementPlan plan;
     private final CombinedExecution combined;
+    private ArgumentEncoder encoder;
 
     /** Describes and plans the statement. It must be called outside of transactions. */
     StatementExecutor(Connection connection, StatementConfig statement) throws SQLException {
@@ -48,7 +49,7 @@ public final class StatementExecutor {
             prepared.unwrap(PGStatement.class).setPrepareThreshold(0);
         }
         this.types = types(prepared, statement);
-        this.encoder = new ArgumentEncoder(statement, PostgresType.named(connection, types));
+        this.encoder = new ArgumentEncoder(statement, PostgresType.named(connection, types), false);
         this.sortTypes = statement.sortTypes(encoder.types());
         this.returnsRows = returnsRows(connection, sql);
         this.inLoop = LoopStatement.of(statement, types, returnsRows);
@@ -80,6 +81,33 @@ public final class StatementExecutor {
         try (PreparedStatement current = connection.prepareStatement(sql() + "\n")) {
             return !PostgresType.named(connection, types(current, statement)).equals(encoder.types());
         }
+    }
+
+    /**
+     * Returns whether a time that this statement binds may decide which rows are found. That must be assumed if the
+     * statement is no plain INSERT, UPDATE or DELETE.
+     *
+     * @param compared the names of the columns that any of the sink's statements may compare
+     */
+    boolean mayUseTimeAsKey(Set<String> compared) {
+        Set<Integer> times = encoder.timeParameters();
+        if (times.isEmpty()) {
+            return false;
+        }
+        if (plan.target().isEmpty()) {
+            return true;
+        }
+        TargetTable table = plan.target().get();
+        TableStatement plain = TableStatement.find(statement.sql()).orElseThrow();
+        Set<String> columns = plain.columnsFrom(times, table.columns().keySet());
+        return plain.condition().usesAny(times)
+                || !Collections.disjoint(columns, compared)
+                || table.hasKeyIn(columns)
+                || table.foreignKeys().stream().anyMatch(key -> !Collections.disjoint(columns, key.columns()));
+    }
+
+    void encodeTimesAsKeys() {
+        encoder = new ArgumentEncoder(statement, encoder.types(), true);
     }
 
     /** Returns the names and types of the parameters, for error messages. */

@@ -370,7 +370,45 @@ class ValuesIT {
 
         assertThat(postgres.rows("SELECT at::time || ' ' || seen::time FROM readings"))
                 .containsExactly("10:00:00 09:00:00");
-        assertThat(log).containsOnlyOnce("a key seems to have a time zone");
+        assertThat(log).containsOnlyOnce("existing rows may be found by such times");
+    }
+
+    /** An older version has stored the first row's time without its offset. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        UNIQUE           | INSERT INTO slots VALUES (2, :at) ON CONFLICT (at) DO UPDATE SET id = 2        | 2 10
+        UNIQUE           | INSERT INTO slots VALUES (2, :at) ON CONFLICT DO NOTHING                       | 1 10
+        REFERENCES hours | INSERT INTO slots VALUES (2, :at)                                              | 1 10, 2 10
+        NULL             | UPDATE slots SET id = 2 WHERE at = :at                                         | 2 10
+        NULL             | UPDATE slots SET id = 2 WHERE id IN (SELECT id FROM slots WHERE at = :at)      | 2 10
+        NULL             | INSERT INTO slots VALUES (2, :at); UPDATE slots SET id = id + 2 WHERE at = :at | 3 10, 4 10
+        NULL             | INSERT INTO slots AS s VALUES (1, :at) ON CONFLICT (id) DO UPDATE SET id = 2 \
+                           WHERE s.at <= excluded.at                                                      | 2 10
+        NULL             | INSERT INTO slots VALUES (2, :at); DELETE FROM slots WHERE id = 1              | 2 09
+        NULL             | UPDATE slots SET at = :at WHERE id = 1                                         | 1 09
+        """)
+    void keepsLocalTimeThatFindsRows(String constraint, String statements, String expected) {
+        postgres.run("""
+            DROP TABLE IF EXISTS slots, hours;
+            CREATE TABLE hours (at timestamp PRIMARY KEY);
+            CREATE TABLE slots (id int PRIMARY KEY, at timestamp %s);
+            INSERT INTO hours VALUES ('2026-03-24 10:00');
+            INSERT INTO slots VALUES (1, '2026-03-24 10:00')""".formatted(constraint));
+        String[] sql = statements.split("; ", -1);
+        JdbcSinkProperties sink = setup(sql[0]);
+        if (sql.length > 1) {
+            sink.set("statements", "one,two").set("statements.two.sql", sql[1]);
+        }
+
+        String log = LogCapture.during(() -> {
+            try (SinkTaskHarness task = sink.start()) {
+                task.write(event(0, id(0), "X", Map.of("at", "20260324T100000+0100")));
+            }
+        });
+
+        assertThat(String.join(", ", postgres.rows("SELECT id, to_char(at, 'HH24') FROM slots ORDER BY id")))
+                .isEqualTo(expected);
+        assertThat(log.contains("existing rows may be found by such times")).isEqualTo(expected.endsWith("10"));
     }
 
     @Test
@@ -405,6 +443,10 @@ class ValuesIT {
         tsrange   | [2026-03-24T10:00:00Z,)       | 0
         timestamp | Tue, 24 Mar 2026 10:00:00 GMT | 0
         timestamp | 24-Mar-2026 10:00 AM -0000    | 0
+        timestamp | Thurs Mar 26 10:00:00 2026    | 0
+        timestamp | 2026/03/24 10:00 Etc/UTC      | 0
+        timestamp | 2026/03/24 10:00 Etc/GMT-1    | 1
+        timestamp | tomorrow 10:00                | 0
         """)
     void warnsOnceOfIgnoredZone(String type, String text, int warnings) {
         String log = LogCapture.during(() -> assertThat(stored(type, Map.of("v", text), Map.of("v", text)))
