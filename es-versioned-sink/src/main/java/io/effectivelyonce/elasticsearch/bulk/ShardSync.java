@@ -67,7 +67,13 @@ final class ShardSync {
             check.awaitReplicas(sequenceNumbers);
             check.confirmPrimaries();
         }
-        check.overwritesByReason.forEach((reason, operations) -> BulkLog.overwriting(operations, reason));
+        check.overwritesByReason.forEach((reason, operations) -> {
+            if (indices.writesOnce()) {
+                BulkLog.repeating(operations, reason);
+            } else {
+                BulkLog.overwriting(operations, reason);
+            }
+        });
         return new Result(check.durable, check.toRepeat, check.postponed);
     }
 

@@ -161,7 +161,7 @@ public final class FakeElasticsearch implements AutoCloseable {
                     meta.get("_id").asText(),
                     meta.path("version").asLong(),
                     meta.path("version_type").asText()));
-            if (action.equals("index")) {
+            if (!action.equals("delete")) {
                 i++;
             }
         }

@@ -63,6 +63,27 @@ class ReplicatedConflictsTest {
     }
 
     @Test
+    void logsNoOverwritingOfCreatedDocument() throws IOException {
+        Map<String, String> writeOnce = Map.of(
+                "write.method",
+                "create",
+                "version.from",
+                "",
+                "document.id.from",
+                "key",
+                "behavior.on.null.values",
+                "ignore");
+        try (LogCapture log = new LogCapture().withLevel("io.effectivelyonce.elasticsearch.bulk.BulkLog", Level.DEBUG);
+                FakeElasticsearch server =
+                        new FakeElasticsearch(this::answer).withStatistics(() -> FakeElasticsearch.error(403));
+                SinkTaskHarness task = TestConfigs.start(server.url(), writeOnce)) {
+            task.write(topic.product("p1", 5));
+
+            assertThat(log.text()).contains("hasn't shown that the replicas").doesNotContain("Overwriting");
+        }
+    }
+
+    @Test
     void theDocumentIsSentAgainToANewPrimary() throws IOException {
         primaryTerms = new int[] {1, 1, 2};
         assertThat(versionTypes(() -> checkpoint(5))).containsExactly("external", "external", "external");
@@ -91,12 +112,15 @@ class ReplicatedConflictsTest {
                     "{\"items\":[{\"delete\":{\"status\":404,\"_seq_no\":5,\"_primary_term\":" + term
                             + ",\"_shards\":{\"successful\":2}}}]}");
         }
+        long existing = sent.action().equals("create") ? 1 : sent.version();
         return sent.versionType().equals("external_gte")
                 ? FakeElasticsearch.allApplied(bulk)
                 : new Reply(
                         200,
-                        "{\"errors\":true,\"items\":[{\"index\":{\"status\":409,\"error\":{\"shard\":\"0\","
-                                + "\"type\":\"version_conflict_engine_exception\",\"reason\":\"current version [5]\"}}}]}");
+                        "{\"errors\":true,\"items\":[{\"" + sent.action()
+                                + "\":{\"status\":409,\"error\":{\"shard\":\"0\","
+                                + "\"type\":\"version_conflict_engine_exception\",\"reason\":\"current version ["
+                                + existing + "]\"}}}]}");
     }
 
     private Reply checkpoint(int reached) {
