@@ -129,8 +129,9 @@ final class OutboxSession implements AutoCloseable {
             marking.mark(
                     outbox, batch, marking.findable(outbox, committed.get().sent(state.rows(connection, batch))), true);
         } else {
-            // so that a role that can't mark fails before it publishes
+            // A role that can't mark, or an order column that can't be sorted, fails the task before it publishes.
             outbox.marker().mark(connection, ReadRows.NONE);
+            outbox.read(connection, events.rowSchema(), 0);
         }
         state.removeAbandoned(connection);
         for (Note note : Note.values()) {

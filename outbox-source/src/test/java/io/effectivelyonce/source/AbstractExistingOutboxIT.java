@@ -431,6 +431,16 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
         assertThat(advice(options)).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"__version int, __order0 int", "__n int, __table int, __row int"})
+    void acceptsColumnsNamedLikeAliases(String columns) throws Exception {
+        run("create table outbox_event (id int primary key, type text, created_at int, published_at {time}, " + columns
+                + ")");
+        run("insert into outbox_event (id, type, created_at) values (1, 'b', 2), (2, 'a', 1)");
+
+        assertThat(publish("type", follow("out of order"))).containsExactly("a", "b");
+    }
+
     @Test
     void warnsOfSerialIdsWithWorkingRemedy() throws Exception {
         run("""

@@ -69,6 +69,7 @@ class PostgresSourceIT extends AbstractSourceIT {
     @ParameterizedTest
     @CsvSource({
         "6, 294276-12-31 23:59:59.999999, 9223372036854775807",
+        "6, 0001-02-29 00:00:00.5 BC, -62162121599500000",
         "3, infinity, 9223372036854775807",
         "3, -infinity, -9223372036854775808"
     })
@@ -77,6 +78,51 @@ class PostgresSourceIT extends AbstractSourceIT {
         postgres.run("insert into outbox_event (type, valid_until) values ('a', '" + time + "')");
         try (SourceHarness source = start()) {
             assertThat(source.awaitRecords().get(0).value().toString()).contains("valid_until=" + published);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0001-02-29 BC, -719469", "5874897-12-31, 2145042905", "-infinity, -2147483648"})
+    void publishesExtremeDate(String date, int published) throws Exception {
+        postgres.run("alter table outbox_event add valid_until date default '" + date + "'");
+        insert("a");
+        try (SourceHarness source = start()) {
+            List<SourceRecord> records = source.awaitRecords();
+            source.confirm(records);
+
+            assertThat(records.get(0).value().toString()).contains("valid_until=" + published);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            timestamp(0)   | 294276-12-31 23:59:59.999999    | id
+            timestamp(0)   | 294276-12-31 23:59:59.999999    | odd
+            timestamptz(5) | 294276-12-31 23:59:59.999999+00 | id, odd
+            timestamp(0)[] | {294276-12-31 23:59:59.999999}  | odd
+            int[]          | {1,NULL}                        | odd
+            text[]         | {{a},{b}}                       | id, odd
+            pair           | (1,)                            | odd
+            pair           | (1,a)                           | id, odd
+            """)
+    void sortsAndMarksByOddColumn(String type, String value, String key) throws Exception {
+        postgres.run("""
+                create type pair as (n int, name text);
+                alter table outbox_event drop constraint outbox_event_pkey, add odd %s, add primary key (%s);
+                insert into outbox_event (type, odd) values ('a', '%s')""".formatted(type, key, value));
+        try (SourceHarness source = start("order.column", "odd")) {
+            assertThat(source.drain()).containsExactly("a");
+        }
+        assertThat(unpublished()).isEmpty();
+    }
+
+    @Test
+    void refusesUnsortableOrderColumn() {
+        postgres.run("alter table outbox_event alter payload type json");
+
+        assertThat(tableProblem("order.column", "payload")).contains("ordering operator for type json");
+        try (SourceHarness source = start("order.column", "payload")) {
+            assertThatThrownBy(source::poll).hasMessageContaining("42883");
         }
     }
 

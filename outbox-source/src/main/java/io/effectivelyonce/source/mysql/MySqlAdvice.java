@@ -29,8 +29,8 @@ record MySqlAdvice(OutboxTable<MySqlColumn> table, Indexes indexes, boolean dele
             + " SET TRANSACTION ISOLATION LEVEL READ COMMITTED; ";
 
     private static final String NUMBER_ROWS =
-            "UPDATE %1$s JOIN (SELECT %3$s, row_number() OVER (ORDER BY %4$s) AS __n FROM %1$s"
-                    + " WHERE %2$s <= 0 AND %5$s) numbered USING (%3$s) SET %2$s = -cast(__n AS signed)";
+            "UPDATE %1$s JOIN (SELECT %3$s, row_number() OVER (ORDER BY %4$s) AS %6$s FROM %1$s"
+                    + " WHERE %2$s <= 0 AND %5$s) numbered USING (%3$s) SET %2$s = -cast(%6$s AS signed)";
 
     @Override
     public String addSerial(String column) {
@@ -44,7 +44,8 @@ record MySqlAdvice(OutboxTable<MySqlColumn> table, Indexes indexes, boolean dele
                         column,
                         table.keySql(),
                         backwards,
-                        table.rows().pending());
+                        table.rows().pending(),
+                        table.freeName("__n"));
     }
 
     @Override

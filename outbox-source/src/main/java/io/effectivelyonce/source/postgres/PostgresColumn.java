@@ -10,7 +10,13 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.time.format.SignStyle;
+import java.time.temporal.ChronoField;
 import java.time.temporal.ChronoUnit;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
@@ -34,6 +40,16 @@ record PostgresColumn(
         boolean isSerial,
         boolean isSetByDatabase)
         implements Column {
+    /** The server's text of a date or a timestamp. The driver's own parser fails for a leap day before the year 1. */
+    private static final DateTimeFormatter TIME = new DateTimeFormatterBuilder()
+            .appendValue(ChronoField.YEAR_OF_ERA, 4, 7, SignStyle.NOT_NEGATIVE)
+            .appendPattern("-MM-dd[ HH:mm:ss]")
+            .appendFraction(ChronoField.NANO_OF_SECOND, 0, 6, true)
+            .parseDefaulting(ChronoField.HOUR_OF_DAY, 0)
+            .optionalStart()
+            .appendText(ChronoField.ERA, Map.of(0L, " BC"))
+            .toFormatter(Locale.ROOT);
+
     @Override
     public String sql() {
         return POSTGRES.quoted(name);
@@ -75,9 +91,14 @@ record PostgresColumn(
         return "?::text::" + (type.equals("bpchar") || type.equals("varchar") ? type : declared);
     }
 
+    /**
+     * A column with fewer than six digits rounds the last timestamp up to a time that the server doesn't accept as
+     * input. The cast to the declared type repeats that rounding.
+     */
     @Override
-    public Object keyArgument(String text) {
-        return text;
+    public String keyArgument(String text) {
+        boolean hasTimestamps = isTimestamp() || type.startsWith("_timestamp");
+        return hasTimestamps ? text.replace("294277-01-01 00:00:00", "294276-12-31 23:59:59.999999") : text;
     }
 
     @Override
@@ -137,8 +158,11 @@ record PostgresColumn(
             return "coalesce(to_char(%1$s, 'YYYY-MM-DD\"T\"HH24:MI:SS%2$s\"Z\"'), %1$s::text)"
                     .formatted(sql(), fraction);
         }
-        // a cast would remove the padding of char(n)
-        return schema().type() == Schema.Type.STRING && !type.equals("bpchar") ? sql() + "::text" : sql();
+        return switch (type) {
+            case "bpchar" -> sql(); // A cast would remove the padding.
+            case "date", "timestamp" -> sql() + "::text";
+            default -> schema().type() == Schema.Type.STRING ? sql() + "::text" : sql();
+        };
     }
 
     /** An expression for the size of the selected value. */
@@ -182,9 +206,17 @@ record PostgresColumn(
         return switch (type) {
             case "int2" -> row.getShort(index);
             case "bytea" -> ByteBuffer.wrap((byte[]) value);
-            case "date" -> days(row.getObject(index, LocalDate.class));
-            case "timestamp" -> sinceEpoch(row.getObject(index, LocalDateTime.class));
+            case "date" -> days(time((String) value).toLocalDate());
+            case "timestamp" -> sinceEpoch(time((String) value));
             default -> value;
+        };
+    }
+
+    private static LocalDateTime time(String text) {
+        return switch (text) {
+            case "infinity" -> LocalDateTime.MAX;
+            case "-infinity" -> LocalDateTime.MIN;
+            default -> LocalDateTime.parse(text, TIME);
         };
     }
 

@@ -41,12 +41,20 @@ final class PostgresMarker implements RowMarker {
                 ? "DELETE FROM " + name
                 : "UPDATE " + name + " SET " + table.rows().marking();
         this.selectKeys = "SELECT " + table.keySelected() + " FROM " + name;
-        String arrays = table.key().stream()
-                .map(column -> "?::text[]::" + column.declared() + "[]")
-                .collect(joining(", "));
-        this.hasKey = table.key().size() == 1
-                ? " WHERE " + table.keySql() + " = ANY (" + arrays + ") AND "
-                : " WHERE (" + table.keySql() + ") IN (SELECT * FROM unnest(" + arrays + ")) AND ";
+        this.hasKey = " WHERE (" + table.keySql() + ") " + amongKeys(table.key()) + " AND ";
+    }
+
+    /**
+     * The comparison with the keys, which arrive as an array of texts for each column. The general form casts each text
+     * by itself, because there are no arrays of arrays, and because unnest would split a composite value.
+     */
+    private static String amongKeys(List<PostgresColumn> key) {
+        if (key.size() == 1 && !key.get(0).declared().endsWith("[]")) {
+            return "= ANY (?::text[]::" + key.get(0).declared() + "[])";
+        }
+        return key.stream()
+                .map(column -> "unnest(?::text[])::" + column.declared())
+                .collect(joining(", ", "IN (SELECT ", ")"));
     }
 
     /**
@@ -108,6 +116,9 @@ final class PostgresMarker implements RowMarker {
 
     private Stream<String[]> arrays(List<List<String>> keys) {
         return IntStream.range(0, table.key().size())
-                .mapToObj(column -> keys.stream().map(key -> key.get(column)).toArray(String[]::new));
+                .mapToObj(column -> keys.stream()
+                        .map(key -> key.get(column))
+                        .map(table.key().get(column)::keyArgument)
+                        .toArray(String[]::new));
     }
 }

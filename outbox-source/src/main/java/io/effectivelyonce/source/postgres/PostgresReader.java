@@ -22,8 +22,8 @@ final class PostgresReader {
     private static final String QUERY = """
             SELECT %1$s FROM (
               SELECT *, %2$s AS bytes, sum((%2$s)::float8) OVER (ORDER BY %3$s ROWS UNBOUNDED PRECEDING) AS total FROM (
-                SELECT %3$s, __version, %4$s FROM (
-                  SELECT %5$s, xmin::text AS __version, * FROM %6$s WHERE %7$s ORDER BY %3$s LIMIT ?) unpublished OFFSET 0
+                SELECT %3$s, %9$s, %4$s FROM (
+                  SELECT %5$s, xmin::text AS %9$s, * FROM %6$s WHERE %7$s ORDER BY %3$s LIMIT ?) unpublished OFFSET 0
               ) converted
             ) measured WHERE total - bytes <= %8$s ORDER BY %3$s""";
 
@@ -46,8 +46,9 @@ final class PostgresReader {
         if (table.order().isSerial() || table.key().equals(List.of(table.order()))) {
             return List.of(order);
         }
+        // date_trunc would fail for the last timestamp, if the column has rounded it up.
         String transaction = table.order().isTimestamp()
-                ? "CASE WHEN date_trunc('milliseconds', %1$s) = %1$s THEN -age(xmin) END".formatted(order)
+                ? "CASE WHEN date_part('microseconds', " + order + ")::int % 1000 > 0 THEN NULL ELSE -age(xmin) END"
                 : "-age(xmin)";
         return table.serial()
                 .map(serial -> List.of(order, serial.sql()))
@@ -72,14 +73,17 @@ final class PostgresReader {
         List<String> digested = compared.stream()
                 .map(column -> values.get(table.columns().indexOf(column)))
                 .toList();
-        results.add("bytes, age, __version").add(ifItFits(PostgresMarker.digest(digested)));
+        // The version and the sort keys are selected beside the table's own columns, so their names must differ.
+        String version = table.freeName("__version");
+        results.add("bytes, age").add(version).add(ifItFits(PostgresMarker.digest(digested)));
         values.forEach(value -> results.add(ifItFits(value)));
         StringJoiner order = new StringJoiner(", ");
         StringJoiner sorted = new StringJoiner(", ");
         List<String> sortKeys = sortKeys(table);
         for (int i = 0; i < sortKeys.size(); i++) {
-            order.add("__order" + i);
-            sorted.add(sortKeys.get(i) + " AS __order" + i);
+            String alias = table.freeName("__order" + i);
+            order.add(alias);
+            sorted.add(sortKeys.get(i) + " AS " + alias);
         }
         return QUERY.formatted(
                 results,
@@ -89,7 +93,8 @@ final class PostgresReader {
                 sorted,
                 table.name().sql(),
                 table.rows().waiting(),
-                maxBytes);
+                maxBytes,
+                version);
     }
 
     private String ifItFits(String value) {
