@@ -25,6 +25,27 @@
       <artifactId>outbox-smt</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <!-- One benchmark runs the tasks of the sinks in its own JVM. -->
+    <dependency>
+      <groupId>io.effectivelyonce</groupId>
+      <artifactId>dedupe-jdbc-sink</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.effectivelyonce</groupId>
+      <artifactId>es-versioned-sink</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.effectivelyonce</groupId>
+      <artifactId>idempotent-http-sink</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.effectivelyonce</groupId>
+      <artifactId>smtp-sink</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <!-- the transform that outbox-smt is compared with -->
     <dependency>
       <groupId>io.debezium</groupId>

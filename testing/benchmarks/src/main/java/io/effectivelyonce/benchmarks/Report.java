@@ -84,6 +84,10 @@ public final class Report {
                 .toArray());
     }
 
+    public static double median(List<Double> all) {
+        return median(sorted(all));
+    }
+
     private static double median(double[] sorted) {
         return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
     }

@@ -1,0 +1,80 @@
+package io.effectivelyonce.benchmarks.values;
+
+import io.effectivelyonce.elasticsearch.VersionedElasticsearchSinkTask;
+import io.effectivelyonce.http.IdempotentHttpSinkTask;
+import io.effectivelyonce.jdbc.DedupeJdbcSinkTask;
+import io.effectivelyonce.localstack.database.Database;
+import io.effectivelyonce.localstack.database.DatabaseServer;
+import io.effectivelyonce.localstack.mail.Mailpit;
+import io.effectivelyonce.sink.task.DetachedTask;
+import io.effectivelyonce.smtp.SmtpSinkTask;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Starts the task of each sink, with options that use the fields of the {@link Examples}. */
+final class Sinks {
+    private Sinks() {}
+
+    static DetachedTask jdbc(DatabaseServer server) throws SQLException {
+        Database database = server.database("shop");
+        database.run(
+                "CREATE TABLE orders (id bigint PRIMARY KEY, version bigint, amount int, paid timestamp, note json)");
+        Map<String, String> config = common();
+        config.put("connection.url", database.jdbcUrl());
+        config.put("connection.user", server.user());
+        config.put("connection.password", server.password());
+        config.put("offsets.mode", "none");
+        config.put("insert.mode", "upsert");
+        config.put("pk.mode", "record_value");
+        config.put("pk.fields", "id");
+        config.put("version.from", "value.version");
+        config.put("version.column", "version");
+        config.put("auto.evolve", "true");
+        return new DetachedTask(new DedupeJdbcSinkTask(), config);
+    }
+
+    static DetachedTask search(String url) {
+        Map<String, String> config = common();
+        config.put("connection.url", url);
+        config.put("document.id.from", "value.id");
+        config.put("version.from", "value.version");
+        return new DetachedTask(new VersionedElasticsearchSinkTask(), config);
+    }
+
+    static DetachedTask http(String url) {
+        Map<String, String> config = withTemplate();
+        config.put("http.api.url", url);
+        config.put("idempotency.key.header", "Idempotency-Key");
+        config.put("request.body", "{\"text\": \"${template.text}\"}");
+        return new DetachedTask(new IdempotentHttpSinkTask(), config);
+    }
+
+    static DetachedTask smtp(Mailpit mailpit, DatabaseServer server) {
+        Map<String, String> config = withTemplate();
+        config.put("smtp.host", mailpit.host());
+        config.put("smtp.port", Integer.toString(mailpit.port()));
+        config.put("smtp.security", "none");
+        config.put("mail.from", "shop@example.com");
+        config.put("mail.to", "ann@example.com");
+        config.put("mail.subject", "Your order");
+        config.put("behavior.on.unknown", "fail");
+        config.put("delivery.table", "deliveries");
+        config.put("delivery.connection.url", server.database("mails").jdbcUrl());
+        config.put("delivery.connection.user", server.user());
+        config.put("delivery.connection.password", server.password());
+        return new DetachedTask(new SmtpSinkTask(), config);
+    }
+
+    private static Map<String, String> withTemplate() {
+        Map<String, String> config = common();
+        config.put("event.id.from", "value.id");
+        config.put("event.id.type", "text");
+        config.put("template.text", "Version {{version}}: {{amount?}} {{paid?}} {{note?}}");
+        return config;
+    }
+
+    private static Map<String, String> common() {
+        return new HashMap<>(Map.of("name", "values", "topics", Examples.TOPIC));
+    }
+}
