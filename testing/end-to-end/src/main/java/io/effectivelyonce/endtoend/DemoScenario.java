@@ -18,7 +18,7 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
@@ -48,9 +48,6 @@ final class DemoScenario {
         this.progress = progress;
     }
 
-    /** A fault that strikes when there is this number of invoices. */
-    private record Step(long invoices, Runnable action) {}
-
     /**
      * Runs the demo on a pipeline that was just started. {@code began} is the {@link System#nanoTime()} from which the
      * duration is counted.
@@ -68,12 +65,9 @@ final class DemoScenario {
             progress.tell("Placing " + orders + " orders");
             try (ShopRun run = ShopRun.ofDemo(environment, orders, random)) {
                 Faults faults = new Faults(run, outcomes);
-                for (Step step : steps(faults)) {
-                    await(run, () -> invoiced() >= step.invoices(), () -> missing(step.invoices()));
-                    step.action().run();
-                }
-                await(run, () -> invoiced() >= orders - 1 && run.load().hasReachedLimit(), () -> missing(orders - 1));
-                strikeAtTheEnd(run, faults);
+                strikeDuringOrders(run, schedule(faults));
+                // Hardly any newer version follows these events, so a sink that applied them would stay wrong.
+                faults.republish(", late");
                 progress.tell("Placing the last order");
                 run.load().close();
                 progress.tell("Waiting until nothing moves any more");
@@ -132,7 +126,7 @@ final class DemoScenario {
         }
 
         void killWorker() {
-            progress.tell("Killing the worker (SIGKILL)");
+            progress.tell("Killing the worker (SIGKILL) at order " + run.load().placed());
             strike(new KillWorker(0, Duration.ZERO));
             kills++;
         }
@@ -143,6 +137,16 @@ final class DemoScenario {
                 strike(new ResetToBeginning(sink));
                 resets++;
             }
+        }
+
+        /** Kills the worker while the sinks read their topics again. The orders wait for the replay to begin. */
+        void killDuringReplay() {
+            run.load().pause();
+            long middle = count("invoices_naive") + (long) (invoiced() * random.nextDouble());
+            resetOffsets();
+            run.load().resume();
+            await(run, () -> count("invoices_naive") >= middle, () -> "the control has not read its topic again");
+            killWorker();
         }
 
         void republish(String when) {
@@ -159,38 +163,31 @@ final class DemoScenario {
         }
     }
 
-    /**
-     * Distributes the faults at random: the kills and the repetitions one in each third of the orders, the reset of the
-     * offsets near the middle.
-     */
-    private List<Step> steps(Faults faults) {
-        List<Step> steps = new ArrayList<>();
-        for (int i = 0; i < KILLS; i++) {
-            steps.add(new Step(between(i, i + 1, KILLS), faults::killWorker));
-        }
-        for (int i = 0; i < REPETITIONS; i++) {
-            steps.add(new Step(between(i, i + 1, REPETITIONS), () -> faults.republish("")));
-        }
-        steps.add(new Step(between(1, 3, 4), faults::resetOffsets));
-        steps.sort(Comparator.comparingLong(Step::invoices));
-        return steps;
-    }
-
-    /** A random number of invoices between two fractions of the orders. */
-    private long between(int from, int to, int parts) {
-        return (long) (orders * (from + random.nextDouble() * (to - from)) / parts);
+    /** The kills and repetitions in a random order, with a reset of the offsets in the middle and at the end. */
+    private List<Runnable> schedule(Faults faults) {
+        List<Runnable> schedule = new ArrayList<>();
+        schedule.addAll(Collections.nCopies(KILLS, faults::killWorker));
+        schedule.addAll(Collections.nCopies(REPETITIONS, () -> faults.republish("")));
+        Collections.shuffle(schedule, random);
+        schedule.add(schedule.size() / 2, faults::resetOffsets);
+        schedule.add(faults::killDuringReplay);
+        return schedule;
     }
 
     /**
-     * The faults after the invoices of all orders but the last one have arrived: old versions are published again, all
-     * sinks read their topics again, and the worker is killed while they do.
+     * Gives each fault an equal share of the orders, and strikes in the first half of that share. The next share waits
+     * for the invoices, because a slow restart of the worker would otherwise leave no orders for the later faults.
      */
-    private void strikeAtTheEnd(ShopRun run, Faults faults) {
-        faults.republish(", late");
-        long middle = count("invoices_naive") + (long) (orders * random.nextDouble());
-        faults.resetOffsets();
-        await(run, () -> count("invoices_naive") >= middle, () -> "the control has not read its topic again");
-        faults.killWorker();
+    private void strikeDuringOrders(ShopRun run, List<Runnable> schedule) {
+        for (int i = 0; i < schedule.size(); i++) {
+            long begin = run.load().placed();
+            long end = (long) Math.ceil((orders - 1.0) * (i + 1) / schedule.size());
+            long due = begin + (long) ((end - begin) * random.nextDouble(0.2, 0.5));
+            run.load().setLimit(end);
+            await(run, () -> run.load().placed() >= due, () -> "the shop has not placed " + due + " orders");
+            schedule.get(i).run();
+            await(run, () -> invoiced() >= end, () -> missing(end));
+        }
     }
 
     private long invoiced() {

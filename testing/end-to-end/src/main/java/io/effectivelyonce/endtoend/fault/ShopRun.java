@@ -29,10 +29,8 @@ import java.util.concurrent.TimeUnit;
  * have recovered yet.
  */
 public final class ShopRun implements AutoCloseable {
-    /**
-     * The demo places its orders over about this time, whatever their number, so that the faults have time to strike.
-     */
-    private static final Duration DEMO = Duration.ofSeconds(45);
+    /** The demo's orders flow for about this time in all, whatever their number. */
+    private static final Duration DEMO = Duration.ofSeconds(20);
     /** The longest time between two actions. With few orders, the demo is therefore shorter. */
     private static final Duration LONGEST_PAUSE = Duration.ofMillis(50);
 
@@ -58,7 +56,7 @@ public final class ShopRun implements AutoCloseable {
         load = new LoadGenerator(environment.pipeline().shop(), workload, pause, limit);
     }
 
-    /** Places this number of orders, the last one when the load is closed. */
+    /** Sets the pace for this number of orders. They begin when the caller raises the limit of the load. */
     public static ShopRun ofDemo(Environment environment, int orders, Random random) {
         Duration pause = Duration.ofNanos((long) (DEMO.toNanos() / (orders * ACTIONS_PER_ORDER)));
         return new ShopRun(
@@ -66,7 +64,7 @@ public final class ShopRun implements AutoCloseable {
                 // the shipped sink doesn't delete documents of products
                 WorkloadGenerator.withoutSeasons(random),
                 pause.compareTo(LONGEST_PAUSE) < 0 ? pause : LONGEST_PAUSE,
-                orders - 1);
+                0);
     }
 
     /** Places orders until the load is closed, with this time from one action of the shop to the next. */

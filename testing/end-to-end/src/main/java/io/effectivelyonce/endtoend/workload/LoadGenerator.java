@@ -20,7 +20,6 @@ public final class LoadGenerator implements AutoCloseable {
     private final Database database;
     private final WorkloadGenerator workload;
     private final Duration pause;
-    private final long limit;
     private final Thread thread = new Thread(this::run, "load-generator");
     /** Held during each action and while the load is paused. */
     private final Semaphore permission = new Semaphore(1, true);
@@ -30,13 +29,14 @@ public final class LoadGenerator implements AutoCloseable {
     private final AtomicLong orders = new AtomicLong();
     private boolean paused;
     private Shop shop;
+    private volatile long limit;
     private volatile RuntimeException failure;
 
     /**
      * Starts the load.
      *
      * @param pause the time from one action to the next
-     * @param limit the number of orders after which the load stops, except for the last order when this is closed
+     * @param limit the number of orders after which the load waits for a higher limit, or for {@link #close}
      */
     public LoadGenerator(Database database, WorkloadGenerator workload, Duration pause, long limit) {
         this.database = database;
@@ -75,10 +75,15 @@ public final class LoadGenerator implements AutoCloseable {
         return committed.get();
     }
 
-    /** Whether all orders except for the last one were placed. */
-    public boolean hasReachedLimit() {
+    /** Lets the load go on up to this number of orders. */
+    public void setLimit(long limit) {
+        this.limit = limit;
+    }
+
+    /** How many orders were placed so far. */
+    public long placed() {
         requireNoFailure();
-        return orders.get() >= limit;
+        return orders.get();
     }
 
     private void requireNoFailure() {
@@ -90,17 +95,18 @@ public final class LoadGenerator implements AutoCloseable {
     private void run() {
         try {
             long next = System.nanoTime();
-            while (!isClosing(next) && orders.get() < limit) {
+            while (!isClosing(next)) {
                 permission.acquireUninterruptibly();
                 try {
-                    carryOut(workload.next());
+                    if (orders.get() < limit) {
+                        carryOut(workload.next());
+                    }
                 } finally {
                     permission.release();
                 }
                 // delays are not made up for; otherwise there would be a burst of actions after an outage
                 next = Math.max(next + pause.toNanos(), System.nanoTime());
             }
-            closing.await();
             carryOut(workload.pay());
             carryOut(workload.changePrice());
         } catch (InterruptedException e) {
