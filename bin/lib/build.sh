@@ -7,9 +7,9 @@ maven() {
   "$(command -v mvn || echo "$root/mvnw")" --batch-mode --no-transfer-progress --file "$root/pom.xml" "$@"
 }
 
-# Passes on the lines that BuildProgress prints. A build that prints none has not failed.
+# Passes on the lines that BuildProgress prints, without Maven's colour codes. A build that prints none has not failed.
 only_progress() {
-  grep --line-buffered '[0-9]  building$' || true
+  grep --line-buffered --only-matching '[ 0-9][0-9]:[0-9]*  building$' || true
 }
 
 # Builds a module and the modules that it needs, unless no source and no POM is newer than the last build.
