@@ -37,8 +37,8 @@ enum Way {
             case ROWS -> table;
             case ROWS_AND_DELETES -> table + DELETES;
             case SOFT_DELETES -> table + DELETES + SOFT;
-            // the versions of deleted rows can't be kept for such a collation
-            case VERSIONS_AND_DELETES -> table + DELETES + VERSIONED + (type.endsWith("loose") ? SOFT : "");
+            // The table deleted_rows can't tell that two spellings of such a key are equal.
+            case VERSIONS_AND_DELETES -> table + DELETES + VERSIONED + (type.matches(".*loose|interval") ? SOFT : "");
             case VERSIONS -> table + VERSIONED;
             case SUMS_AND_DELETES ->
                 "A: INSERT INTO stock (k, n) VALUES ($k, :q) "
