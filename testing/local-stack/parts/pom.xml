@@ -93,6 +93,10 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.9.0</version>
+          <configuration>
+            <!-- A released jar never changes. If Maven has downloaded it again, another copy would only cause a warning. -->
+            <overWriteIfNewer>false</overWriteIfNewer>
+          </configuration>
         </plugin>
         <plugin>
           <!-- There is no code here, but spotless:apply must find its plugin in every module. -->
