@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.effectivelyonce.sink.simulation.Simulation;
 import io.effectivelyonce.sink.simulation.WithoutLog;
+import io.effectivelyonce.sink.testing.RandomRuns;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -18,11 +19,15 @@ class SimulationTest {
     static final long FIRST_OF_BUILD = USUAL_SEED * SEEDS_APART;
     static final int RUNS = 250;
 
+    /** The rarest of the required cases occurs in about one run of 60, so some seeds would miss it in fewer runs. */
+    private static final int RUNS_WITH_SEED = 1_000;
+
     private static final long FIRST = Long.getLong("seed", USUAL_SEED) * SEEDS_APART;
 
     @Test
     void theGuaranteesHoldInEveryRun() {
-        Map<String, Long> seen = Simulation.runAll("bin/simulate --sink http", Scenario::random, FIRST, RUNS);
+        Map<String, Long> seen = Simulation.runAll(
+                "bin/simulate --sink http", Scenario::random, FIRST, RandomRuns.count(RUNS, RUNS_WITH_SEED));
 
         assertThat(seen)
                 .as("the faults")
