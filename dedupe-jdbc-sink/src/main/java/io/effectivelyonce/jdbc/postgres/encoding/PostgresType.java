@@ -108,6 +108,11 @@ public record PostgresType(String name, boolean partOfKey) implements ColumnType
                                     + " 2026-03-04T10:00:00+01:00, or use a type with time zone, which a range needs in"
                                     + " any case.");
         }
+        if (encoded != null && ZonedText.misreadsOffset(encoded, this)) {
+            warnings.accept("a text has an offset after GMT or UTC. The database reads GMT+01:00 as one hour west of"
+                    + " Greenwich, and GMT+0100 as 100 hours, so it probably stores a wrong time. Send each time as"
+                    + " in 2026-03-04T10:00:00+01:00.");
+        }
         return encoded;
     }
 

@@ -30,6 +30,9 @@ final class ZonedText {
     private static final Set<String> WITHOUT_ZONE =
             Set.of("timestamp", "time", "tsrange", "tsmultirange", "_timestamp", "_time", "_tsrange");
 
+    private static final Set<String> WITH_ZONE =
+            Set.of("timestamptz", "timetz", "tstzrange", "tstzmultirange", "_timestamptz", "_timetz", "_tstzrange");
+
     /** No time is longer, and the limit keeps the search for its parts quick. */
     private static final int LONGEST_TIME = 100;
 
@@ -72,6 +75,9 @@ final class ZonedText {
             "(?i)(?<![a-z])(?!(?:" + WEEKDAYS + "|(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*+"
                     + "|t|j|z|zulu|ut|etc|utc|gmt|am|pm|ad|bc|at|infinity|epoch|allballs"
                     + "|now|today|tomorrow|yesterday|null|empty)(?![a-z]))[a-z]");
+
+    /** A name such as Etc/GMT-1 isn't matched, because the server reads it as its producer does. */
+    private static final Pattern OFFSET_AFTER_GMT = Pattern.compile("(?<!/)(?:GMT|UTC)[+-][0:]{0,8}[1-9]");
 
     private ZonedText() {}
 
@@ -128,6 +134,16 @@ final class ZonedText {
         return WITHOUT_ZONE.contains(type.name())
                 && !isUsual(encoded)
                 && (OFFSET.matcher(encoded).find() || ZONE_NAME.matcher(encoded).find());
+    }
+
+    /**
+     * Returns whether a type with time zone would read the text's offset by the rules of POSIX. Such a text is not
+     * corrected, because existing rows may be found by the time that the server has made of it.
+     */
+    static boolean misreadsOffset(String encoded, PostgresType type) {
+        return WITH_ZONE.contains(type.name())
+                && (encoded.contains("GMT") || encoded.contains("UTC"))
+                && OFFSET_AFTER_GMT.matcher(encoded).find();
     }
 
     /**

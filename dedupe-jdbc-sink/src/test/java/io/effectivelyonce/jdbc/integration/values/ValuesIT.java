@@ -456,4 +456,23 @@ class ValuesIT {
         assertThat(log.lines().filter(line -> line.contains("time zone that the sink can't read")))
                 .hasSize(warnings);
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        timestamptz | Tue Mar 24 2026 10:00:00 GMT+0100 | 2026-03-28 14:00:00 | 1
+        timestamptz | 2026-03-24 10:00:00 UTC+01:00     | 2026-03-24 11:00:00 | 1
+        tstzrange   | [2026-03-24 10:00:00 GMT-1,)      | 2026-03-24 09:00:00 | 1
+        timestamptz | Tue Mar 24 2026 10:00:00 GMT+0000 | 2026-03-24 10:00:00 | 0
+        timestamptz | 2026-03-24 10:00:00 Etc/GMT-1     | 2026-03-24 09:00:00 | 0
+        timestamptz | 2026-03-24T10:00:00+01:00         | 2026-03-24 09:00:00 | 0
+        timestamp   | Tue Mar 24 2026 10:00:00 GMT+0100 | 2026-03-24 09:00:00 | 0
+        """)
+    void warnsOnceOfMisreadOffset(String type, String text, String inUtc, int warnings) {
+        String log = LogCapture.during(() -> assertThat(stored(type, Map.of("v", text), Map.of("v", text)))
+                .hasSize(2)
+                .allMatch(time -> time.contains(inUtc)));
+
+        assertThat(log.lines().filter(line -> line.contains("an offset after GMT")))
+                .hasSize(warnings);
+    }
 }
