@@ -109,6 +109,9 @@ class ProgressTest {
     /**
      * Such a record pauses the others at first, and again after a restart, but on a topic that has been quiet at most
      * one good record waits for one pause.
+     *
+     * <p>Between pauses, new records and retries take turns. So each throttled record can cause two pauses before the
+     * first good record is tried. A success lets only one of them wait alone, so each further one can cause two more.
      */
     @ParameterizedTest
     @CsvSource({
@@ -131,10 +134,11 @@ class ProgressTest {
         run.failingStatus = status;
         run.retryAfter = retryAfter;
         run.addFailing(throttled, FOREVER);
+        int mostPauses = 2 * throttled + 2 * (throttled - 1);
         run.run(() -> {
             for (int start = 0; start < 2; start++) {
                 run.addGood(300);
-                run.requireGoodSentWithin(Duration.ofSeconds(70L * throttled));
+                run.requireGoodSentWithin(Duration.ofSeconds(35L * mostPauses));
                 int delayed = 0;
                 for (int n = 0; n < 5; n++) {
                     run.pass(Duration.ofSeconds(100));
