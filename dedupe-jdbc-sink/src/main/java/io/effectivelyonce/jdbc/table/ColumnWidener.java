@@ -9,6 +9,7 @@ import io.effectivelyonce.jdbc.config.TableModeOptions;
 import io.effectivelyonce.jdbc.row.ColumnValue;
 import io.effectivelyonce.jdbc.row.RowChange;
 import io.effectivelyonce.jdbc.table.TableDefinition.ColumnShape;
+import io.effectivelyonce.sink.RecordException;
 import java.sql.SQLException;
 import java.util.Collections;
 import java.util.HashSet;
@@ -25,6 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ColumnWidener {
     private static final Logger LOG = LoggerFactory.getLogger(ColumnWidener.class);
+    private static final String NUMBER_OUT_OF_RANGE = "22003";
 
     private final TableModeContext access;
     private final SchemaEvolver evolver;
@@ -38,6 +40,12 @@ final class ColumnWidener {
      * narrowed.
      */
     private final Set<RowChange> stale = Collections.newSetFromMap(new WeakHashMap<>());
+
+    /**
+     * The ALTER TABLE statements that failed because a stored number doesn't fit the new type. They aren't run again,
+     * because each attempt copies the table up to that row.
+     */
+    private final Set<String> outOfRange = new HashSet<>();
 
     private record Widening(String column, String type) {}
 
@@ -97,6 +105,7 @@ final class ColumnWidener {
      *
      * @return whether a column was altered, so that the table's definition has to be read again
      * @throws DatabaseException if the sink may not or can't widen the column
+     * @throws RecordException if no type holds both a new number and the stored ones
      */
     boolean widen(TableName name, TableDefinition table, List<RowChange> changes)
             throws SQLException, DatabaseException {
@@ -118,23 +127,30 @@ final class ColumnWidener {
 
     private void alter(TableName name, TableDefinition table, Widening widening)
             throws SQLException, DatabaseException {
+        String statement = statement(table, widening);
+        if (outOfRange.contains(statement)) {
+            throw tooManyDigits(name, widening);
+        }
         String obstacle = TableModeOptions.AUTO_EVOLVE + " is false";
         String byHand = access.readAndRollBack(
                 () -> evolver.manualWideningSql(access.connection(), table, widening.column(), widening.type()));
         String remedy = "widen it with: ";
         if (config.evolve()) {
             try {
-                evolver.alterColumn(
-                        name, widening.column(), table.column(widening.column()), statement(table, widening));
+                evolver.alterColumn(name, widening.column(), table.column(widening.column()), statement);
                 return;
             } catch (SQLException e) {
+                if (NUMBER_OUT_OF_RANGE.equals(e.getSQLState())) {
+                    outOfRange.add(statement);
+                    throw tooManyDigits(name, widening);
+                }
                 DatabaseException failure = SqlStateClassifier.ofStatement(access.kind(), "widening it", e);
                 // The server's message is shown unless an existing row caused the error, because it would then quote
                 // that row.
                 boolean quotesRow = failure.kind() == DatabaseException.Kind.RECORD;
                 obstacle = (quotesRow ? failure : SqlStateClassifier.beforeAnyRecord(access.kind(), "widening it", e))
                         .getMessage();
-                if (byHand.equals(statement(table, widening)) && failure.kind() != DatabaseException.Kind.ENVIRONMENT) {
+                if (byHand.equals(statement) && failure.kind() != DatabaseException.Kind.ENVIRONMENT) {
                     remedy = "remove that obstacle; the sink then tries again, or you run: ";
                 }
             }
@@ -144,6 +160,12 @@ final class ColumnWidener {
                 "",
                 "column " + ColumnValue.quoted(widening.column()) + " of table " + name
                         + " would change or refuse a value of its source, and " + obstacle + "; " + remedy + byHand);
+    }
+
+    private static RecordException tooManyDigits(TableName table, Widening widening) {
+        return new RecordException("column " + ColumnValue.quoted(widening.column()) + " of table " + table
+                + " needs the type " + widening.type() + " for the record's number, and a stored number is too large"
+                + " for that type; change the column to text, or correct the stored number and restart the task");
     }
 
     private String statement(TableDefinition table, Widening widening) {

@@ -3,19 +3,14 @@ package io.effectivelyonce.sink.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import io.effectivelyonce.core.data.ConnectValues;
-import io.effectivelyonce.core.data.Decimals;
 import io.effectivelyonce.core.data.LogicalType;
 import io.effectivelyonce.sink.Outcome;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
@@ -41,7 +36,6 @@ public final class ExtremeRecords {
     private final List<SinkRecord> records = new ArrayList<>();
     private final SinkRecords topic;
     private final String schemaName;
-    private Predicate<BigDecimal> isLeftOut = number -> false;
 
     public ExtremeRecords(SinkRecords topic) {
         this(topic, "Event");
@@ -50,12 +44,6 @@ public final class ExtremeRecords {
     public ExtremeRecords(SinkRecords topic, String schemaName) {
         this.topic = topic;
         this.schemaName = schemaName;
-    }
-
-    /** Leaves these numbers out of the records with schemas that are added from now on. */
-    public ExtremeRecords withoutNumbers(Predicate<BigDecimal> isLeftOut) {
-        this.isLeftOut = isLeftOut;
-        return this;
     }
 
     /** Adds records with values of all types in these fields, with and without schemas. */
@@ -140,12 +128,6 @@ public final class ExtremeRecords {
     }
 
     private void addWithSchema(String field, SchemaAndValue value) {
-        Optional<BigDecimal> exact = value.value() instanceof Number number && Double.isFinite(number.doubleValue())
-                ? Optional.of(Decimals.of(number))
-                : ConnectValues.decimal(value.value());
-        if (exact.filter(isLeftOut).isPresent()) {
-            return;
-        }
         Map<String, SchemaAndValue> fields = new LinkedHashMap<>();
         fields.put("id", new SchemaAndValue(Schema.INT64_SCHEMA, FIRST_ID + records.size()));
         fields.put("version", new SchemaAndValue(Schema.INT64_SCHEMA, 1L));

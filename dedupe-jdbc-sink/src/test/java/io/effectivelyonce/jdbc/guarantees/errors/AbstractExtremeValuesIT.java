@@ -2,14 +2,12 @@ package io.effectivelyonce.jdbc.guarantees.errors;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.effectivelyonce.core.data.Decimals;
 import io.effectivelyonce.jdbc.guarantees.support.ServerUnderTest;
 import io.effectivelyonce.jdbc.guarantees.support.TableModePart;
 import io.effectivelyonce.jdbc.integration.JdbcSinkProperties;
 import io.effectivelyonce.sink.testing.ExtremeRecords;
 import io.effectivelyonce.sink.testing.SinkRecords;
 import io.effectivelyonce.sink.testing.SinkTaskHarness;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -83,17 +81,7 @@ public abstract class AbstractExtremeValuesIT extends TableModePart {
         check(
                 evolving(),
                 new ExtremeRecords(topic, "shop.public.orders.Value")
-                        .withoutNumbers(this::preventsWidening)
                         .withNumbersIn(List.of("a", "b", "c"))
                         .withFieldForEachType());
-    }
-
-    /**
-     * MySQL's decimal has 65 digits, and up to 30 of them follow the point. A stored number with more than 35 before it
-     * prevents a larger scale. A copy then waits, because that row is at fault, and not each later record.
-     */
-    private boolean preventsWidening(BigDecimal number) {
-        long digits = Decimals.wholeDigits(number);
-        return server.pick(false, digits > 35 && digits <= 65);
     }
 }

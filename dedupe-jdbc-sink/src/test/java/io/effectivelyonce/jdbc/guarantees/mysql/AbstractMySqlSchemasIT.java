@@ -144,6 +144,46 @@ public abstract class AbstractMySqlSchemasIT extends TableModePart {
         assertThat(db.rows("SELECT d FROM orders ORDER BY id")).containsExactly("1.2300", "1.2345");
     }
 
+    /** Stores a number that needs all of a decimal's digits, and then sends numbers with and without places. */
+    private static void exhaustDecimal(SinkTaskHarness task, SourceRows source) {
+        task.write(source.put(1, "d", decimal("9".repeat(65))));
+        task.write(source.put(2, "d", decimal("1.5")), source.put(3, "d", decimal("7")));
+    }
+
+    @Test
+    void rejectsPlacesUnlessColumnBecomesText() {
+        db.run("CREATE TABLE orders (id int PRIMARY KEY, d decimal(12,0))");
+        SourceRows source = new SourceRows("orders");
+        try (LogCapture log = new LogCapture();
+                SinkTaskHarness task = copy("orders").start()) {
+            exhaustDecimal(task, source);
+            db.run("ALTER TABLE orders MODIFY d text");
+            task.write(source.put(4, "d", decimal("2.5")));
+
+            assertThat(task.deadLetters()).hasSize(1);
+            assertThat(log.text()).contains("needs the type decimal(65,1)").doesNotContain("9999");
+        }
+        assertThat(db.rows("SELECT id, d FROM orders ORDER BY id"))
+                .containsExactly("1 " + "9".repeat(65), "3 7", "4 2.5");
+    }
+
+    @Test
+    void repeatsFailedWideningOnlyAfterRestart() {
+        db.run("CREATE TABLE orders (id int PRIMARY KEY, d decimal(12,0))");
+        SourceRows source = new SourceRows("orders");
+        try (SinkTaskHarness task = copy("orders").start()) {
+            exhaustDecimal(task, source);
+            task.write(source.put(1, "d", decimal("9")));
+            task.write(source.put(4, "d", decimal("2.5")));
+
+            assertThat(task.deadLetters()).hasSize(2);
+        }
+        try (SinkTaskHarness task = copy("orders").start()) {
+            task.write(source.put(5, "d", decimal("3.5")));
+        }
+        assertThat(db.rows("SELECT id, d FROM orders ORDER BY id")).containsExactly("1 9.0", "3 7.0", "5 3.5");
+    }
+
     @Test
     void onlyACreatedDecimalGrowsWithEventsThatFollowNoTable() {
         db.run("CREATE TABLE orders (id int PRIMARY KEY, own decimal(9, 2))");
