@@ -26,7 +26,6 @@ import org.slf4j.LoggerFactory;
  */
 final class ColumnWidener {
     private static final Logger LOG = LoggerFactory.getLogger(ColumnWidener.class);
-    private static final String NUMBER_OUT_OF_RANGE = "22003";
 
     private final TableModeContext access;
     private final SchemaEvolver evolver;
@@ -140,11 +139,11 @@ final class ColumnWidener {
                 evolver.alterColumn(name, widening.column(), table.column(widening.column()), statement);
                 return;
             } catch (SQLException e) {
-                if (NUMBER_OUT_OF_RANGE.equals(e.getSQLState())) {
+                DatabaseException failure = SqlStateClassifier.ofStatement(access.kind(), "widening it", e);
+                if (failure.reason() == FailureCause.OUT_OF_RANGE) {
                     outOfRange.add(statement);
                     throw tooManyDigits(name, widening);
                 }
-                DatabaseException failure = SqlStateClassifier.ofStatement(access.kind(), "widening it", e);
                 // The server's message is shown unless an existing row caused the error, because it would then quote
                 // that row.
                 boolean quotesRow = failure.kind() == DatabaseException.Kind.RECORD;
