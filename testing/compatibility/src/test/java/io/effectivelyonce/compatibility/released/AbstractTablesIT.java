@@ -33,11 +33,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests the plugins with the tables that a release left in one kind of database, as a role that may not create or alter
- * tables. The constants say what each release had done by then. Later releases have the tables of 5646f170, so their
+ * tables. The constants say what each release had done by then. Later releases have the tables of 0.3.0, so their
  * files hold only further rows.
  */
 @ParameterizedClass
-@ValueSource(strings = {"cc7c8925", "5646f170"})
+@ValueSource(strings = {"0.2.0", "0.3.0"})
 abstract class AbstractTablesIT {
     /** A time before the cutoffs. */
     static final long LONG_AGO = Instant.parse("2026-11-01T00:00:00Z").toEpochMilli();
@@ -55,13 +55,13 @@ abstract class AbstractTablesIT {
             "statements", "invoice",
             "statements.invoice.sql", "insert into invoices values (:order)");
 
-    /** With 8f8ffecf, wrote the orders 40 to 43 from the offsets 0 to 3, and stored a mark. */
+    /** With 0.5.0, wrote the orders 40 to 43 from the offsets 0 to 3, and stored a mark. */
     static final Map<String, String> MARKED = Map.of(
             "dedupe.consumer", "marked",
             "statements", "invoice",
             "statements.invoice.sql", "insert into invoices values (:order)");
 
-    /** With 8f8ffecf, wrote the orders 50 to 53 from the offsets 0 to 3, and stored a mark. */
+    /** With 0.5.0, wrote the orders 50 to 53 from the offsets 0 to 3, and stored a mark. */
     static final Map<String, String> MARKED_BY_OFFSET = Map.of(
             "dedupe.consumer", "marked-by-offset",
             "event.id.from", "topic,partition,offset",
@@ -287,7 +287,7 @@ abstract class AbstractTablesIT {
     /** With a later time, the retention would never delete the rows that the release has published. */
     @Test
     void keepsTheTimeOfTheTakeover() throws Exception {
-        database.run(ReleasedFile.of("786fdcd7/" + kind + "/takeover.sql").text());
+        database.run(ReleasedFile.of("0.4.0/" + kind + "/takeover.sql").text());
         String owners = "select outbox, connector from outbox_source_owners order by 1";
         List<String> before = database.rows(owners);
         Map<String, String> config = connected("connection.", OUTBOX);
@@ -300,7 +300,7 @@ abstract class AbstractTablesIT {
     }
 
     private void restoreMarks() throws IOException {
-        database.run(ReleasedFile.of("8f8ffecf/" + kind + "/marks.sql").text());
+        database.run(ReleasedFile.of("0.5.0/" + kind + "/marks.sql").text());
     }
 
     private void assertStops(Map<String, String> options, SinkRecord record, String because) {

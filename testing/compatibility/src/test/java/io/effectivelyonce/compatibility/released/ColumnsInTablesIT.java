@@ -16,10 +16,10 @@ class ColumnsInTablesIT {
     @RegisterExtension
     static final PostgresExtension postgres = new PostgresExtension();
 
-    private static final ReleasedFile LATEST = ReleasedFile.of("types/rows-20a29de4.tsv");
+    private static final ReleasedFile LATEST = ReleasedFile.of("types/rows-0.1.0.tsv");
 
     @ParameterizedTest
-    @ValueSource(strings = {"3afc7f6", "20a29de4"})
+    @ValueSource(strings = {"0.1.0-first", "0.1.0"})
     void theTableOfAReleaseGetsTheSameValues(String release) throws Exception {
         ReleasedFile rows = ReleasedFile.of("types/rows-" + release + ".tsv");
         StringJoiner table = new StringJoiner(", ", "create table released (id text primary key, ", ")");

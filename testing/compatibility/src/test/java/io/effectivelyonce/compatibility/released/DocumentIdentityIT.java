@@ -14,7 +14,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests that a record gets the document id and version that 8f8ffecf gave it, because a replay relies on both. */
+/** Tests that a record gets the document id and version that 0.5.0 gave it, because a replay relies on both. */
 @ExtendWith(SharedServers.class)
 class DocumentIdentityIT {
     private final SearchServer search;

@@ -22,7 +22,7 @@ class ExactJsonConverterIT {
     void jsonBecomesTheReleasedValues(Plugin sink) throws Exception {
         Converter converter = sink.exactJsonConverter(Map.of());
 
-        assertThat(ReleasedFile.of("20a29de4/exact-json.tsv").column("value"))
+        assertThat(ReleasedFile.of("0.1.0/exact-json.tsv").column("value"))
                 .isNotEmpty()
                 .allSatisfy((json, value) -> assertThat(read(converter, json)).isEqualTo(value));
     }

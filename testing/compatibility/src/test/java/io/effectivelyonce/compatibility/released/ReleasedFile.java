@@ -36,19 +36,19 @@ record ReleasedFile(Path path) {
     static List<ReleasedFile> existingOfEachRelease(String name) {
         return Stream.of(
                         "",
-                        "20a29de4/",
-                        "cc7c8925/",
-                        "5646f170/",
-                        "786fdcd7/",
-                        "8f8ffecf/",
-                        "b561a45f/",
-                        "769836ce/",
-                        "d038ef7a/",
-                        "d5c29f32/",
-                        "ac7394e7/",
-                        "a1fbd8ca/",
-                        "db3b186a/",
-                        "b59526db/")
+                        "0.1.0/",
+                        "0.2.0/",
+                        "0.3.0/",
+                        "0.4.0/",
+                        "0.5.0/",
+                        "0.6.0/",
+                        "0.7.0/",
+                        "0.8.0/",
+                        "0.9.0/",
+                        "0.10.0/",
+                        "0.11.0/",
+                        "0.12.0/",
+                        "0.13.0/")
                 .map(folder -> of(folder + name))
                 .filter(file -> Files.exists(file.path()))
                 .toList();

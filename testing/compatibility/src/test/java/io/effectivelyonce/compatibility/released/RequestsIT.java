@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * would otherwise have a second effect, or be refused because its key is known with another body.
  */
 class RequestsIT {
-    private static final ReleasedFile FOLDER = ReleasedFile.of("20a29de4/requests");
+    private static final ReleasedFile FOLDER = ReleasedFile.of("0.1.0/requests");
 
     /** The options for each heading in the file of Debezium's types. */
     static final Map<String, Map<String, String>> FORMATS = Map.of(
@@ -58,7 +58,7 @@ class RequestsIT {
     void everyTypeOfDebeziumIsSentAsReleased(String format) throws Exception {
         RecordedColumns.assertWritten(
                 sendColumns(Plugin.HTTP.sink(), format),
-                RecordedColumns.expected(ReleasedFile.of("types/requests-20a29de4.tsv"), format));
+                RecordedColumns.expected(ReleasedFile.of("types/requests-0.1.0.tsv"), format));
     }
 
     @Test

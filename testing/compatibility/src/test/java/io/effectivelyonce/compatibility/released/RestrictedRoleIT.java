@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Tests the delivery table and format 2 of the offsets table as 20a29de4 left them, with a role that may not create or
+ * Tests the delivery table and format 2 of the offsets table as 0.1.0 left them, with a role that may not create or
  * alter tables.
  */
 class RestrictedRoleIT {
@@ -63,7 +63,7 @@ class RestrictedRoleIT {
     }
 
     private static void restore(String dump) throws IOException {
-        postgres.run(ReleasedFile.of("20a29de4/" + dump).text());
+        postgres.run(ReleasedFile.of("0.1.0/" + dump).text());
         postgres.run("""
                 create role %1$s login password '%1$s';
                 revoke create on schema public from public;

@@ -31,12 +31,12 @@ class SampleConfigurationsIT {
     static Stream<ReleasedFile> samples() throws IOException {
         return Stream.of(
                         ReleasedFile.in("connect-configs"),
-                        ReleasedFile.in("20a29de4/connect-configs"),
-                        ReleasedFile.in("cc7c8925/connect-configs"),
-                        ReleasedFile.in("5646f170/connect-configs"),
-                        ReleasedFile.in("786fdcd7/connect-configs"),
-                        ReleasedFile.in("a1fbd8ca/connect-configs"),
-                        ReleasedFile.in("db3b186a/connect-configs"))
+                        ReleasedFile.in("0.1.0/connect-configs"),
+                        ReleasedFile.in("0.2.0/connect-configs"),
+                        ReleasedFile.in("0.3.0/connect-configs"),
+                        ReleasedFile.in("0.4.0/connect-configs"),
+                        ReleasedFile.in("0.11.0/connect-configs"),
+                        ReleasedFile.in("0.12.0/connect-configs"))
                 .flatMap(files -> files)
                 .filter(file -> file.toString().endsWith(".json"));
     }
@@ -49,10 +49,10 @@ class SampleConfigurationsIT {
                     .run(ReleasedFile.of("connect-configs/" + name + ".sql").text());
         }
         servers.database(PostgresVersion.V18, "shop")
-                .run(ReleasedFile.of("cc7c8925/connect-configs/polling-outbox.sql")
+                .run(ReleasedFile.of("0.2.0/connect-configs/polling-outbox.sql")
                         .text());
         servers.database(PostgresVersion.V18, "business")
-                .run(ReleasedFile.of("786fdcd7/connect-configs/catalog.sql").text());
+                .run(ReleasedFile.of("0.4.0/connect-configs/catalog.sql").text());
     }
 
     @ParameterizedTest

@@ -26,7 +26,7 @@ class StoredInKafkaIT {
     private static final PackagedCommand command = PackagedCommand.SHARED;
 
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final ReleasedFile FOLDER = ReleasedFile.of("cc7c8925/decisions");
+    private static final ReleasedFile FOLDER = ReleasedFile.of("0.2.0/decisions");
     private static final Instant SINCE = Instant.parse("2026-12-25T05:00:00Z");
 
     private final Servers servers;
@@ -62,15 +62,15 @@ class StoredInKafkaIT {
     }
 
     /**
-     * The sink rejected the amounts 701 to 706. With 5646f170, ann re-drove 701, corrected 702, dismissed 703 and 704,
+     * The sink rejected the amounts 701 to 706. With 0.3.0, ann re-drove 701, corrected 702, dismissed 703 and 704,
      * and re-drove 706, which was rejected again.
      */
     @Test
     void decisionsKeepWhoMadeThemAndWhy() throws Exception {
         OperatedSink sink = OperatedSink.payments(servers, "audited").withQueue();
         sink.keepForEver(sink.queue() + ".resolved", "compact");
-        sink.database().run(ReleasedFile.of("5646f170/decisions/tables.sql").text());
-        restore(ReleasedFile.of("5646f170/decisions/records.jsonl"));
+        sink.database().run(ReleasedFile.of("0.3.0/decisions/tables.sql").text());
+        restore(ReleasedFile.of("0.3.0/decisions/records.jsonl"));
         sink.commit(sink.name, 7, "");
 
         try (ReleasedAnswers answers = new ReleasedAnswers("audited")) {
@@ -84,15 +84,15 @@ class StoredInKafkaIT {
     }
 
     /**
-     * Kafka removed the offsets 1 to 4 unread. With 5646f170, ann acknowledged the first two, and the sink has moved on
+     * Kafka removed the offsets 1 to 4 unread. With 0.3.0, ann acknowledged the first two, and the sink has moved on
      * since.
      */
     @Test
     void aLossIsReportedUntilItIsAcknowledged() throws Exception {
         OperatedSink sink = OperatedSink.payments(servers, "shortened");
         sink.keepForEver("connect-shortened.resolved", "compact");
-        sink.database().run(ReleasedFile.of("5646f170/losses/tables.sql").text());
-        restore(ReleasedFile.of("5646f170/losses/records.jsonl"));
+        sink.database().run(ReleasedFile.of("0.3.0/losses/tables.sql").text());
+        restore(ReleasedFile.of("0.3.0/losses/records.jsonl"));
         sink.removeBefore(5);
         sink.commit(sink.name, 6, "");
 
@@ -105,7 +105,7 @@ class StoredInKafkaIT {
     }
 
     /**
-     * With b59526db, a connector re-drove a queue that replaces timestamps, and rejected a record that lacked its key
+     * With 0.13.0, a connector re-drove a queue that replaces timestamps, and rejected a record that lacked its key
      * column. Only the message of that second dead letter shows that its timestamp is not the record's.
      */
     @Test
@@ -123,7 +123,7 @@ class StoredInKafkaIT {
                 "pk.fields", "amount",
                 "version.from", "timestamp",
                 "version.column", "version"));
-        restore(ReleasedFile.of("b59526db/restamped/records.jsonl"));
+        restore(ReleasedFile.of("0.13.0/restamped/records.jsonl"));
 
         PackagedCommand.Answer answer = run("dead-letters redrive --all --force", sink);
 
@@ -168,7 +168,7 @@ class StoredInKafkaIT {
                 PackagedCommand.Answer answer = run("status", sink);
                 if (note.contains("ALL_FILTERED")) {
                     assertThat(answer.exitCode()).as(answer.out()).isZero();
-                    // The releases before 8f8ffecf wrongly exited with 1 here. Their JSON must still hold.
+                    // The releases before 0.5.0 wrongly exited with 1 here. Their JSON must still hold.
                     answer = new PackagedCommand.Answer(1, answer.out(), answer.err());
                 }
                 JsonNode status = answers.compare(note, answer);

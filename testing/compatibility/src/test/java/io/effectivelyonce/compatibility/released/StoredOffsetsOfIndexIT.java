@@ -31,7 +31,7 @@ class StoredOffsetsOfIndexIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"cc7c8925", "8f8ffecf"})
+    @ValueSource(strings = {"0.2.0", "0.5.0"})
     void writesOnlyTheNewEventOfAReplay(String release) throws Exception {
         String index = "released-offsets-" + release;
         try (SinkTaskHarness task = restore(release, index)) {
@@ -45,7 +45,7 @@ class StoredOffsetsOfIndexIT {
 
     @Test
     void aRecreatedTopicStopsTheTask() throws Exception {
-        try (SinkTaskHarness task = restore("cc7c8925", "released-recreated")) {
+        try (SinkTaskHarness task = restore("0.2.0", "released-recreated")) {
             assertThatThrownBy(() -> task.write(product(0, "lamp", "new", 3_600_000)))
                     .hasStackTraceContaining("recreated");
         }
@@ -56,7 +56,7 @@ class StoredOffsetsOfIndexIT {
     void stopsAtANewRecordBelowTheMark() throws Exception {
         SinkRecord madeNow = product(1, "desk", "new", System.currentTimeMillis() - PackagedSink.CREATED);
 
-        try (SinkTaskHarness task = restore("8f8ffecf", "released-marked", madeNow)) {
+        try (SinkTaskHarness task = restore("0.5.0", "released-marked", madeNow)) {
             assertThatThrownBy(() -> task.assign(new TopicPartition(PackagedSink.TOPIC, 0))
                             .awaitOutcomes())
                     .hasStackTraceContaining("another-cluster.md");

@@ -29,74 +29,76 @@ import java.util.zip.ZipOutputStream;
  * seconds and needs neither Maven nor a download.
  */
 public enum Release {
-    FIRST(
+    V0_1_0_FIRST(
             "3afc7f6b6fa5c3e229eb1a04706fe4754be6cb58",
             "0.1.0-SNAPSHOT",
             "sink-spine outbox-smt dedupe-jdbc-sink es-versioned-sink"),
-    SECOND(
+    V0_1_0(
             "20a29de4b27a9dadcd9064aad4d351eca5a85702",
             "0.1.0-SNAPSHOT",
             "sink-common http-common postgres-common outbox-smt dedupe-jdbc-sink es-versioned-sink idempotent-http-sink"),
-    THIRD(
+    V0_2_0(
             "cc7c892539c18767b9cc918f7dfb5c2a8df61f2f",
             "0.2.0",
             "common/core common/sink common/http common/database outbox-smt outbox-source dedupe-jdbc-sink es-versioned-sink"
                     + " idempotent-http-sink"),
-    FOURTH(
+    V0_3_0(
             "5646f170ba6d461007ea2716c26224fc6a8dd768",
             "0.3.0",
             "common/core common/sink common/http common/database outbox-smt outbox-source dedupe-jdbc-sink es-versioned-sink"
                     + " idempotent-http-sink"),
-    FIFTH(
+    V0_4_0(
             "786fdcd79c0a95f9ddb6dae335a70faf4e4c734b",
             "0.4.0",
             "common/core common/sink common/http common/database outbox-smt outbox-source dedupe-jdbc-sink es-versioned-sink"
                     + " idempotent-http-sink"),
-    SIXTH(
+    V0_5_0(
             "8f8ffecf442b77fdd255a5f2c714905f5d37bae7",
             "0.5.0",
             "common/core common/sink common/http common/database outbox-smt outbox-source dedupe-jdbc-sink es-versioned-sink"
                     + " idempotent-http-sink"),
-    SEVENTH(
+    V0_6_0(
             "b561a45fafeb8afc5f5281b209614121219ec3b1",
             "0.6.0",
             "common/core common/sink common/http common/database outbox-smt outbox-source dedupe-jdbc-sink es-versioned-sink"
                     + " idempotent-http-sink"),
-    EIGHTH(
+    V0_7_0(
             "769836ce4957133315b6d9a5496025e4e9484592",
             "0.7.0",
             "common/core common/sink common/http common/database common/delivery outbox-smt outbox-source dedupe-jdbc-sink"
                     + " es-versioned-sink idempotent-http-sink smtp-sink"),
-    NINTH(
+    V0_8_0(
             "d038ef7aa1248255b4c5b8252a6da767c2cc9065",
             "0.8.0",
             "common/core common/sink common/http common/database common/delivery outbox-smt outbox-source dedupe-jdbc-sink"
                     + " es-versioned-sink idempotent-http-sink smtp-sink"),
-    TENTH(
+    V0_9_0(
             "d5c29f323c70dd175a1ac731e9b3401d28d241d4",
             "0.9.0",
             "common/core common/sink common/http common/database common/delivery outbox-smt outbox-source dedupe-jdbc-sink"
                     + " es-versioned-sink idempotent-http-sink smtp-sink"),
-    ELEVENTH(
+    V0_10_0(
             "ac7394e7ffffbdddcacc5b3d2b9441c9b1bb1044",
             "0.10.0",
             "common/core common/sink common/http common/database common/delivery outbox-smt outbox-source dedupe-jdbc-sink"
                     + " es-versioned-sink idempotent-http-sink smtp-sink"),
-    TWELFTH(
+    V0_11_0(
             "a1fbd8cada13934c587861b198a20912dc299ef9",
             "0.11.0",
             "common/core common/sink common/http common/database common/delivery outbox-smt outbox-source dedupe-jdbc-sink"
                     + " es-versioned-sink idempotent-http-sink smtp-sink"),
-    THIRTEENTH(
+    V0_12_0(
             "db3b186aef8378c017e6c5eb076151f4c6e9f9c8",
             "0.12.0",
             "common/core common/sink common/http common/database common/delivery outbox-smt outbox-source dedupe-jdbc-sink"
                     + " es-versioned-sink idempotent-http-sink smtp-sink"),
-    LAST(
+    V0_13_0(
             "b59526db960523abaec21e747490fc242d925868",
             "0.13.0",
             "common/core common/sink common/http common/database common/delivery outbox-smt outbox-source dedupe-jdbc-sink"
                     + " es-versioned-sink idempotent-http-sink smtp-sink");
+
+    static final Release LAST = values()[values().length - 1];
 
     private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final String RESOURCES = "/src/main/resources/";
@@ -110,6 +112,10 @@ public enum Release {
         this.commit = commit;
         this.version = version;
         this.modules = modules;
+    }
+
+    static Stream<Release> beforeLast() {
+        return Stream.of(values()).filter(release -> release != LAST);
     }
 
     /** The version that a worker shows. */

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Follows the upgrade steps of docs/upgrading.md with every plugin, while events arrive: a worker with a release runs
@@ -90,7 +90,7 @@ public class UpgradeIT {
     }
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "LAST")
+    @MethodSource("io.effectivelyonce.endtoend.upgrade.Release#beforeLast")
     @Tag("slow")
     void soDoesAnUpgradeFromAnOlderRelease(Release release) throws Exception {
         upgradeAndReplay(release, PREFIX + release.name().toLowerCase(Locale.ROOT));
