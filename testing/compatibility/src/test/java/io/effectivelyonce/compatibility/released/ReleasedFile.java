@@ -48,7 +48,8 @@ record ReleasedFile(Path path) {
                         "0.10.0/",
                         "0.11.0/",
                         "0.12.0/",
-                        "0.13.0/")
+                        "0.13.0/",
+                        "0.14.0/")
                 .map(folder -> of(folder + name))
                 .filter(file -> Files.exists(file.path()))
                 .toList();

@@ -96,6 +96,11 @@ public enum Release {
             "b59526db960523abaec21e747490fc242d925868",
             "0.13.0",
             "common/core common/sink common/http common/database common/delivery outbox-smt outbox-source dedupe-jdbc-sink"
+                    + " es-versioned-sink idempotent-http-sink smtp-sink"),
+    V0_14_0(
+            "1d450d0b2ac6b950a88390b295692bed21ffe06f",
+            "0.14.0",
+            "common/core common/sink common/http common/database common/delivery outbox-smt outbox-source dedupe-jdbc-sink"
                     + " es-versioned-sink idempotent-http-sink smtp-sink");
 
     static final Release LAST = values()[values().length - 1];
