@@ -92,7 +92,7 @@ class RunbookCommandsIT extends AbstractCommandIT {
             deploy();
             awaitStatus("failed");
             run("unknown list NAME").exits(1).hides("amount");
-            run(printed(DEAD_LETTERS, "unknown list") + " --values")
+            run(printed(DEAD_LETTERS, "unknown list"))
                     .exits(1)
                     .prints("amount=701&key=" + stack.secret("token"));
 
@@ -126,7 +126,7 @@ class RunbookCommandsIT extends AbstractCommandIT {
                 .filter(line -> line.startsWith("effectively-once ") && line.contains(" " + command))
                 .findFirst()
                 .orElseThrow()
-                .replaceAll("^effectively-once | +#.*", "")
+                .replaceAll("^effectively-once ", "")
                 .replaceAll("sink-\\w+|products", "NAME")
                 .replace("order-17", "k701")
                 .replace("order-19", "k702")
