@@ -40,13 +40,16 @@ create table inventory (
 
 -- An effect outside of the database leaves the transaction as a row, and is captured by a connector of its own.
 -- The id comes from the order's event: if a failover loses the row, it is written again with the same id, and sends no second e-mail.
+-- Each order has one e-mail, so the table needs no version by which a snapshot could be sorted.
 create table email_outbox (
     id            uuid         primary key,
     aggregatetype varchar(255) not null,
     aggregateid   varchar(255) not null,
     type          varchar(255) not null,
-    payload       jsonb        not null
+    payload       jsonb        not null,
+    created_at    timestamptz  not null default now()
 );
+create index on email_outbox (created_at);
 
 create publication email_outbox_publication for table email_outbox with (publish = 'insert');
 

@@ -41,9 +41,12 @@ create table outbox (
     type          varchar(255) not null,
     version       bigint       not null,
     payload       jsonb        not null,
+    created_at    timestamptz  not null default now(),
     -- two changes of one aggregate can't take the same version: the second transaction fails instead of being overlooked downstream
     unique (aggregatetype, aggregateid, version)
 );
+-- for verify, and for the nightly deletion of old rows
+create index on outbox (created_at);
 
 -- inserts only: rows may be deleted at any time, and a delete is not an event
 create publication outbox_publication for table outbox with (publish = 'insert');

@@ -128,7 +128,7 @@ final class FailureScenarios {
         Database shop = servers.database(PostgresVersion.V18, name);
         Map<String, String> config = flow.pollingSource(PostgresVersion.V18, shop, name);
         shop.run("""
-                alter table outbox add created_at timestamptz default now() - interval '1 hour', add check (published_at is null);
+                alter table outbox alter created_at set default now() - interval '1 hour', add check (published_at is null);
                 insert into outbox (aggregatetype, aggregateid, type, version, payload) values ('order', 'o', 'OrderPaid', 1, '{}')""");
         rest.put(name, config);
     }
