@@ -109,7 +109,7 @@ class TestCommandTest {
 
         test(withTopic, "--set=topics=", "--set=topics.regex=*ders")
                 .exits(3)
-                .prints("topics.regex", "no regular expression");
+                .prints("topics.regex", "not a regular expression");
         test(withTopic, "--set=topics=", "--set=topics.regex=.*ders").exits(0);
     }
 
@@ -117,7 +117,7 @@ class TestCommandTest {
     void namesInvalidPluginPath() throws IOException {
         Path worker = Files.writeString(folder.resolve("worker.properties"), "plugin.path=a\0b");
 
-        test(PAID, "--worker-config=" + worker).exits(3).prints("plugin.path is no valid path");
+        test(PAID, "--worker-config=" + worker).exits(3).prints("plugin.path is not a valid path");
     }
 
     @Test

@@ -356,7 +356,7 @@ abstract class AbstractExistingOutboxIT extends SourceFixture {
             published.assignments  | attempts = 1             | must set a column that pending.condition tests
             published.column       | status                   | set published.column to an empty value
             published.retention.ms | 1000                     | a status doesn't say when
-            due.column             | attempts                 | is no timestamp
+            due.column             | attempts                 | is not a timestamp
             """)
     void aMistakeIsReportedForItsOption(String option, String value, String message) {
         run(RAILS);

@@ -32,7 +32,7 @@ final class DismissCommand extends AbstractRepairCommand {
                         || (each.state() == RecordState.DISMISSED
                                 && each.interruptedDismissal().isPresent()))
                 .toList();
-        report.summary("events", due.stream().map(DismissCommand::row).toList(), row -> false);
+        report.summary("events", due.stream().map(this::row).toList(), row -> false);
         if (due.isEmpty()) {
             return selection.noneIsOpen(chosen, RecordState.DISMISSED::equals, report);
         }
@@ -41,7 +41,8 @@ final class DismissCommand extends AbstractRepairCommand {
             sink.requireWorkersPlugins();
             steps.requireDecisions();
             for (int i = 0; i < due.size(); i++) {
-                String problem = due.get(i).position() + " can't be recorded, so a replay tries it again: ";
+                String problem =
+                        "A replay will try " + due.get(i).position() + " again, because its event id can't be stored: ";
                 repairs(evidence).dismiss(due.get(i)).ifPresent(why -> report.note(problem + why));
                 report.progress("Dismissing", i + 1, due.size());
             }
@@ -60,9 +61,11 @@ final class DismissCommand extends AbstractRepairCommand {
                 .flatMap(record -> evidence.assess(List.of(record)).stream());
     }
 
-    private static ReportRow row(RecordEvidence record) {
+    private ReportRow row(RecordEvidence record) {
         boolean recorded = record.consumer().isPresent();
-        String again = "tries it again: there is no table or no id to record";
+        String again = sink.inspector().table().isPresent()
+                ? "tries it again, because it has no event id by which the sink could recognise it"
+                : "tries it again, because this sink stores no event ids";
         return record.row()
                 .cell("afterwards", "a replay " + (recorded ? "skips it" : again))
                 .field("replay", recorded ? "passes it" : again);

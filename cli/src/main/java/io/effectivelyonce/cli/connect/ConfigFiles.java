@@ -36,7 +36,7 @@ public final class ConfigFiles {
         try {
             return Path.of(value);
         } catch (InvalidPathException e) {
-            throw new CommandException(option + " is no valid path (" + e.getReason() + "); correct it");
+            throw new CommandException(option + " is not a valid path (" + e.getReason() + "); correct it");
         }
     }
 

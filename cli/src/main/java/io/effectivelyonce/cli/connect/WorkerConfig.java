@@ -108,7 +108,7 @@ public final class WorkerConfig {
                 under("offset.flush.").getOrDefault("interval.ms", "60000").strip();
         if (!millis.matches("\\+?\\d{1,15}")) {
             throw new CommandException(
-                    "offset.flush.interval.ms in --worker-config is no number; write only digits, without quotes");
+                    "offset.flush.interval.ms in --worker-config is not a number; write only digits, without quotes");
         }
         return Duration.ofMillis(Long.parseLong(millis));
     }

@@ -28,7 +28,10 @@ public record RepairAdvice(RecordEvidence record) {
 
     private Optional<String> riskOfUndoing() {
         String advice =
-                ". Compare both with preview. An event that adds something, such as a payment, is lost unless you force it";
+                ". Compare both events with preview. If the later event replaces everything that this one writes, "
+                        + (record.isOpen() ? "dismiss" : "don't write")
+                        + " this one. If this one is still needed, as a payment is, add --force, and then correct the newer"
+                        + " values that it has overwritten";
         return record.context().later.map(later -> "it may undo a later event of its key: " + later + advice);
     }
 

@@ -201,8 +201,8 @@ public final class Sink implements AutoCloseable {
         try {
             return Pattern.compile(option("topics.regex"));
         } catch (PatternSyntaxException e) {
-            throw new CommandException("topics.regex of " + name() + " is no regular expression (" + e.getDescription()
-                    + "); write it as in orders.*");
+            throw new CommandException("topics.regex of " + name() + " is not a regular expression ("
+                    + e.getDescription() + "); write it as in orders.*");
         }
     }
 

@@ -34,6 +34,6 @@ public enum TransactionPerEvent {
                         "Events share a transaction, because "
                                 + (this == NEVER
                                         ? "the configuration says so."
-                                        : "the sink has found nothing in the statements or tables that needs one for each event."));
+                                        : "the sink has found no reason to commit them one by one. This is the normal and fastest way."));
     }
 }

@@ -89,7 +89,7 @@ public final class ParsedSql {
                 token.is("?") && !operandFollows,
                 token,
                 "name the parameter, as in :quantity; a question mark alone is taken for an operator");
-        refuseIf(token.is("$"), token, "parameters have names here, as in :quantity; numbers can't be bound");
+        refuseIf(token.is("$"), token, "parameters have names here, not numbers; write :quantity, for example");
     }
 
     private static void refuseIf(boolean wrong, Token token, String problem) {

@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /** Splits a simple INSERT, UPDATE or DELETE into its clauses, and refuses every other form of statement. */
 final class TableStatementParser {
-    private static final String OTHER_FORM = "it is no plain INSERT of one row of VALUES, UPDATE or DELETE";
+    private static final String OTHER_FORM = "it is not a plain INSERT of one row of VALUES, UPDATE or DELETE";
 
     private final Expression all;
     private Expression rest;

@@ -132,7 +132,7 @@ final class ResponseClassifier {
     /** What to check after this response, as the end of a message. */
     static String remedy(int status, Supplier<String> body) {
         if (status / 100 == 2) {
-            return "; by " + DeliveryOptions.RULES + " or success.status.codes, this response is no success";
+            return "; by " + DeliveryOptions.RULES + " or success.status.codes, this response is not a success";
         }
         if (status == 407) {
             return "; the proxy refuses its login, so check http.proxy.user and http.proxy.password";

@@ -29,7 +29,7 @@ public record PendingRows<C extends Column>(
         if (due.isPresent() && !due.get().isTimestamp()) {
             throw new OptionException(
                     SourceOptions.DUE,
-                    "column " + due.get().name() + " is no timestamp; compare it with the time in "
+                    "column " + due.get().name() + " is not a timestamp; compare it with the time in "
                             + SourceOptions.CONDITION + " instead");
         }
         PendingRows<C> rows = new PendingRows<>(mark(columns, config), config.condition(), config.assignments(), due);

@@ -155,7 +155,7 @@ public record AttachmentOptions(String id) {
                     .filter(id -> !new AttachmentOptions(id).isInline(values))
                     .forEach(id -> rules.refuse(
                             option,
-                            "refers to cid:" + id + ", which is no inline attachment; use a NAME from "
+                            "refers to cid:" + id + ", which is not an inline attachment; use a NAME from "
                                     + MailOptions.ATTACHMENTS + ", and set mail.attachments.NAME.inline=true"));
         }
     }

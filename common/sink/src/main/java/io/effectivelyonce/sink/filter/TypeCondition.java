@@ -51,7 +51,7 @@ public record TypeCondition(Selector from, Optional<Selector> fallback, Set<Stri
         Optional<String> type = typeOf(record);
         String found = type.map(name -> FilteredTypeLog.isTypeName(name)
                         ? "the type '" + name + "'"
-                        : "a text that is no name of a type")
+                        : "a text that is not the name of a type")
                 .orElse("no value");
         String precedence = fallback.filter(other -> !other.canonical().equals(selector.canonical()))
                 .map(other -> " (that header is read before " + other + ", unless the statement has its own when.from)")

@@ -31,10 +31,11 @@ public final class HiddenTriggerWarning {
         if (!hidden.isEmpty()) {
             String user = DatabaseKind.MYSQL.database().grantee(connection);
             LOG.warn(
-                    "The catalog shows no triggers of {}, but it may hide them from a user without the grant TRIGGER."
-                            + " The sink sends the inserts of several events in one statement, which a hidden trigger"
-                            + " could notice, and it sums no updates. In a copy, a trigger would also fire a second time."
-                            + " Give the grant, and restart the task: {}",
+                    "The sink can't tell whether there are triggers on {}, because its user lacks the privilege TRIGGER."
+                            + " So it doesn't sum updates, which makes it slower. It still combines the inserts of several"
+                            + " events, which a trigger could notice, and in a copy a trigger would fire a second time."
+                            + " Unless Debezium or another reader of the binary log needs one change for each event,"
+                            + " run this and restart the task: {}",
                     hidden,
                     hidden.stream()
                             .map(table -> "GRANT TRIGGER ON " + table.sql() + " TO " + user)

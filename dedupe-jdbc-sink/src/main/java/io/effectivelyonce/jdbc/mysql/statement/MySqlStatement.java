@@ -56,7 +56,7 @@ final class MySqlStatement {
                 update = Optional.of(new SummedUpdate(connection, footprint));
             } else {
                 throw new NotCombinableException(
-                        "it is no INSERT, and has no assignment of exactly the form n = n + :amount or n = n - :amount");
+                        "it is not an INSERT, and has no assignment of exactly the form n = n + :amount or n = n - :amount");
             }
         } catch (NotCombinableException e) {
             limits = List.of("Its executions can't be combined, because " + e.getMessage() + ".");

@@ -78,7 +78,7 @@ final class SummedUpdate {
         this.table = footprint
                 .plainTable()
                 .orElseThrow(() -> new NotCombinableException(
-                        "the sink can't be sure that its table has no triggers without the grant TRIGGER"));
+                        "the sink can't be sure that its table has no triggers without the privilege TRIGGER"));
         this.columns = MySqlType.ofColumns(connection, table.name());
         this.changed = statement.assignments().keySet().stream()
                 .map(MySqlStatementFootprint::folded)

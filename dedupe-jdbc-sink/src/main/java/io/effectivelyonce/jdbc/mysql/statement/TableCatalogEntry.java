@@ -88,7 +88,7 @@ public record TableCatalogEntry(
         }
         triggers.forEach(trigger -> found.add(ownStatements("table " + name + " has the trigger " + trigger)));
         if (!type.equals("BASE TABLE")) {
-            found.add(ownStatements(name + " is no plain table"));
+            found.add(ownStatements(name + " is not a plain table"));
         }
         for (String column : columns(line -> !hasHarmlessDefault(line))) {
             found.add(ownStatements("the default of column " + column + " of " + name + " isn't known to be harmless"));

@@ -32,7 +32,7 @@ final class MySqlBytesEncoder {
         }
         if (!ConnectValues.isBytes(value)) {
             throw type.refusal(
-                    "a value other than bytes, whose encoding is unknown,",
+                    "the value is not bytes, and its encoding is unknown",
                     "use a converter that keeps schemas, or make the column text. A statement can also decode it, as"
                             + " in from_base64(:name) or unhex(:name)");
         }
@@ -44,7 +44,7 @@ final class MySqlBytesEncoder {
             default -> bytes.length <= type.capacity();
         };
         if (!fits) {
-            throw type.refusal(bytes.length + " bytes");
+            throw type.refusal("the value has " + bytes.length + " bytes");
         }
         return bytes;
     }
@@ -70,7 +70,7 @@ final class MySqlBytesEncoder {
         ByteBuffer floats = ByteBuffer.allocate(Float.BYTES * numbers.size()).order(ByteOrder.LITTLE_ENDIAN);
         for (Object item : numbers) {
             if (!(item instanceof Number number) || !Float.isFinite(number.floatValue())) {
-                throw type.refusal("an element that is no finite number");
+                throw type.refusal("an element of the array is not a number, or is too large");
             }
             floats.putFloat(number.floatValue());
         }

@@ -9,6 +9,7 @@ import io.effectivelyonce.sink.selector.SelectedValue;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.BitSet;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -31,7 +32,7 @@ final class MySqlNumberEncoder {
         }
         if (number.signum() < 0 && type.isUnsigned()) {
             throw type.refusal(
-                    "a negative number",
+                    "the number is negative",
                     "correct the record; if Debezium has read it from a bigint unsigned, set bigint.unsigned.handling.mode=precise there");
         }
         LeadingZeros.check(selected.value(), type.declared(), warnings);
@@ -51,7 +52,8 @@ final class MySqlNumberEncoder {
             return number;
         }
         if (value instanceof Number number) {
-            return parsed(NumberText.exact(selected.schema(), number), type);
+            return parsed(NumberText.exact(selected.schema(), number))
+                    .orElseThrow(() -> type.refusal("the number is NaN or infinite", "correct the record"));
         }
         if (value instanceof Boolean flag) {
             return flag ? BigDecimal.ONE : BigDecimal.ZERO;
@@ -66,7 +68,7 @@ final class MySqlNumberEncoder {
             }
             return new BigDecimal(Long.toUnsignedString(words.length == 0 ? 0 : words[0]));
         }
-        throw type.refusal("a value that is no number");
+        throw type.refusal("the value is not a number");
     }
 
     private static BigDecimal ofText(String text, MySqlType type) {
@@ -74,25 +76,29 @@ final class MySqlNumberEncoder {
             return text.equalsIgnoreCase("true") ? BigDecimal.ONE : BigDecimal.ZERO;
         }
         if (type.name().equals("bit") && text.length() > 1) {
-            throw type.refusal("a text, which may be binary or decimal,", "send a number");
+            throw type.refusal("the value is a text, whose digits could be binary or decimal", "send a number");
         }
         if (text.length() > LIMIT) {
             throw outOfRange(type);
         }
-        return parsed(text, type);
+        String example = type.family() == MySqlType.Family.INTEGER ? "1234" : "1234.50";
+        return parsed(text)
+                .orElseThrow(() -> type.refusal(
+                        "the value is a text that is not a number",
+                        "correct the record, and write the number as in " + example + ", without commas or units"));
     }
 
-    private static BigDecimal parsed(String text, MySqlType type) {
+    private static Optional<BigDecimal> parsed(String text) {
         try {
-            return new BigDecimal(text);
+            return Optional.of(new BigDecimal(text));
         } catch (NumberFormatException e) {
-            throw type.refusal("a value that is no finite number");
+            return Optional.empty();
         }
     }
 
     private static String whole(BigDecimal number, MySqlType type) {
         if (number.scale() > 0 && number.stripTrailingZeros().scale() > 0) {
-            throw type.refusal("a fraction");
+            throw type.refusal("the number has a fraction");
         }
         BigDecimal whole = number.setScale(0, RoundingMode.UNNECESSARY);
         int bits = switch (type.name()) {
@@ -150,6 +156,6 @@ final class MySqlNumberEncoder {
     }
 
     private static RecordException outOfRange(MySqlType type) {
-        return type.refusal("a number that is out of range");
+        return type.refusal("the number is out of range");
     }
 }

@@ -46,7 +46,9 @@ final class MySqlTextEncoder {
         }
         String text = text(selected.schema(), selected.value(), type, decodesJson);
         if (!Surrogates.arePaired(text)) {
-            throw type.refusal("half of a surrogate pair", "have the producer write whole characters");
+            throw type.refusal(
+                    "the text contains half of a character (an unpaired surrogate)",
+                    "have the producer write whole characters");
         }
         return switch (type.name()) {
             case "enum" -> labels(List.of(text), type);
@@ -71,7 +73,7 @@ final class MySqlTextEncoder {
             }
             if (ConnectValues.isBytes(value)) {
                 throw type.refusal(
-                        "bytes",
+                        "the value is bytes",
                         "make the column a blob, or convert them to Base64 with Kafka's transform Cast"
                                 + " (spec=NAME:string). A statement can also encode them, as in to_base64(:name)");
             }
@@ -86,21 +88,21 @@ final class MySqlTextEncoder {
         try {
             return TimeEncoder.of(schema, value);
         } catch (DateTimeException | ArithmeticException | ClassCastException e) {
-            throw type.refusal("a time that is out of range");
+            throw type.refusal("the time is out of range");
         }
     }
 
     /** Unknown members are refused, because the server would read a text of digits as the position of a member. */
     private static String labels(List<String> members, MySqlType type) {
         if (!type.labels().containsAll(members)) {
-            throw type.refusal("a value that is no member");
+            throw type.refusal("the value is not in that list");
         }
         return type.labels().stream().filter(members::contains).collect(Collectors.joining(","));
     }
 
     private static String uuid(String text, MySqlType type) {
         if (!MySqlBytesEncoder.UUID_TEXT.matcher(text).matches()) {
-            throw type.refusal("a text that is no UUID");
+            throw type.refusal("the text is not a UUID");
         }
         return text.toLowerCase(Locale.ROOT);
     }
@@ -148,7 +150,7 @@ final class MySqlTextEncoder {
                                         : text.length())
                                 > type.capacity();
         if (tooLong) {
-            throw type.refusal("a text that is too long");
+            throw type.refusal("the text is too long");
         }
         if (!type.collation().startsWith("utf8mb4") && !hasCharacters(type.charset(), text)) {
             throw unsupportedCharacter(type);
@@ -157,7 +159,9 @@ final class MySqlTextEncoder {
     }
 
     static RecordException unsupportedCharacter(MySqlType type) {
-        return type.refusal("a character outside of " + type.charset(), "convert the column to utf8mb4");
+        return type.refusal(
+                "the text has a character that the character set " + type.charset() + " lacks",
+                "convert the column to utf8mb4");
     }
 
     /** Returns whether an encoded text certainly fits this character set. Only the server knows the other sets. */

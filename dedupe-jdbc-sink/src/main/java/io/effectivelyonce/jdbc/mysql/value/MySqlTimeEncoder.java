@@ -37,7 +37,7 @@ final class MySqlTimeEncoder {
         if (selected.value() instanceof Number
                 && !LogicalType.of(selected.schema()).isTemporal()) {
             throw type.refusal(
-                    "a bare number, whose unit is unknown,",
+                    "the value is a number whose unit is unknown",
                     "use a converter that keeps schemas, or convert it with Kafka's transform TimestampConverter"
                             + " (field=NAME, target.type=Timestamp, and unix.precision unless it is in milliseconds). A"
                             + " statement can also state the unit, as in from_unixtime(:name) for seconds"
@@ -48,7 +48,12 @@ final class MySqlTimeEncoder {
                     ? time(duration(selected.schema(), selected.value()), type, warnings)
                     : dateTime(moment(selected.schema(), selected.value(), type), type, warnings);
         } catch (DateTimeException | ArithmeticException | ClassCastException e) {
-            throw type.refusal("a value that is out of range or not in ISO 8601");
+            String example = switch (type.family()) {
+                case DATE -> "2026-03-04";
+                case TIME -> "14:30:00";
+                default -> "2026-03-04T14:30:00Z";
+            };
+            throw type.refusal("the value is out of range, or is not written as in " + example + " (ISO 8601)");
         }
     }
 

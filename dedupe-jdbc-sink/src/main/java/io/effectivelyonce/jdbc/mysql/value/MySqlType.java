@@ -131,7 +131,7 @@ public record MySqlType(
     public String encode(SelectedValue selected, boolean decodesJson, Consumer<String> warnings) {
         if (!selected.hasValue()) {
             if (replacesNull) {
-                throw refusal("null", "send a value, or allow NULL in the column");
+                throw refusal("the value is null", "send a value, or allow NULL in the column");
             }
             return null;
         }
@@ -226,12 +226,13 @@ public record MySqlType(
         };
     }
 
-    RecordException refusal(String what, String remedy) {
-        return new RecordException(what + " can't be bound where the database expects " + declared + "; " + remedy);
+    /** The problem is a clause about the value, such as "the text is too long". */
+    RecordException refusal(String problem, String remedy) {
+        return new RecordException("the database expects " + declared + ", but " + problem + "; " + remedy);
     }
 
-    RecordException refusal(String what) {
-        return refusal(what, "correct the record, or change the column's type");
+    RecordException refusal(String problem) {
+        return refusal(problem, "correct the record, or change the column's type");
     }
 
     String lossOfDigits() {

@@ -59,8 +59,9 @@ final class NumberEncoder {
                         + " unix.precision unless it is in milliseconds). A statement can also state the unit, as in"
                         + " to_timestamp(:name) for seconds with or without a fraction, or to_timestamp(:name / 1000.0)"
                         + " for milliseconds";
-        return new RecordException("a bare number can't be bound where the database expects " + type.name()
-                + ", because its unit is unknown; use a converter that keeps schemas, or " + remedy);
+        return new RecordException("the database expects " + type.name()
+                + ", but the value is a number whose unit is unknown; use a converter that keeps schemas, or "
+                + remedy);
     }
 
     /**

@@ -56,7 +56,7 @@ final class TextEncoder {
             return text;
         }
         throw new RecordException(
-                "a string can't be bound where the database expects bytea, because its encoding is unknown; use a"
+                "the database expects bytea, but the value is a string whose encoding is unknown; use a"
                         + " converter that keeps schemas, or make the column text. A statement can also decode it, as"
                         + " in decode(:name, 'base64') or decode(:name, 'hex')");
     }
@@ -88,9 +88,10 @@ final class TextEncoder {
                     ? local.minusSeconds(offset.getTotalSeconds()).toLocalTime().toString()
                     : TimeEncoder.moment(local.toInstant(offset));
         } catch (DateTimeException e) {
-            throw new RecordException("a string with a time zone can't be bound where the database expects "
-                    + type.name()
-                    + ", which has none; send an offset such as +02:00, or Z, or make the column one with time zone");
+            throw new RecordException(
+                    "the database expects "
+                            + type.name()
+                            + ", but the string has a time zone that the sink can't convert; send an offset such as +02:00, or Z, or make the column one with time zone");
         }
     }
 

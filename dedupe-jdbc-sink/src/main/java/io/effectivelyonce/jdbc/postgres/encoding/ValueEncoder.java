@@ -82,8 +82,8 @@ public final class ValueEncoder {
 
     private static String hex(byte[] bytes, PostgresType type) {
         if (!type.bytes()) {
-            throw new RecordException("bytes can't be bound where the database expects " + type.name()
-                    + "; make the column bytea, or convert them to Base64 with Kafka's transform Cast"
+            throw new RecordException("the database expects " + type.name()
+                    + ", but the value is bytes; make the column bytea, or convert them to Base64 with Kafka's transform Cast"
                     + " (spec=NAME:string). A statement can also encode them, as in encode(:name, 'base64')");
         }
         return "\\x" + HexFormat.of().formatHex(bytes);

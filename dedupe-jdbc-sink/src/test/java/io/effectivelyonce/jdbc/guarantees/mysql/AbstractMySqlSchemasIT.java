@@ -274,7 +274,7 @@ public abstract class AbstractMySqlSchemasIT extends TableModePart {
             }
         });
         String blind = logOfAStart.get();
-        assertThat(blind).contains("shows no triggers of [orders], but it may hide them");
+        assertThat(blind).contains("can't tell whether there are triggers on [orders]");
         db.run(blind.replaceFirst("(?s).*(GRANT TRIGGER [^\\n]*).*", "$1"));
         assertThat(logOfAStart.get()).doesNotContain("trigger");
         db.run("CREATE TRIGGER stamps BEFORE UPDATE ON orders FOR EACH ROW SET NEW.n = 0");

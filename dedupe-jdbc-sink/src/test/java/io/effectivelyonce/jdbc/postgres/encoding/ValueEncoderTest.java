@@ -38,7 +38,7 @@ class ValueEncoderTest {
         assertThat(encode(new byte[] {0, (byte) 0xab}, "bytea")).isEqualTo("\\x00ab");
         assertThatThrownBy(() -> encode(new byte[] {0, (byte) 0xab}, "text"))
                 .isInstanceOf(RecordException.class)
-                .hasMessageContaining("bytes can't be bound where the database expects text")
+                .hasMessageContaining("the database expects text, but the value is bytes")
                 .hasMessageNotContaining("00ab");
     }
 

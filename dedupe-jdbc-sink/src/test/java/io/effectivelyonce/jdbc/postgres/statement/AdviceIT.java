@@ -96,7 +96,7 @@ class AdviceIT {
     @CsvSource(
             delimiter = '|',
             value = {
-                "auto | delete from totals | Events share a transaction, because the sink has found nothing | 1",
+                "auto | delete from totals | Events share a transaction, because the sink has found no reason | 1",
                 "auto | select 1 | Each event commits separately in a loop on the server | " + EVENTS,
                 "always | delete from totals | a transaction of its own, which is slow, because the configuration | "
                         + EVENTS,

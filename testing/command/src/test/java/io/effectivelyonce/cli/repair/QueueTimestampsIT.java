@@ -162,7 +162,7 @@ class QueueTimestampsIT extends AbstractCommandIT {
         run("dead-letters redrive NAME --all --execute").exits(1).prints("nothing was changed");
         redrive("dead." + name, this::assertAdvisesReapply);
         run("reapply NAME --record NAME:0:0 --execute").exits(0);
-        run("dead-letters dismiss NAME --all --execute").exits(0).hides("can't be recorded");
+        run("dead-letters dismiss NAME --all --execute").exits(0).hides("can't be stored");
         run("dead-letters list NAME").exits(0);
 
         run("replay NAME --from beginning --execute").exits(0);

@@ -726,7 +726,9 @@ class VerifyIT extends AbstractVerifyIT {
 
         Run found = verify("NAME", 0, "applied=1 rejected=1");
         if (overwrites) {
-            run("dead-letters redrive NAME --all --execute").exits(1).prints("is lost unless you force");
+            run("dead-letters redrive NAME --all --execute")
+                    .exits(1)
+                    .prints("is still needed, as a payment is, add --force");
         }
         follow(found, overwrites ? " --force" : "", 0);
 
