@@ -5,7 +5,6 @@ import io.effectivelyonce.jdbc.sql.ParsedSql;
 import io.effectivelyonce.jdbc.sql.TableStatement;
 import io.effectivelyonce.jdbc.statement.StatementRun;
 import io.effectivelyonce.sink.inspect.WriteSet;
-import io.effectivelyonce.sql.Expression;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -59,7 +58,7 @@ final class StatementWriteSets {
                 && parsed.stream()
                         .flatMap(Optional::stream)
                         .anyMatch(other -> other.deletes() && other.table().equalsIgnoreCase(statement.table()));
-        return restoresDeleted || !(onlyAdds(statement) || comparesVersions(statement));
+        return restoresDeleted || !(onlyAdds(statement) || VersionGuard.protectsNewerRows(statement));
     }
 
     private static boolean onlyInserts(ParsedSql sql) {
@@ -73,30 +72,6 @@ final class StatementWriteSets {
                         .part(0, set.getValue().find("+", "-"))
                         .column(statement.alias())
                         .equals(Optional.of(set.getKey())));
-    }
-
-    /**
-     * Returns whether the condition has {@code column < value} or {@code value > column}, for a column that the
-     * statement sets.
-     */
-    private static boolean comparesVersions(TableStatement statement) {
-        Expression condition = statement.condition();
-        return !condition.contains("OR")
-                && condition.conjuncts().stream()
-                        .flatMap(part -> lowerSide(part).column(statement.alias()).stream())
-                        .anyMatch(statement.assignments()::containsKey);
-    }
-
-    /**
-     * Returns the side of a comparison that has to be lower; empty for any other condition. Each character of an
-     * operator is a separate token.
-     */
-    static Expression lowerSide(Expression comparison) {
-        int sign = comparison.find("<", ">");
-        if (comparison.has(sign, ">") && !comparison.has(sign - 1, "-")) {
-            return comparison.part(sign + (comparison.has(sign + 1, "=") ? 2 : 1), comparison.size());
-        }
-        return comparison.part(0, comparison.has(sign, "<") && !comparison.has(sign + 1, ">", "@", "<") ? sign : 0);
     }
 
     /**

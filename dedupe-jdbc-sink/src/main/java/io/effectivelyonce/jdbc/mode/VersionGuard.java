@@ -16,11 +16,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
- * The parameters of a statement that changes its row only for a higher version. The compared column must have "version"
- * in its name, because equal values are no mistake in a statement that keeps a highest score or a latest time.
+ * The parameters of a statement that changes its row only for a higher version. Only this class knows the forms of such
+ * a guard: a WHERE clause that compares the versions or, because MySQL's upsert has no WHERE, a comparison in each
+ * assignment.
  *
  * @param key the indexes of the parameters that identify the row
  * @param version the index of the parameter with the version
@@ -28,6 +30,43 @@ import org.apache.kafka.connect.sink.SinkRecord;
 record VersionGuard(List<Integer> key, int version) {
     private static final Pattern WHOLE_NUMBER = Pattern.compile("\\d{1,18}");
 
+    /**
+     * A condition of the form {@code column < higher} or {@code higher > column}, which may also allow equal values.
+     */
+    private record Comparison(String column, Expression higher) {
+        /** Each character of an operator is a separate token. */
+        static Optional<Comparison> of(Expression condition, TableStatement statement) {
+            int sign = condition.find("<", ">");
+            int end = sign + (condition.has(sign + 1, "=") ? 2 : 1);
+            if (!condition.has(sign, "<", ">") || condition.has(sign - 1, "-") || condition.has(end, ">", "@", "<")) {
+                return Optional.empty();
+            }
+            Expression left = condition.part(0, sign);
+            Expression right = condition.from(end);
+            return condition.has(sign, "<")
+                    ? left.column(statement.alias()).map(column -> new Comparison(column, right))
+                    : right.column(statement.alias()).map(column -> new Comparison(column, left));
+        }
+    }
+
+    /** An assignment of the form {@code column = if(condition, value, column)}, or the same with CASE. */
+    private record ConditionalAssignment(Expression condition, Expression value) {
+        static Optional<ConditionalAssignment> to(String column, TableStatement statement) {
+            Expression assigned = statement.assignments().getOrDefault(column, Expression.NONE);
+            List<Expression> parts =
+                    assigned.has(0, "CASE") && assigned.has(1, "WHEN") && assigned.after(0) == assigned.size()
+                            ? assigned.part(2, assigned.size() - 1).split("WHEN", "THEN", "ELSE")
+                            : arguments(assigned, "IF");
+            return parts.size() == 3 && isOldValue(parts.get(2), statement, column)
+                    ? Optional.of(new ConditionalAssignment(parts.get(0), parts.get(1)))
+                    : Optional.empty();
+        }
+    }
+
+    /**
+     * Returns the statement's guard. The compared column must have "version" in its name, because equal values are no
+     * mistake in a statement that keeps a highest score or a latest time.
+     */
     static Optional<VersionGuard> of(TableStatement statement) {
         List<Integer> key = key(statement);
         Map<String, Expression> written = statement.upserts() ? statement.inserted(List.of()) : statement.assignments();
@@ -39,15 +78,15 @@ record VersionGuard(List<Integer> key, int version) {
                 .map(version -> new VersionGuard(key, version));
     }
 
+    /** Returns whether the statement changes its row only if the new value of the column is higher, and not equal. */
     private static boolean isGuardedBy(TableStatement statement, String column) {
         if (statement.condition().isEmpty()) {
-            // MySQL's upsert has no WHERE, so each of its assignments has the form if(guard, new, old).
             return statement.assignments().size() > 1
-                    && statement.assignments().entrySet().stream()
-                            .filter(set -> !set.getKey().equals(column))
-                            .map(Map.Entry::getValue)
-                            .allMatch(value -> value.has(0, "IF")
-                                    && requiresLower(value.from(2).split(",").get(0), statement, column));
+                    && statement.assignments().keySet().stream()
+                            .filter(other -> !other.equals(column))
+                            .allMatch(other -> ConditionalAssignment.to(other, statement)
+                                    .filter(set -> requiresLower(set.condition(), statement, column))
+                                    .isPresent());
         }
         // With a further condition, the first record of a version may have changed nothing.
         List<Expression> parts = statement.condition().conjuncts();
@@ -56,11 +95,83 @@ record VersionGuard(List<Integer> key, int version) {
                 && parts.stream().anyMatch(part -> requiresLower(part, statement, column));
     }
 
-    private static boolean requiresLower(Expression comparison, TableStatement statement, String column) {
-        return !comparison.contains("=", "OR", "AND")
-                && StatementWriteSets.lowerSide(comparison)
-                        .column(statement.alias())
-                        .equals(Optional.of(column));
+    private static boolean requiresLower(Expression condition, TableStatement statement, String column) {
+        return !condition.contains("=", "OR", "AND")
+                && Comparison.of(condition, statement)
+                        .filter(comparison -> comparison.column().equals(column))
+                        .isPresent();
+    }
+
+    /**
+     * Returns whether a late event leaves the values of a newer event as they are. For that, the compared column may
+     * have any name, and the statement may also accept an equal version.
+     */
+    static boolean protectsNewerRows(TableStatement statement) {
+        Set<String> assigned = statement.assignments().keySet();
+        Expression where = statement.condition();
+        boolean guardsRow = !where.contains("OR")
+                && where.conjuncts().stream()
+                        .flatMap(part -> Comparison.of(part, statement).stream())
+                        .anyMatch(comparison -> assigned.contains(comparison.column()));
+        return guardsRow
+                || (!assigned.isEmpty() && assigned.stream().allMatch(column -> guardsColumn(statement, column)));
+    }
+
+    /** Returns whether the column only rises, or changes only if the event raises a column that only rises. */
+    private static boolean guardsColumn(TableStatement statement, String column) {
+        return risesTo(statement, column).isPresent()
+                || ConditionalAssignment.to(column, statement)
+                        .flatMap(set -> Comparison.of(set.condition(), statement))
+                        .filter(comparison -> risesTo(statement, comparison.column())
+                                .filter(eventValue(comparison.higher(), statement)::sameAs)
+                                .isPresent())
+                        .isPresent();
+    }
+
+    /**
+     * Returns the event's value if the statement sets the column to the greater of that value and the old one. A value
+     * without a parameter, such as {@code now()}, doesn't count, because it would be the greatest for a late event.
+     */
+    private static Optional<Expression> risesTo(TableStatement statement, String column) {
+        List<Expression> arguments =
+                arguments(statement.assignments().getOrDefault(column, Expression.NONE), "GREATEST");
+        Optional<Expression> value;
+        if (arguments.size() == 2) {
+            value = IntStream.of(0, 1)
+                    .filter(i -> isOldValue(arguments.get(i), statement, column))
+                    .mapToObj(i -> eventValue(arguments.get(1 - i), statement))
+                    .findFirst();
+        } else {
+            value = ConditionalAssignment.to(column, statement)
+                    .flatMap(set -> Comparison.of(set.condition(), statement)
+                            .filter(comparison -> comparison.column().equals(column))
+                            .map(comparison -> eventValue(comparison.higher(), statement))
+                            .filter(eventValue(set.value(), statement)::sameAs));
+        }
+        return value.filter(found -> found.tokens().stream().anyMatch(Token::isParameter));
+    }
+
+    /** Replaces {@code values(column)}, {@code new.column} or {@code excluded.column} with the inserted value. */
+    private static Expression eventValue(Expression value, TableStatement statement) {
+        List<Expression> arguments = arguments(value, "VALUES", "VALUE");
+        boolean namesNewRow = value.size() == 3
+                && value.has(1, ".")
+                && value.column(statement.alias()).isEmpty();
+        Expression name = arguments.size() == 1 ? arguments.get(0) : namesNewRow ? value.from(2) : Expression.NONE;
+        return name.column(statement.alias())
+                .map(statement.inserted(List.of())::get)
+                .orElse(value);
+    }
+
+    private static boolean isOldValue(Expression value, TableStatement statement, String column) {
+        return value.column(statement.alias()).equals(Optional.of(column));
+    }
+
+    /** Returns the arguments if the whole expression is one call of such a function, and otherwise an empty list. */
+    private static List<Expression> arguments(Expression call, String... functions) {
+        return call.has(0, functions) && call.has(1, "(") && call.after(1) == call.size()
+                ? call.part(2, call.size() - 1).split(",")
+                : List.of();
     }
 
     /** If an upsert doesn't name its key, the key is among the columns that it inserts but doesn't update. */

@@ -24,6 +24,10 @@ class VersionGuardTest {
         assertThat(guard(INSERT + "on duplicate key update a = if(values(version) > version, values(a), a),"
                         + " version = greatest(version, values(version))"))
                 .contains(new VersionGuard(List.of(0), 2));
+        assertThat(guard(INSERT
+                        + "as new on duplicate key update a = case when new.version > version then new.a else a end,"
+                        + " version = greatest(version, new.version)"))
+                .contains(new VersionGuard(List.of(0), 2));
     }
 
     @ParameterizedTest
