@@ -164,7 +164,7 @@ public abstract class AbstractMySqlKeysIT extends TableModePart {
                     versionedRow(1, 1, "?", fields()),
                     versionedRow(2, 1, "я", fields()));
             assertThat(task.deadLetters()).hasSize(1);
-            assertThat(task.deadLetters().get(0).error()).hasMessageContaining("a character outside of cp1251");
+            assertThat(task.deadLetters().get(0).error()).hasMessageContaining("the character set cp1251 lacks");
         }
         assertThat(db.rows("SELECT id FROM orders")).containsExactlyInAnyOrder("?", "я");
     }

@@ -197,7 +197,7 @@ public abstract class AbstractMySqlSchemasIT extends TableModePart {
     @Test
     void theColumnsOfACopyGetTheCharactersThatTheyLack() {
         db.run("CREATE TABLE orders (id int PRIMARY KEY, a varchar(9) NOT NULL, b varchar(2) COLLATE utf8mb3_bin,"
-                + " c text CHARACTER SET latin1, d varchar(2)) CHARSET utf8mb3");
+                + " c text CHARACTER SET latin1, d varchar(2)) CHARSET utf8mb3 COLLATE utf8mb3_general_ci");
         try (SinkTaskHarness task = copy("orders").start()) {
             task.write(new SourceRows("orders").put(1, "a", "😀", "b", "long 😀", "c", "Łódź", "d", "long"));
         }
@@ -283,7 +283,7 @@ public abstract class AbstractMySqlSchemasIT extends TableModePart {
                 + db.name());
         assertThat(logOfAStart.get())
                 .as("the grant on the exact name hides the one on the pattern")
-                .contains("may hide them");
+                .contains("lacks the privilege TRIGGER");
         db.run("REVOKE ALL ON * FROM " + db.name() + "; GRANT ALL ON `te%`.* TO " + db.name());
         assertThat(logOfAStart.get()).doesNotContain("trigger");
     }
