@@ -4,6 +4,7 @@ import io.effectivelyonce.endtoend.environment.Pipeline;
 import io.effectivelyonce.localstack.mail.Mailpit;
 import io.effectivelyonce.localstack.mysql.MySqlServer;
 import io.effectivelyonce.localstack.mysql.MySqlVersion;
+import io.effectivelyonce.localstack.server.CondaPackage;
 import io.effectivelyonce.localstack.server.DebianPackage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -85,21 +86,29 @@ public record ManualStack(Pipeline pipeline, SchemaRegistry registry, Optional<M
         if (withMariaDb) {
             MySqlServer server = pipeline.stack().mysql();
             variables.put("MYSQL", server.host() + ":" + server.port());
-            writeMariaDbLauncher(bin, server);
+            writeClientLauncher(bin, server);
         }
         Files.writeString(
                 variablesFile(folder),
                 exports(variables) + "export PATH=" + KafkaScripts.quoted(bin.toString()) + ":\"$PATH\"\n");
     }
 
-    /** MariaDB's client has no variable for the user, so its launcher logs it in as the server's administrator. */
-    private static void writeMariaDbLauncher(Path bin, MySqlServer server) throws IOException {
+    /**
+     * Writes a launcher for the server's own client, {@code mariadb} or {@code mysql}. The clients have no variable for
+     * the user, so the launcher logs in as the server's administrator.
+     */
+    public static void writeClientLauncher(Path bin, MySqlServer server) throws IOException {
         Path options = Files.writeString(
                 bin.resolve("mariadb.cnf"),
                 "[client]\nprotocol=tcp\nhost=%s\nport=%s\nuser=%s\npassword=%s\n"
                         .formatted(server.host(), server.port(), server.user(), server.password()));
         Files.setPosixFilePermissions(options, PosixFilePermissions.fromString("rw-------"));
         String login = "--defaults-file=" + options;
+        if (server.version() != MySqlVersion.MARIADB) {
+            writeLauncher(
+                    bin, CondaPackage.named("mysql-client", "8.4").folder().resolve("bin/mysql"), Map.of(), login);
+            return;
+        }
         Path installed = Path.of("/", MARIADB_CLIENT);
         Optional<DebianPackage> unpacked =
                 Files.isExecutable(installed) ? Optional.empty() : DebianPackage.named("mariadb-client-core");

@@ -26,7 +26,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 
 /** The guides' Debezium connector, JDBC sink and search sink, deployed with the options and commands of Go live. */
 final class GoLivePipeline implements AutoCloseable {
-    private static final String PAGE = "operating/go-live.md";
+    static final String PAGE = "operating/go-live.md";
     private static final String DEBEZIUM = "guides/outbox-debezium.md";
     private static final String STATEMENTS = "guides/jdbc-statements.md";
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -130,7 +130,7 @@ final class GoLivePipeline implements AutoCloseable {
     }
 
     /** Returns the page's block of commands that has this text. */
-    private static String command(String text, String connector) throws IOException {
+    static String command(String text, String connector) throws IOException {
         return PageConfig.blocks(PAGE, "shell").stream()
                 .filter(block -> block.contains(text))
                 .findFirst()

@@ -13,9 +13,7 @@ import io.effectivelyonce.endtoend.support.KeyedRequests;
 import io.effectivelyonce.endtoend.support.PageConfig;
 import io.effectivelyonce.endtoend.support.RawTopic;
 import io.effectivelyonce.endtoend.support.SharedPipeline;
-import io.effectivelyonce.localstack.MySqlExtension;
 import io.effectivelyonce.localstack.database.Database;
-import io.effectivelyonce.localstack.mysql.MySqlVersion;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -29,17 +27,11 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * Runs the configurations of the manual that {@link GuidesIT} can't paste: those that a reader merges into a connector,
- * and the first example for MySQL on the servers that {@code bin/stack} doesn't have.
- */
+/** Runs the configurations that {@link GuidesIT} can't paste, because a reader merges them into a connector. */
 @ExtendWith(SharedPipeline.class)
 class PageConfigsIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
@@ -96,36 +88,6 @@ class PageConfigsIT {
 
         assertThat(business.rows("select order_id from invoices order by 1")).containsExactly("o-1", "o-2");
         assertThat(business.rows("select order_id from ledger order by 1")).containsExactly("o-1", "o-2");
-    }
-
-    @Tag("slow")
-    @ParameterizedTest
-    @EnumSource(names = {"MYSQL_8_4", "MYSQL_9"})
-    void aNewUserOfMySqlGetsEachRowOnce(MySqlVersion version) throws Exception {
-        try (MySqlExtension mysql = new MySqlExtension(
-                        version, PageConfig.hereDocuments("guides/mysql.md").get(0))
-                .start()) {
-            mysql.newDatabase();
-            Database shop = mysql.server().database("shop");
-            String name = "sales-" + version;
-            Map<String, String> options =
-                    PageConfig.of("guides/mysql.md").get(0).options();
-            options.replaceAll((option, value) -> value.replace(
-                    "$MYSQL", mysql.server().host() + ":" + mysql.server().port()));
-            options.put("topics", name);
-            pipeline.stack().kafka().createTopic(name, 1);
-            String sale = "{\"eventId\": \"%s\", \"orderId\": \"%s\", \"amount\": %s}";
-            String repeated = sale.formatted(UUID.randomUUID(), "order-1", "42.50");
-            send(name, null, repeated);
-            send(name, null, repeated);
-
-            register(new PageConfig(name, options));
-            awaitRows(shop, "select * from invoices", "order-1 42.50");
-            readAgain(name);
-            send(name, null, sale.formatted(UUID.randomUUID(), "order-2", "1"));
-
-            awaitRows(shop, "select * from invoices order by 1", "order-1 42.50", "order-2 1.00");
-        }
     }
 
     @Test

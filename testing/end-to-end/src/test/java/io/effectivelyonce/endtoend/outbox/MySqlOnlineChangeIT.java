@@ -7,6 +7,7 @@ import io.effectivelyonce.endtoend.Checkout;
 import io.effectivelyonce.endtoend.Folder;
 import io.effectivelyonce.endtoend.environment.CommandRun;
 import io.effectivelyonce.endtoend.environment.MySqlSampleUser;
+import io.effectivelyonce.endtoend.support.EarlierEvents;
 import io.effectivelyonce.endtoend.support.RawTopic;
 import io.effectivelyonce.localstack.LocalStack;
 import io.effectivelyonce.localstack.Prerequisites;
@@ -30,7 +31,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Debezium's samples for MySQL, with the samples' grants, while an outbox is replaced by an altered copy, as
- * pt-online-schema-change and gh-ost do it. Another test alters a table in a way that Debezium can't follow.
+ * pt-online-schema-change and gh-ost do it. Other tests alter a table in a way that Debezium can't follow, or fill it
+ * before the connector exists.
  */
 class MySqlOnlineChangeIT {
     private static final MySqlVersion VERSION = MySqlVersion.MYSQL_8_4;
@@ -93,6 +95,23 @@ class MySqlOnlineChangeIT {
         database.run("rename table %1$s to retired, altered to %1$s".formatted(table), "drop table retired");
 
         assertPublishesRow(source, database, table);
+        stack.connect().rest().delete(source);
+    }
+
+    @Test
+    void keepsOrderInSnapshot() throws SQLException {
+        String source = "source-kiosk";
+        Database kiosk = stack.mysql().database("kiosk");
+        kiosk.run(CHECKOUT.text("mysql/shop.sql"));
+        EarlierEvents.insert(kiosk, "outbox", "kiosk");
+        Map<String, String> config = CHECKOUT.config("mysql/source-outbox");
+        config.replaceAll((option, value) -> value.replace("shop", "kiosk"));
+        stack.kafka().createTopic("outbox.event.kiosk", 4);
+
+        stack.connect().rest().put(source, config);
+
+        RawTopic topic = new RawTopic(stack.kafka().bootstrapServers(), "outbox.event.kiosk");
+        assertThat(EarlierEvents.outOfOrder(topic.records(EarlierEvents.COUNT))).isEmpty();
         stack.connect().rest().delete(source);
     }
 

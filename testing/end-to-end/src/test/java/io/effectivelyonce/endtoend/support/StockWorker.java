@@ -10,7 +10,7 @@ import java.util.Map;
  */
 public record StockWorker(ConnectWorker worker) {
     /** The settings of that file, except for addresses and for the names and sizes of topics. */
-    static final Map<String, String> PROPERTIES = Map.of(
+    public static final Map<String, String> PROPERTIES = Map.of(
             "key.converter", "org.apache.kafka.connect.json.JsonConverter",
             "value.converter", "org.apache.kafka.connect.json.JsonConverter",
             "key.converter.schemas.enable", "true",
