@@ -10,8 +10,10 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.apache.kafka.connect.data.Struct;
 
 /**
  * Represents the type of a parameter, as the server describes the statement. For a domain it is the base type, which
@@ -28,6 +30,8 @@ public record PostgresType(String name, boolean partOfKey) implements ColumnType
     public static final int MOST_PLACES = 16_383;
 
     private static final Set<String> TIMES = Set.of("timestamptz", "timestamp", "date");
+
+    private static final Set<String> TIMES_WITHOUT_ZONE = Set.of("timestamp", "time", "_timestamp", "_time");
 
     private static final Set<String> NUMBERS =
             Set.of("int2", "int4", "int8", "numeric", "float4", "float8", "oid", "money");
@@ -96,15 +100,22 @@ public record PostgresType(String name, boolean partOfKey) implements ColumnType
             LeadingZeros.check(selected.value(), name, warnings);
         }
         String encoded = ValueEncoder.of(selected.schema(), selected.value(), this, decodesJson);
+        if (isConvertedUnlessInKey(selected, decodesJson, encoded)) {
+            warnings.accept("a text has a time zone in an unusual spelling. The sink stores that time in UTC, but a new"
+                    + " key, index or statement that finds rows by a time can make it store the local time instead. To"
+                    + " always get UTC, send ISO text, as in 2026-03-04T10:00:00+01:00.");
+        }
         if (encoded != null && ZonedText.losesZone(encoded, this)) {
             warnings.accept(
                     partOfKey
                             ? "a text seems to have a time zone in an unusual spelling. The sink leaves it as it is,"
                                     + " because existing rows may be found by such times. The database ignores that"
-                                    + " zone, and stores the local time, so two instants can share a row. To get UTC,"
-                                    + " correct the stored times, and send each time as in 2026-03-04T10:00:00+01:00."
+                                    + " zone, and stores the local time, so two instants can share a row. Another column can"
+                                    + " get UTC from the same text, and so can this one when a key, index or statement"
+                                    + " changes. To always get UTC, correct the stored times, and send ISO text, as in"
+                                    + " 2026-03-04T10:00:00+01:00."
                             : "a text seems to have a time zone that the sink can't read. The database ignores that"
-                                    + " zone, and stores the local time instead of UTC. Send each time as in"
+                                    + " zone, and stores the local time instead of UTC. Send ISO text, as in"
                                     + " 2026-03-04T10:00:00+01:00, or use a type with time zone, which a range needs in"
                                     + " any case.");
         }
@@ -114,6 +125,26 @@ public record PostgresType(String name, boolean partOfKey) implements ColumnType
                     + " in 2026-03-04T10:00:00+01:00.");
         }
         return encoded;
+    }
+
+    /** Returns whether the value has a time that was converted to UTC, and that a key would keep as the local time. */
+    private boolean isConvertedUnlessInKey(SelectedValue selected, boolean decodesJson, String encoded) {
+        return !partOfKey
+                && isTimeWithoutZone()
+                && mayHaveUnusualText(selected.value())
+                && !Objects.equals(encoded, ValueEncoder.of(selected.schema(), selected.value(), inKey(), decodesJson));
+    }
+
+    /** Rules out ISO timestamps and numbers quickly, because encoding every time twice would be slow. */
+    private static boolean mayHaveUnusualText(Object value) {
+        return value instanceof String text
+                ? !ZonedText.beginsWithIsoDate(text)
+                : value instanceof List || value instanceof Struct;
+    }
+
+    /** Returns whether this is {@code timestamp} or {@code time}, or an array of them. */
+    public boolean isTimeWithoutZone() {
+        return TIMES_WITHOUT_ZONE.contains(name);
     }
 
     @Override

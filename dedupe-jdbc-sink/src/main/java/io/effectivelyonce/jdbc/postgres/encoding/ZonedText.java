@@ -151,12 +151,15 @@ final class ZonedText {
      * slow.
      */
     private static boolean isUsual(String text) {
-        boolean hasDate = text.startsWith("-", 4) && text.startsWith("-", 7);
-        for (int i = hasDate ? IsoTimestamp.DATE + 1 : 0; i < text.length(); i++) {
+        for (int i = beginsWithIsoDate(text) ? IsoTimestamp.DATE + 1 : 0; i < text.length(); i++) {
             if (!TextEncoder.isTimeCharacter(text.charAt(i))) {
                 return TextEncoder.isUtc(text, i);
             }
         }
         return true;
+    }
+
+    static boolean beginsWithIsoDate(String text) {
+        return text.startsWith("-", 4) && text.startsWith("-", 7);
     }
 }

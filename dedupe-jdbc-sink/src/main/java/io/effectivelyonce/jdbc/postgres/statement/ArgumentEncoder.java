@@ -21,12 +21,10 @@ import java.util.stream.IntStream;
  * @param timesAreKeys whether times are encoded as {@linkplain PostgresType#inKey in a key}
  */
 record ArgumentEncoder(StatementConfig statement, List<PostgresType> types, boolean timesAreKeys) {
-    private static final Set<String> TIMES_WITHOUT_ZONE = Set.of("timestamp", "time", "_timestamp", "_time");
-
     /** Returns the indexes of the parameters that can get a text for a time without time zone. */
     Set<Integer> timeParameters() {
         return IntStream.range(0, types.size())
-                .filter(index -> TIMES_WITHOUT_ZONE.contains(types.get(index).name()))
+                .filter(index -> types.get(index).isTimeWithoutZone())
                 .filter(index -> !statement.sql().parameters().get(index).isTimestamp())
                 .boxed()
                 .collect(Collectors.toSet());

@@ -32,6 +32,8 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Values are stored exactly as sent. If a value is ambiguous, the record is rejected with parameter, type and remedy.
  */
 class ValuesIT {
+    private static final String STORES_UTC = "stores that time in UTC, but a new key, index or statement";
+
     private static PostgresExtension postgres;
 
     @BeforeAll
@@ -249,6 +251,7 @@ class ValuesIT {
                 .start()) {
             task.write(SinkRecords.row(0, "a", Map.of("updated_at", "2024-10-04T12:34:56.789012Z")));
             task.write(SinkRecords.row(1, "a", Map.of("updated_at", "2024-10-04T12:34:56.789011Z")));
+            assertThat(task.deadLetters()).isEmpty();
         }
         assertThat(postgres.rows("SELECT version FROM stamped")).containsExactly("1728045296789012");
     }
@@ -371,6 +374,10 @@ class ValuesIT {
         assertThat(postgres.rows("SELECT at::time || ' ' || seen::time FROM readings"))
                 .containsExactly("10:00:00 09:00:00");
         assertThat(log).containsOnlyOnce("existing rows may be found by such times");
+        assertThat(log.lines().filter(line -> line.contains(STORES_UTC)))
+                .singleElement()
+                .asString()
+                .contains("seen");
     }
 
     /** An older version has stored the first row's time without its offset. */
@@ -409,6 +416,7 @@ class ValuesIT {
         assertThat(String.join(", ", postgres.rows("SELECT id, to_char(at, 'HH24') FROM slots ORDER BY id")))
                 .isEqualTo(expected);
         assertThat(log.contains("existing rows may be found by such times")).isEqualTo(expected.endsWith("10"));
+        assertThat(log.contains(STORES_UTC)).isEqualTo(expected.endsWith("09"));
     }
 
     @Test
@@ -433,6 +441,26 @@ class ValuesIT {
         assertThat(stored("time", times)).containsOnly("09:00:00");
         assertThat(stored("time[]", Map.of("v", List.of("8:00-01", "100000+0100"))))
                 .containsExactly("{09:00:00,09:00:00}");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        timestamp   | Tue, 24 Mar 2026 10:00:00 +0100 | 1
+        time        | 100000+0100                     | 1
+        timestamp[] | 20260324T100000+0100            | 1
+        timestamp   | 2026-03-24T10:00:00+01:00       | 0
+        time        | 10:00:00+01:00                  | 0
+        timestamp[] | 2026-03-24T10:00:00+01:00       | 0
+        timestamp   | Tue, 24 Mar 2026 09:00:00 +0000 | 0
+        timestamptz | Tue, 24 Mar 2026 10:00:00 +0100 | 0
+        """)
+    void warnsOnceOfConvertedZone(String type, String text, int warnings) {
+        Map<String, Object> value = Map.of("v", type.endsWith("[]") ? List.of(text) : text);
+
+        String log = LogCapture.during(
+                () -> assertThat(stored(type, value, value)).hasSize(2).allMatch(time -> time.contains("09:00:00")));
+
+        assertThat(log.lines().filter(line -> line.contains(STORES_UTC))).hasSize(warnings);
     }
 
     @ParameterizedTest
