@@ -1,0 +1,27 @@
+package io.effectivelyonce.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Test;
+
+/** Runs the CLI's script on the Java of {@code JAVA_HOME}. Java warns of native code from version 24 on. */
+class LauncherIT extends AbstractCommandIT {
+    @Test
+    void readsCompressedRecordWithoutWarnings() throws Exception {
+        jdbcSink();
+        Map<String, Object> settings =
+                Map.of("bootstrap.servers", stack.servers.kafka().bootstrapServers(), "compression.type", "zstd");
+        try (KafkaProducer<String, String> producer =
+                new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+            producer.send(new ProducerRecord<>(name, "{\"amount\":1}")).get();
+        }
+
+        Run preview = runUnpacked("preview " + configFile()).exits(0).prints("amount = 1");
+
+        assertThat(preview.err()).doesNotContain("WARNING");
+    }
+}
