@@ -132,7 +132,10 @@ record RecordEdits(Sink before, Sink after) {
         // After a failover the old server doesn't answer, and is then assumed to have had the events.
         return !passed.isEmpty() && before.check("the old server", () -> knowsAny(before, passed), true)
                 ? List.of(HarmfulEdit.of(Harm.OTHER_SERVER, optionsOfServer(), ""))
-                : doubtAbout(optionsOfServer(), "no recent record has had an effect that the new address could show");
+                : doubtAbout(
+                        optionsOfServer(),
+                        "no recent record has had an effect that the new address could show; if you are sure that it"
+                                + " has the same data, make this edit by hand, after which the file passes");
     }
 
     private static boolean knowsAny(Sink sink, List<ConsumerRecord<byte[], byte[]>> records) {

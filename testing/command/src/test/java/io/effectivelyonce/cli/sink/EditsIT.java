@@ -63,7 +63,7 @@ class EditsIT extends AbstractCommandIT {
         assertNamed(changed(router()), "can't be checked", "--value-file");
         run("preview --value-file " + stack.file("{\"amount\":1}") + " " + fileWith(router()))
                 .prints("gets another event id");
-        assertNamed(changed("connection.currentSchema=NAME_empty"), "can't be checked");
+        assertNamed(changed("connection.currentSchema=NAME_empty"), "can't be checked", "make this edit by hand");
 
         pay(701);
         awaitOffset(3);
@@ -72,6 +72,22 @@ class EditsIT extends AbstractCommandIT {
         send("bad", "{}");
         preview("tasks.max=2").exits(1).prints("outcome: invalid", "choose another with --record");
         run("preview --record NAME:0:2 " + fileWith("tasks.max=2")).exits(0);
+    }
+
+    @Test
+    void passesUncheckedAddressAfterEditByHand() throws Exception {
+        jdbcSink();
+        set("when.in=Paid");
+        pay(1);
+        deploy();
+        awaitOffset(1);
+        String address = "connection.url=" + stack.database.jdbcUrl().replace("127.0.0.1", "localhost");
+        assertNamed(changed(address), "can't be checked", "make this edit by hand");
+
+        set(address);
+        deploy();
+
+        assertHarmless(address);
     }
 
     @Test
