@@ -66,7 +66,7 @@ record ObservedProgress(Duration maxAge, OffsetSample before, OffsetSample after
                         + " could block the whole worker. Give a deleted topic as many partitions as it had, and add a"
                         + " partition that a row names. Restart the task only if it fails afterwards. If nothing is"
                         + " missing, check the brokers and the database. If you find no cause, don't restart the task,"
-                        + " but kill its worker and start it again; see "
+                        + " but stop its worker with SIGTERM and start it again; see "
                         + DebeziumProgress.PAGE);
     }
 

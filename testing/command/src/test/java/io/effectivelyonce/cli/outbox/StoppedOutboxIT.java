@@ -292,7 +292,7 @@ class StoppedOutboxIT {
         awaitOldOffset();
         JsonNode status = outbox.awaitJson(1, "stuck", "stalled");
         assertThat(status.path("why").asText()).contains(finding);
-        assertThat(status.path("do").asText()).contains("create it before any restart", "kill its worker");
+        assertThat(status.path("do").asText()).contains("create it before any restart", "SIGTERM");
         assertThat(status.path("stalled").asText()).contains("Connect reports no failure");
         stack.kafka().createTopic(outbox.name + ".parcel", 1);
         if (outbox.setup != GUIDE) {
