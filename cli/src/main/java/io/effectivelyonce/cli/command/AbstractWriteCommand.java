@@ -23,7 +23,8 @@ abstract class AbstractWriteCommand extends AbstractRepairCommand {
         long risks = events.stream().filter(row -> row.has("risk")).count();
         if (risks > 0 && !force) {
             throw CommandException.refused("nothing was changed, because " + risks + " of " + events.size()
-                    + " events have a risk; leave them out, or accept it with --force");
+                    + " events have a risk; look for their effects in the target. Leave out those that would do harm,"
+                    + " and only then add --force");
         }
     }
 

@@ -26,7 +26,7 @@ final class DecideCommand extends AbstractRepairCommand {
     @Parameters(
             index = "1",
             paramLabel = "DECISION",
-            description = "sent: it is never sent again. not-done: it may be sent again.")
+            description = "What the server has told you. sent: it is never sent again. not-done: it may be sent again.")
     String decision;
 
     @Option(names = "--id", required = true, paramLabel = "ID", description = "The event id. Repeatable.")

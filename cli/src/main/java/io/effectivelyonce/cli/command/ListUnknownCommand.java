@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
         name = "list",
         description =
                 "Lists the requests and mails that a server may or may not have accepted. With --values, shows their"
-                        + " bodies or Message-IDs.",
+                        + " bodies, or their recipients and Message-IDs.",
         footer = "  effectively-once unknown list sink-emails --values")
 final class ListUnknownCommand extends AbstractQueryCommand {
 

@@ -42,6 +42,7 @@ import picocli.CommandLine.Option;
             "  effectively-once replay sink-smtp --from-group notification"
         })
 final class ReplayCommand extends AbstractRepairCommand {
+    private static final String FORCE_IF_HARMLESS = "only if you have checked that the above does no harm, add --force";
 
     /** The operator gives exactly one of these options. */
     static final class Position {
@@ -160,10 +161,10 @@ final class ReplayCommand extends AbstractRepairCommand {
     private String adviceIfUnsafe(List<OffsetRange> moved) {
         if (sink.inspector().cluster().isPresent()) {
             return "to repair a restored index, replay --from beginning, because a later start can leave writes lost and"
-                    + " bring deleted documents back. Add --force only if you accept the above";
+                    + " bring deleted documents back. Only if you accept the above, add --force";
         }
         // A replay moves offsets only backwards, so a later start changes nothing if none is moved.
-        return (moved.isEmpty() ? "" : "choose a later --from, or ") + "accept the above with --force";
+        return (moved.isEmpty() ? "" : "choose a later --from, or, ") + FORCE_IF_HARMLESS;
     }
 
     private void move(List<OffsetRange> moved, Consumer<RecordEvidence> noting) {
@@ -222,7 +223,7 @@ final class ReplayCommand extends AbstractRepairCommand {
         if (!plan.isSafe() && !force) {
             plan.print(report);
             throw CommandException.refused("the offsets were not moved, because of what " + connector
-                    + " has read since the check; accept the above with --force");
+                    + " has read since the check; " + FORCE_IF_HARMLESS);
         }
     }
 }

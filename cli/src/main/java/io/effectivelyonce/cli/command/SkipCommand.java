@@ -102,14 +102,16 @@ final class SkipCommand extends AbstractRepairCommand {
         plan.print(report);
         boolean unsafe = !plan.isSafe() && !force;
         if (given.isEmpty()) {
-            report.note("Nothing was changed. To skip it" + (unsafe ? ", and accept the above" : "")
+            report.note("Nothing was changed. To skip it"
+                    + (unsafe ? ", if you have checked that the above does no harm" : "")
                     + ": effectively-once skip " + connector + " --record " + position
                     + (plan.isSafe() ? "" : " --force") + " --execute");
             return execute.given ? ExitCodes.USAGE : ExitCodes.okIf(!unsafe);
         }
         if (unsafe) {
             throw CommandException.refused(
-                    "nothing was changed, because the sink would also read the records above; accept that with --force");
+                    "nothing was changed, because the sink would also read the records above; only if you have checked"
+                            + " that they do no harm, add --force");
         }
         String action = passed
                 ? "only resume " + connector + ", which is past it"

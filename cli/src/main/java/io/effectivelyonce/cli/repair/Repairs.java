@@ -56,7 +56,9 @@ public record Repairs(RepairSteps steps, Decision.Author author, Map<String, Lon
         Optional<Instant> deadline = record.target().protectedUntil().filter(time -> !forced);
         if (deadline.filter(steps.now()::isAfter).isPresent()) {
             return new DetachedTask.Result(
-                    Outcome.REJECTED, "it is not sent, because key.window.ms is over for it; accept that with --force");
+                    Outcome.REJECTED,
+                    "it is not sent, because key.window.ms is over for it; ask the service, and only if it hasn't"
+                            + " carried out the request, add --force");
         }
         store(decision);
         DetachedTask.Result result = steps.write(record.corrected(), deadline);

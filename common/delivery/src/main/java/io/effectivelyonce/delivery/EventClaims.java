@@ -65,9 +65,9 @@ final class EventClaims {
         }
         if (answer instanceof ClaimResponse.Rejected) {
             return Optional.of(
-                    new RecordException(
-                            "the request was rejected before, and " + DeliveryOptions.RESEND_REJECTED
-                                    + " is false; to send it again, re-drive it or set its status in the delivery table to not_done"));
+                    new RecordException("the request was rejected before, and " + DeliveryOptions.RESEND_REJECTED
+                            + " is false; only if the receiver hasn't processed it, re-drive it or set its status in"
+                            + " the delivery table to not_done"));
         }
         return answer instanceof ClaimResponse.Unwritable refused
                 ? Optional.of(new RecordException(

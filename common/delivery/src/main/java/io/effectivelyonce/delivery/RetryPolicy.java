@@ -138,7 +138,11 @@ final class RetryPolicy {
                     + " another body, as after a lost response and a change of the template;"
                     + " check with the receiver before you send this record again. Otherwise " + why;
         }
-        return delivery.doubt().isPresent() ? why + "; " + RecordException.MAY_BE_PROCESSED : why;
+        if (delivery.doubt().isEmpty()) {
+            return why;
+        }
+        return "the request has failed, but " + RecordException.MAY_BE_PROCESSED
+                + "; check with the receiver before you send it again, also under a new event id. The failure: " + why;
     }
 
     private Optional<String> whyInvalid(Failures failures, AttemptResult result, Optional<Failures> oldestAtTimeout) {
@@ -146,7 +150,8 @@ final class RetryPolicy {
             return Optional.of(result.message());
         }
         if (failures.lastWasRefusal() && failures.refusals() >= maxRefusals(failures, result, oldestAtTimeout)) {
-            return Optional.of(statuses.repeatedRefusal(result.message()));
+            // A failure that may follow the work, such as status 500, says nothing against the record.
+            return Optional.of(result.mayBeDone() ? result.message() : statuses.repeatedRefusal(result.message()));
         }
         if (!failures.lastWasError()) {
             return Optional.empty();

@@ -76,7 +76,8 @@ final class Reconciliation {
                                     + " doesn't know the request, but it hasn't reported any other request as"
                                     + " delivered either, so it may be the wrong address; check this address and "
                                     + TableOptions.RECONCILE_TEXT
-                                    + ", or set the status of the event in the delivery table to sent or to not_done")
+                                    + ", or ask the receiver, and then set the status of the event in the delivery table to"
+                                    + " sent or to not_done")
                     .waitingFor(WaitCause.OTHER)
                     .atOnceIf(found));
         };

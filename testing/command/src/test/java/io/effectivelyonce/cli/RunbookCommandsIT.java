@@ -92,9 +92,7 @@ class RunbookCommandsIT extends AbstractCommandIT {
             deploy();
             awaitStatus("failed");
             run("unknown list NAME").exits(1).hides("amount");
-            run(printed(DEAD_LETTERS, "unknown list"))
-                    .exits(1)
-                    .prints("amount=701&key=" + stack.secret("token"));
+            run(printed(DEAD_LETTERS, "unknown list")).exits(1).prints("amount=701&key=" + stack.secret("token"));
 
             run(printed(DEAD_LETTERS, "decide")).exits(0);
 

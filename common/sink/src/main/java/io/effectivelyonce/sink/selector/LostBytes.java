@@ -42,7 +42,8 @@ public final class LostBytes {
             throw new RecordException(from
                     + " is the name of a Java object, not an id: the producer's StringConverter was given bytes, and"
                     + " they are lost. Set binary.id.handling.mode=text on the outbox transform, or"
-                    + " binary.handling.mode=hex on Debezium's connector, and publish the events again");
+                    + " binary.handling.mode=hex on Debezium's connector. Then publish those events again that no other"
+                    + " sink has applied");
         }
         // The numbers below 128 lose no bytes. They are refused too, or the target would keep them under wrong ids.
         boolean binaryNumber = text.length() <= Long.BYTES && text.startsWith("\0");
