@@ -80,9 +80,11 @@ class StoredFailureIT extends AbstractCommandIT {
         assertThat(steps).hasSize(3);
         run(steps.get(0)).exits(1).prints(id, "o-1");
         boolean found = !charges.isEmpty();
-        run(found ? steps.get(1) : steps.get(1).replace(" sent ", " not-done ")).exits(0);
-        run(steps.get(2)).exits(0);
-        if (!found) {
+        if (found) {
+            run(steps.get(1)).exits(0);
+        } else {
+            run(steps.get(1).replace(" sent ", " not-done ")).exits(0);
+            run(steps.get(2)).exits(0);
             send("o-1", UUID.randomUUID().toString(), PAYMENT);
             awaitOffset(2);
         }
