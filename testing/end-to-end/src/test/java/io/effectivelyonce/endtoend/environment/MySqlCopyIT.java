@@ -157,7 +157,6 @@ class MySqlCopyIT {
         sink.put("topics", "tables.shop.orders,tables.shop.items");
         sink.put("errors.tolerance", "none");
         sink.put("consumer.override.metadata.max.age.ms", "1000");
-        sink.put("consumer.override.allow.auto.create.topics", "false");
         stack.connect().rest().put("sink-tables", sink);
     }
 
