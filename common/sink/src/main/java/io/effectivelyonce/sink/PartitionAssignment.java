@@ -30,6 +30,7 @@ public final class PartitionAssignment {
 
     private final TopicPartition partition;
     private final Optional<Rewind> begunBy;
+    private final long begunAt = System.currentTimeMillis();
 
     /**
      * Says for the offset of each checked mark whether the {@link MarkCheck} has confirmed it. A rewind keeps this map.
@@ -74,6 +75,11 @@ public final class PartitionAssignment {
     /** Returns the rewind with which this assignment has begun; empty if Connect has chosen where it begins. */
     public Optional<Rewind> begunBy() {
         return begunBy;
+    }
+
+    /** Returns the time at which this assignment has begun, in milliseconds since 1970. */
+    public long begunAt() {
+        return begunAt;
     }
 
     /**

@@ -66,6 +66,8 @@ final class RecreatedTopics {
             reused.warnOfDropped(record, doubt.evidence());
         } else if (offsetsAreVersions && outcome == Outcome.STALE && firstRanges.hasOtherTopic(index, record)) {
             reused.checkStale(record, firstRanges.isNewPartition(index, record));
+        } else if (offsetsAreVersions && outcome == Outcome.STALE) {
+            reused.checkStaleIfUnread(conflict.record());
         }
     }
 

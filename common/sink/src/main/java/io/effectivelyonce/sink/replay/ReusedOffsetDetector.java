@@ -112,6 +112,19 @@ public final class ReusedOffsetDetector {
     }
 
     /**
+     * Works like {@link #checkStale(SinkRecord, boolean)} for a sink that doesn't store how far it has read. A record
+     * that is older than its assignment may have been written before a rebalance or a rewind, so it proves nothing.
+     */
+    public void checkStaleIfUnread(PendingRecord<?> record) {
+        Long timestamp = record.record().timestamp();
+        if (timestamp != null
+                && record.assignment().isActive()
+                && timestamp > record.assignment().begunAt() + OffsetMark.CLOCK_SKEW_MILLIS) {
+            checkStale(record.record(), false);
+        }
+    }
+
+    /**
      * Works like {@link #checkStale(SinkRecord, boolean)} for a target that may treat several spellings of a key as
      * equal. Kafka puts these spellings into different partitions.
      *
@@ -129,8 +142,8 @@ public final class ReusedOffsetDetector {
                                 .filter(key -> !newPartition)
                                 .map(ReusedOffsetDetector::otherSpelling)
                                 .orElse(
-                                        "That offset is probably of another topic or partition, as after a change of topic.prefix,"
-                                                + " and can't be compared"),
+                                        "That offset is probably of another topic or partition, as after a change of topic.prefix"
+                                                + " or of the key's type, and can't be compared"),
                         REMEDY);
             }
         }

@@ -193,7 +193,24 @@ class RecreatedTopicIT {
                     .containsSubsequence("records of the topics", "renamed", "another topic", "another-cluster.md");
 
             task.write(records(0, 7, OLD));
+            assertThat(task.deadLetters()).isEmpty();
             assertThat(task.count("reused-offsets-total", "")).isEqualTo(7);
+        }
+    }
+
+    @Test
+    void warnsOfKeyThatHasMovedToLowerOffsets() {
+        config.put("key.ignore", "false");
+        long later = Instant.now().plus(Duration.ofHours(1)).toEpochMilli();
+        try (LogCapture log = new LogCapture();
+                SinkTaskHarness task = start()) {
+            task.write(records(0, 70, OLD));
+            task.write(records(0, 7, later).stream()
+                    .map(record -> SinkRecords.at(new TopicPartition(topic, 1), record))
+                    .toList());
+
+            assertThat(task.count("reused-offsets-total", "")).isEqualTo(7);
+            assertThat(log.text()).containsSubsequence("the record is new", "the key's type", "another-cluster.md");
         }
     }
 
