@@ -17,6 +17,15 @@ public final class ReusedOffsets {
             ". If the topic was recreated, renamed, moved to another cluster or given more partitions, don't go on, but "
                     + REMEDY;
 
+    /**
+     * Replaces {@link #PRECAUTION} for a copy of a table. The bytes of a record's key contain its schema, so a new
+     * schema moves the rows to other partitions.
+     */
+    public static final String PRECAUTION_FOR_COPY =
+            ". If the topic was recreated, renamed, moved to another cluster or given more partitions, or if it has"
+                    + " several partitions and the name, type or default of a key column has changed, don't go on, but "
+                    + REMEDY;
+
     private ReusedOffsets() {}
 
     /** Returns whether a task has stopped because of reused offsets. */

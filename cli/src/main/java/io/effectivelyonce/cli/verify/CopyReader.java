@@ -43,6 +43,12 @@ interface CopyReader extends AutoCloseable {
     /** Passes all keys of the copy to the action, in pages. */
     void forEachKeyPage(Consumer<List<List<String>>> action);
 
+    /**
+     * Returns the statement or bulk action with which an operator can delete a row that {@link #find} has returned. It
+     * names the row's version, so that it spares a row that the sink has written since.
+     */
+    String deletion(List<String> key, TableRow row);
+
     /** Returns whether the sink deletes a row from the copy when the source has deleted it. */
     boolean followsDeletes();
 

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A source table whose changes Debezium publishes and a sink copies into another table or an index.
@@ -24,10 +25,12 @@ import java.util.stream.Collectors;
  */
 record FollowedTable(
         Sink sink, String topic, String routed, Connector debezium, ConnectionConfig login, TableName source) {
+    static final String REPAIR_PAGE = "docs/guides/change-data-capture.md#find-and-repair-missing-wrong-or-extra-rows";
+
     private static final String UNWRAP = "ExtractNewRecordState";
-    private static final Pattern CHANGES_ROWS = Pattern.compile(
-            "column\\.(mask|truncate)\\..*|converters|post\\.processors"
-                    + "|message\\.key\\.columns|snapshot\\.select\\.statement\\.overrides|topic\\.(naming\\.strategy|delimiter)");
+    private static final Pattern CHANGES_ROWS =
+            Pattern.compile("column\\.(mask|truncate)\\..*|converters|post\\.processors"
+                    + "|snapshot\\.select\\.statement\\.overrides|topic\\.(naming\\.strategy|delimiter)");
     private static final List<String> CHANGES_COPY =
             List.of("statements", "when.in", "delete.when.in", "routing.from", "pipeline", "http.api.url");
 
@@ -140,6 +143,13 @@ record FollowedTable(
                 && (column.kind() != ValueKind.BYTES || binaryMode.equals("bytes"));
     }
 
+    /** Returns whether {@code message.key.columns} names this table, whose records may then have any key. */
+    boolean hasOtherKey() {
+        return Stream.of(debezium.written("message.key.columns").split(";"))
+                .map(entry -> entry.split(":", 2)[0].strip())
+                .anyMatch(pattern -> source.toString().matches("(?i)" + pattern));
+    }
+
     /** Returns whether the sink takes its versions from the records' contents, so that a snapshot may repeat them. */
     boolean hasVersionsOfSource() {
         return sink.traits().hasVersionsOfProducer();
@@ -151,7 +161,7 @@ record FollowedTable(
      */
     String snapshotAdvice() {
         String incremental = "let " + debezium + " take an incremental snapshot of " + source
-                + " (see docs/guides/change-data-capture.md#add-a-table)";
+                + ", and run verify --rows again (see " + REPAIR_PAGE + ")";
         if (!new DebeziumOptions(debezium.config()).snapshotMode().matches("initial|always|when_needed")
                 || debezium.config().containsKey("snapshot.include.collection.list")) {
             return incremental + ". Deleting its offsets may send nothing, because of its options snapshot.*";

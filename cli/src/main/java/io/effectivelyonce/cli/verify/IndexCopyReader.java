@@ -2,6 +2,7 @@ package io.effectivelyonce.cli.verify;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.effectivelyonce.cli.output.CommandException;
 import io.effectivelyonce.cli.sink.Sink;
 import io.effectivelyonce.cli.verify.SqlTable.Column;
@@ -113,7 +114,7 @@ final class IndexCopyReader implements CopyReader {
 
     private Map<List<String>, TableRow> lookUp(List<Column> columns, List<List<String>> keys) {
         Map<String, List<String>> byId = new HashMap<>();
-        keys.forEach(each -> byId.put(CompositeId.of(reordered(each, key, idParts)), each));
+        keys.forEach(each -> byId.put(idOf(each), each));
         Map<List<String>, TableRow> rows = new HashMap<>();
         for (JsonNode document :
                 post(path("_mget"), Map.of("ids", List.copyOf(byId.keySet()))).path("docs")) {
@@ -178,6 +179,10 @@ final class IndexCopyReader implements CopyReader {
         }
     }
 
+    private String idOf(List<String> parts) {
+        return CompositeId.of(reordered(parts, key, idParts));
+    }
+
     /**
      * Splits a document's id into a primary key. An id that no key could produce stays in one piece, so that it matches
      * no source row.
@@ -207,6 +212,18 @@ final class IndexCopyReader implements CopyReader {
     private JsonNode post(String path, Map<String, Object> request) {
         return JSON.valueToTree(
                 cluster.ask("POST", path, JsonObjects.text(request)).orElse(Map.of()));
+    }
+
+    /** A delete without a version would raise the document's version to an offset that the sink may yet write. */
+    @Override
+    public String deletion(List<String> parts, TableRow row) {
+        ObjectNode action = JSON.createObjectNode();
+        action.putObject("delete")
+                .put("_index", index)
+                .put("_id", idOf(parts))
+                .put("version", Long.parseLong(row.values().get("_version")))
+                .put("version_type", "external_gte");
+        return action.toString();
     }
 
     @Override

@@ -108,6 +108,10 @@ final class RowCheck {
      *     unusable, all rows are compared
      */
     static void run(Verification run, FollowedTable followed, Optional<Set<String>> keys, Tally tally) {
+        if (followed.hasOtherKey()) {
+            tally.leaveOut("all of it, because message.key.columns names its key");
+            return;
+        }
         try (OnDemandConnection database = new OnDemandConnection(followed.login())) {
             RowCheck check = new RowCheck(run, followed, database, tally);
             try (check.copy) {
@@ -289,7 +293,11 @@ final class RowCheck {
             why = "only the copy has it";
             first = "find out whether the source has deleted it, or something else writes " + copy
                     + " too; --values shows its key";
-            remedy = "only if the source has deleted it, delete it from " + copy;
+            remedy = "only if the source has deleted it, delete it from " + copy + " (see " + FollowedTable.REPAIR_PAGE
+                    + ")";
+            if (lagging.isEmpty()) {
+                values.put("delete", copy.deletion(rows.key(), rows.copy()));
+            }
         } else if (result == Result.DIFFERENT) {
             List<ColumnPair> differing = differences(rows);
             for (ColumnPair column : differing) {
@@ -319,7 +327,7 @@ final class RowCheck {
         }
         if (followed.sink().traits().reliesOnOffsets()) {
             // The sink would drop a snapshot too, if its records had offsets that the sink has seen before.
-            first += ReusedOffsets.PRECAUTION;
+            first += ReusedOffsets.PRECAUTION_FOR_COPY;
         }
         return new Example(copy.toString(), "", why, first, remedy, values);
     }

@@ -291,6 +291,21 @@ final class SqlTable {
                         each -> each, each -> stored.get(unpadded(key, each)), (first, second) -> first));
     }
 
+    /** Returns the text of a statement that deletes the rows with these values, of which some may be null. */
+    String deletion(Map<Column, String> values) {
+        return "DELETE FROM " + name.sql() + " WHERE "
+                + values.entrySet().stream()
+                        .map(each -> condition(each.getKey(), each.getValue()))
+                        .collect(Collectors.joining(" AND "))
+                + ";";
+    }
+
+    /** The table has no alias here, because MariaDB allows none in a {@code DELETE}. */
+    private String condition(Column column, String value) {
+        String test = value == null ? " IS NULL" : " = " + SqlLiterals.of(argument(column, value), name.syntax());
+        return sql("", column) + test;
+    }
+
     /** Removes the trailing spaces from those parts of a key whose columns have a fixed length. */
     static List<String> unpadded(List<Column> key, List<String> parts) {
         return IntStream.range(0, parts.size())
@@ -372,12 +387,16 @@ final class SqlTable {
         };
     }
 
+    private String sql(Column column) {
+        return sql("t.", column);
+    }
+
     /**
      * Returns the SQL for a column. A {@code timetz} is converted to UTC as Debezium does, because PostgreSQL treats
      * the same time in two zones as unequal.
      */
-    private String sql(Column column) {
-        String quoted = "t." + name.syntax().quoted(column.name());
+    private String sql(String qualifier, Column column) {
+        String quoted = qualifier + name.syntax().quoted(column.name());
         return column.type().equals("timetz") ? "(" + quoted + " AT TIME ZONE 'UTC')::time" : quoted;
     }
 

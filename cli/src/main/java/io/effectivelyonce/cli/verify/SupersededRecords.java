@@ -119,8 +119,8 @@ final class SupersededRecords {
     private Example example(Held record) {
         String why = record.why()
                 + ", and no newer record writes it: the document was edited, or its key has moved to lower offsets";
-        String first =
-                "read the document in the index, and compare it with what preview prints" + ReusedOffsets.PRECAUTION;
+        String first = "read the document in the index, and compare it with what preview prints"
+                + ReusedOffsets.PRECAUTION_FOR_COPY;
         String preview = "effectively-once preview " + sink.name() + " --record " + record.position();
         return new Example(record.position().toString(), "", why, first, preview);
     }

@@ -11,6 +11,7 @@ import io.effectivelyonce.database.ConnectionConfig;
 import io.effectivelyonce.database.DatabaseOptions;
 import io.effectivelyonce.database.OnDemandConnection;
 import io.effectivelyonce.database.TableName;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -102,6 +103,16 @@ final class TableCopyReader implements CopyReader {
         Function<TableRow, List<String>> keyOf = row -> SqlTable.unpadded(key, row.key());
         table.forEachPage(
                 key, List.of(), page -> action.accept(page.stream().map(keyOf).toList()));
+    }
+
+    @Override
+    public String deletion(List<String> parts, TableRow row) {
+        Map<Column, String> values = new LinkedHashMap<>();
+        for (int i = 0; i < key.size(); i++) {
+            values.put(key.get(i), parts.get(i));
+        }
+        version.ifPresent(column -> values.putIfAbsent(column, row.values().get(column.name())));
+        return table.deletion(values);
     }
 
     @Override

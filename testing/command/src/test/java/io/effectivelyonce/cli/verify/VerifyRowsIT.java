@@ -351,8 +351,12 @@ class VerifyRowsIT extends AbstractVerifyIT {
 
         sql("truncate NAME; insert into NAME (tenant, id) values ('b', 1)");
         await().atMost(LIMIT).until(() -> copy.rows("select id from " + table).size() == 1201);
-        verify("NAME --rows", 1, "equal=1 extra=1200").prints("only if the source has deleted it, delete it");
-        copy.run("delete from " + table + " where tenant <> 'b'");
+        copy.run("insert into " + table + " (tenant, id) values ('ü''', 0)");
+        verify("NAME --rows", 1, "equal=1 extra=1201")
+                .prints("only if the source has deleted it, delete it")
+                .hides("DELETE FROM");
+        List<String> deletes = run("verify NAME --rows --values --json").json().findValuesAsText("delete");
+        copy.run(deletes.toArray(String[]::new));
         awaitEqual(1);
     }
 
