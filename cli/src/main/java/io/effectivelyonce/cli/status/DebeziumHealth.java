@@ -39,9 +39,9 @@ final class DebeziumHealth {
             WHERE slot_name = ? AND confirmed_flush_lsn IS NULL""";
 
     /**
-     * Finds the grants that a snapshot lacks. If the replication slot is active, the snapshot is over and Debezium
-     * needs no grant. The patterns are in the outer loop, because PostgreSQL keeps only 32 regular expressions
-     * compiled.
+     * Finds the grants that a snapshot lacks. If the replication slot is active, the first snapshot is over. A signal
+     * table can then request another one, which reads neither that table nor single partitions. The patterns are in the
+     * outer loop, because PostgreSQL keeps only 32 regular expressions compiled.
      */
     private static final String MISSING_GRANTS = """
             WITH listed AS (SELECT '^(' || unnest(?::text[]) || ')$' AS regex),
@@ -51,7 +51,8 @@ final class DebeziumHealth {
                     (format('SELECT ON %I.%I', nspname, relname), has_any_column_privilege(c.oid, 'SELECT')),
                     (format('USAGE ON SCHEMA %I', nspname), has_schema_privilege(n.oid, 'USAGE'))) AS needed (privilege, granted)
                 WHERE relkind IN ('r', 'p') AND NOT granted
-                    AND NOT EXISTS (SELECT FROM pg_replication_slots WHERE slot_name = ? AND active))
+                    AND (NOT EXISTS (SELECT FROM pg_replication_slots WHERE slot_name = ? AND active)
+                        OR (NOT relispartition AND lower(?) NOT IN ('', lower(nspname || '.' || relname)))))
             SELECT DISTINCT format('GRANT %s TO %I', privilege, current_user)
             FROM listed, unnest(ARRAY(SELECT privilege FROM lacking WHERE name ~* regex)) AS privilege
             ORDER BY 1""";
@@ -158,7 +159,12 @@ final class DebeziumHealth {
     private static Health checkGrants(Connection connection, Map<String, String> options) throws SQLException {
         String[] tables =
                 patterns(options, options.containsKey(SNAPSHOT_TABLES) ? SNAPSHOT_TABLES : "table.include.list");
-        List<String> grants = Sql.texts(connection, MISSING_GRANTS, tables, new DebeziumOptions(options).slot());
+        List<String> grants = Sql.texts(
+                connection,
+                MISSING_GRANTS,
+                tables,
+                new DebeziumOptions(options).slot(),
+                RawOptions.text(options, "signal.data.collection"));
         return grants.isEmpty() || RawOptions.text(options, "snapshot.mode").matches("(?i)no_data|never")
                 ? RUNNING
                 : Health.stuck("its role may not read a table for the snapshot", "run " + String.join("; ", grants));

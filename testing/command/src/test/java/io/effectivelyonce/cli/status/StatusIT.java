@@ -313,9 +313,15 @@ class StatusIT extends AbstractCommandIT {
             // a temporary slot is active as long as its session
             Sql.text(streaming, "select pg_create_physical_replication_slot(?, false, true)", name);
             run("status " + configFile()).exits(0);
+
+            sql("create table NAME.signals (id text)");
+            set("signal.data.collection=NAME.signals", "table.include.list=NAME.outbox,NAME.signals");
+            run("status " + configFile()).exits(1).prints(grant).hides("signals TO");
+            sql(grant);
+            run("status " + configFile()).exits(0);
+            set("table.include.list=NAME.outbox");
         }
 
-        sql(grant);
         set("slot.name=unused");
         run("status " + configFile()).exits(0);
     }
