@@ -125,7 +125,7 @@ final class PublicationHealth {
             return "run " + sql;
         }
         return "give " + withoutKey + " a primary key or a replica identity, because PostgreSQL would refuse its"
-                + " updates and deletes, and run " + sql;
+                + " updates and deletes (see docs/guides/change-data-capture.md#prepare-the-source), and run " + sql;
     }
 
     private static boolean needRoot(List<Table> tables) {

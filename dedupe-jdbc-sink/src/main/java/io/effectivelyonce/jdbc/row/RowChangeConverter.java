@@ -169,8 +169,8 @@ public final class RowChangeConverter {
             throw new RecordException("column " + ColumnValue.quoted(name)
                     + " has no value in the record: the source sent "
                     + UnavailableValue.OPTION
-                    + " instead, and a new row has no old value to keep. Set REPLICA IDENTITY"
-                    + " FULL on the source table, or " + TableModeOptions.INSERT_MODE + "=upsert");
+                    + " instead, and a new row has no old value to keep. " + UnavailableValue.REMEDY
+                    + ". Alternatively, set " + TableModeOptions.INSERT_MODE + "=upsert");
         }
         sourceWarnings.valueLeftOut(record, name);
         return new SelectedValue(false, value.schema(), null);

@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc.row;
 
 import io.effectivelyonce.core.data.LogicalType;
+import io.effectivelyonce.sink.json.UnavailableValue;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -65,8 +66,8 @@ final class SourceWarnings {
                 record,
                 field,
                 "has large values that updates leave out, so the row keeps its own. If a change of such a value is"
-                        + " rejected, the old value stays, also after that record is sent again. Set REPLICA IDENTITY FULL on the"
-                        + " source table");
+                        + " rejected, the old value stays, also after that record is sent again. "
+                        + UnavailableValue.REMEDY);
     }
 
     private void warn(SinkRecord record, String field, String problem) {

@@ -7,6 +7,7 @@ import io.effectivelyonce.jdbc.row.ColumnValue;
 import io.effectivelyonce.jdbc.table.RowWrite.Kind;
 import io.effectivelyonce.sink.Outcome;
 import io.effectivelyonce.sink.RecordException;
+import io.effectivelyonce.sink.json.UnavailableValue;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -93,8 +94,7 @@ public final class WritePlanner {
         } else if (!state.exists() && !row.kept().isEmpty()) {
             throw new RecordException("column " + ColumnValue.quoted(row.kept().get(0))
                     + " has no value in the record, because the source omits large values that didn't change, and there"
-                    + " is no row that has it; take a new snapshot of the source table, or set REPLICA IDENTITY FULL on"
-                    + " it");
+                    + " is no row that has it; take a new snapshot of the source table. " + UnavailableValue.REMEDY);
         } else {
             boolean update = config.mode() == InsertMode.UPDATE || (state.exists() && row.lacksRequired());
             write(

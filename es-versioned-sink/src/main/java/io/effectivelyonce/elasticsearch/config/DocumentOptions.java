@@ -108,7 +108,7 @@ public final class DocumentOptions {
         UnavailableValue.define(
                 group,
                 "A record that contains the placeholder, also as bytes or in an array, is rejected, because the"
-                        + " document would lose the value. To prevent that, set REPLICA IDENTITY FULL on the source table.");
+                        + " document would lose the value. " + UnavailableValue.REMEDY + ".");
         group.add(
                         ROUTING_FROM,
                         ConfigDef.Type.STRING,

@@ -24,6 +24,10 @@ import org.apache.kafka.connect.data.Struct;
  * taken from an earlier event, which may have been rejected or removed by compaction.
  */
 public final class UnavailableValue {
+    /** The remedy leads to the check of the table, because that setting can make the application's updates fail. */
+    public static final String REMEDY = "The source table needs REPLICA IDENTITY FULL, but check the table before you"
+            + " set that: see docs/guides/change-data-capture.md#prepare-the-source";
+
     public static final String OPTION = "unavailable.value.placeholder";
 
     /** This instance has no placeholder, so it matches no value. */
@@ -205,9 +209,8 @@ public final class UnavailableValue {
     public RecordException fault(String where) {
         return new RecordException("the value" + (where.isEmpty() ? "" : " at " + where)
                 + " is Debezium's placeholder for a value that the change left as it was and that the database did not"
-                + " send; the document would lose that value. Set REPLICA IDENTITY FULL on the source table (ALTER"
-                + " TABLE in PostgreSQL), then take a snapshot of it for the rows that have changed before. The"
-                + " placeholder is set by "
+                + " send; the document would lose that value. " + REMEDY
+                + ". Then take a snapshot of it for the rows that have changed before. The placeholder is set by "
                 + OPTION);
     }
 }

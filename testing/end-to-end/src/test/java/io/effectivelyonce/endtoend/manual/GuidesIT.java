@@ -103,12 +103,15 @@ class GuidesIT {
             } else if (page.equals(INDICES)) {
                 // This procedure is for an index of the reader's own, and RunbookCommandsIT runs it on such an index.
                 shell.follow(text.replace(PageConfig.text(INDICES + "#Move to a new index"), ""));
+            } else if (page.equals(MYSQL)) {
+                // This stack has only MariaDB, so MySqlGoLiveIT pastes the section on Debezium.
+                shell.follow(text.replace(PageConfig.text(MYSQL + "#Use Debezium instead"), ""));
+            } else if (page.equals(COPIES)) {
+                followCopies(shell, text);
             } else {
                 shell.follow(page.equals(RECEIPT) ? ReceiptFormats.forThisJdk(text) : text);
             }
-            if (page.equals(MYSQL)) {
-                assertMySqlSamplesApplyOrder(shell);
-            } else if (page.equals("guides/jdbc-tables.md")) {
+            if (page.equals("guides/jdbc-tables.md")) {
                 assertRepairsWithTransforms(shell);
             } else if (page.equals(COPIES)) {
                 assertRefusedSourceLeavesSink(shell);
@@ -146,11 +149,18 @@ class GuidesIT {
         shell.follow(PageConfig.text(section));
     }
 
+    /** {@code CopiesGuideIT} pastes the repair. The failover's snapshot would hide a lost request for the new table. */
+    private static void followCopies(PageShell shell, String text) throws IOException {
+        shell.follow(text.substring(0, text.indexOf("## Find and repair")));
+        shell.awaitOutput("psql business -Atc 'select city from stores'", "Oslo");
+        shell.follow(PageConfig.text(COPIES + "#After a failover of the source"));
+    }
+
     private static void assertRefusedSourceLeavesSink(PageShell shell) throws IOException {
         String before = shell.paste("config_of sink-tables");
-        String block = PageConfig.blocks(COPIES + "#Add a table", "sh").get(1);
+        String block = PageConfig.blocks(COPIES + "#Add a table", "sh").get(2);
 
-        shell.pasteFailing(block.replace("signal.data.collection", "tasks.max"), "error_code");
+        shell.pasteFailing(block.replace("cat source.json", "jq '.\"tasks.max\" = \"x\"' source.json"), "error_code");
 
         assertThat(shell.paste("config_of sink-tables")).isEqualTo(before);
     }
@@ -194,20 +204,5 @@ class GuidesIT {
         shell.awaitOutput("""
                 id=$(curl -s "$MAILPIT_URL/api/v1/search?query=to:kim@example.com" | jq -r '.messages[].ID')
                 curl -s "$MAILPIT_URL/api/v1/message/$id" | jq -r '.Subject, .HTML'""", "Finished\n<b>Thanks</b>");
-    }
-
-    /** The page registers the samples, but sends them no event. */
-    private static void assertMySqlSamplesApplyOrder(PageShell shell) throws IOException {
-        shell.paste("""
-                mariadb shop <<'END'
-                insert into outbox (aggregatetype, aggregateid, type, version, payload)
-                values ('order', 'order-3', 'OrderPaid', 1,
-                  '{"orderId": "order-3", "customer": "eve", "totalCents": 1990, "lines": []}');
-                END""");
-
-        shell.awaitOutput("mariadb -N -e 'select order_id, amount_cents from business.invoices'", "order-3\t1990");
-        shell.awaitOutput(
-                "curl -s $MAIL_API_URL/emails | jq -r '.[] | select(.to == \"eve@customers.example\") | .subject'",
-                "Your order order-3");
     }
 }
