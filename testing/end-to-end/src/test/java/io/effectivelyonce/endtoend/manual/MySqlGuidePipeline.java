@@ -157,7 +157,7 @@ final class MySqlGuidePipeline implements AutoCloseable {
         await().atMost(LIMIT).untilAsserted(() -> {
             assertThat(database.rows("select count(*), count(distinct rental_id) from invoices"))
                     .containsExactly(rentals + " " + rentals);
-            assertThat(database.rows("select status, count(*) from rentals group by status"))
+            assertThat(database.rows("select status, count(*) from states group by status"))
                     .containsExactly("paid " + rentals);
         });
     }
