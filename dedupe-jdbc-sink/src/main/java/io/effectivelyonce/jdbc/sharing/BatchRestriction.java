@@ -68,7 +68,7 @@ public record BatchRestriction(Need need, Cause cause, String reason) {
                 "Each event commits separately in a loop on the server, with one flush for many events, because "
                         + reason + "." + advice;
             case OWN_STATEMENTS, EVENT_ORDER ->
-                "Events share a transaction, and executions run singly in the order of events, whatever batch.order says, because "
+                "Events share a transaction, and their statements run one at a time, in the order of the events, whatever batch.order says, because "
                         + reason + ".";
         };
     }

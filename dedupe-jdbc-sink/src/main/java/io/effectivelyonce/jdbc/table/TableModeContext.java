@@ -67,7 +67,9 @@ public record TableModeContext(
     String explain(Optional<BatchRestriction> restriction) {
         return restriction
                 .filter(BatchRestriction::sharesTransaction)
-                .map(found -> "Events share a transaction, but the table is written row by row, because "
+                .map(found -> (found.need() == BatchRestriction.Need.EVENT_ORDER
+                                ? "Events share a transaction, and many new or upserted rows share a statement in the order of their events, because "
+                                : "Events share a transaction, but the table is written row by row, because ")
                         + found.reason() + ".")
                 .orElseGet(() -> config.transactionPerEvent().explain(restriction));
     }

@@ -97,7 +97,7 @@ public final class CalledFunctions {
             addCalls(NEXTVAL.matcher(sql).replaceAll(""), functions);
         }
         table.checks().forEach(check -> addCalls(check.definition(), functions));
-        refuseUnlisted(connection, statement, table, functions, SAME_IN_TRANSACTION);
+        refuseUnlisted(connection, statement.expressions(), table.reached().types(), functions, SAME_IN_TRANSACTION);
         if (!Collections.disjoint(functions, RISING) || table.reached().triggerReadsClock()) {
             sources.add(CLOCK);
         }
@@ -142,28 +142,33 @@ public final class CalledFunctions {
      */
     static void refuseUnknown(Connection connection, TableStatement statement, TargetTable table, List<String> known)
             throws SQLException, NotCombinableException {
-        refuseUnlisted(
-                connection, statement, table, mayCall(statement, table.columns().keySet()), known);
+        Set<String> functions = mayCall(statement, table.columns().keySet());
+        refuseUnlisted(connection, statement.expressions(), table.reached().types(), functions, known);
     }
 
-    private static void refuseUnlisted(
+    /** @param checkedTypes the OIDs of the types whose checks {@link ReachedTables} has examined */
+    static void refuseUnlisted(
             Connection connection,
-            TableStatement statement,
-            TargetTable table,
+            List<Expression> expressions,
+            List<String> checkedTypes,
             Set<String> functions,
             List<String> known)
             throws SQLException, NotCombinableException {
         NotCombinableException.refuseIf(
-                statement.expressions().stream().anyMatch(Expression::hasRelativeTime),
+                expressions.stream().anyMatch(Expression::hasRelativeTime),
                 "a string in it has a word such as 'now' or 'today', which may stand for now()");
         Optional<String> obstacle = Sql.text(
                 connection,
                 OBSTACLE,
                 Catalog.array(connection, functions),
                 Catalog.array(connection, known),
-                Catalog.array(connection, collect(statement, Expression::names)),
-                Catalog.array(connection, table.reached().types()),
-                statement.expressions().stream()
+                Catalog.array(
+                        connection,
+                        expressions.stream()
+                                .flatMap(each -> each.names().stream())
+                                .toList()),
+                Catalog.array(connection, checkedTypes),
+                expressions.stream()
                         .anyMatch(
                                 each -> !each.isEmpty() && each.bareParameter().isEmpty()));
         if (obstacle.isPresent()) {

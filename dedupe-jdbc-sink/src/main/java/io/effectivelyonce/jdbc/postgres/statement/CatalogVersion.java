@@ -2,6 +2,7 @@ package io.effectivelyonce.jdbc.postgres.statement;
 
 import io.effectivelyonce.database.ConnectionFactory;
 import io.effectivelyonce.database.Sql;
+import io.effectivelyonce.jdbc.postgres.trigger.TimestampTrigger;
 import io.effectivelyonce.postgres.Catalog;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

@@ -153,7 +153,7 @@ final class IncrementAggregator {
         PostgresTableDescription.Column column = footprint.table().columns().get(name);
         int scale = scale(column.type().builtInName(), column.type().modifier());
         Optional<Token> operand = amount.signedOperand();
-        refuseIf(operand.isEmpty(), "the amount for " + name + " is no plain parameter");
+        refuseIf(operand.isEmpty(), "the amount for " + name + " is not a plain parameter");
         if (operand.get().isParameter()) {
             int parameter = operand.get().parameter();
             scale = Math.min(scale, scale(footprint.types().get(parameter).name(), -1));

@@ -76,7 +76,8 @@ public final class PostgresStatements implements Statements {
                     DefinitionVersion.read(connection, version.digests().keySet(), version.functions());
             for (StatementConfig statement : config.statements()) {
                 doing = "statement '" + statement + "'";
-                byPosition.add(new StatementExecutor(connection, statement));
+                byPosition.add(new StatementExecutor(
+                        connection, statement, config.transactionPerEvent() == TransactionPerEvent.NEVER));
             }
             keepTimesOfKeys(config.statements());
             doing = "looking at the tables of the statements";
@@ -281,6 +282,14 @@ public final class PostgresStatements implements Statements {
     boolean runsOnlyHarmlessCode(StatementPlan plan) {
         return (allPlain || plan.footprint().isPresent())
                 && plan.target().orElseThrow().reached().runsOnlyHarmlessCode();
+    }
+
+    void checkAppendedTables(List<StatementPlan> plans) throws SQLException, RepeatException {
+        for (StatementPlan plan : plans) {
+            if (plan.combines()) {
+                plan.target().orElseThrow().reached().appending().checkCurrent(connection);
+            }
+        }
     }
 
     Optional<StatementBlock> block() {

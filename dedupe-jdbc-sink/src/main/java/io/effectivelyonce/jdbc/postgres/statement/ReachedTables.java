@@ -1,9 +1,11 @@
 package io.effectivelyonce.jdbc.postgres.statement;
 
 import io.effectivelyonce.database.Sql;
+import io.effectivelyonce.jdbc.postgres.trigger.TimestampTrigger;
 import io.effectivelyonce.jdbc.sharing.BatchRestriction;
 import io.effectivelyonce.jdbc.sharing.BatchRestriction.Cause;
 import io.effectivelyonce.jdbc.sharing.BatchRestriction.Need;
+import io.effectivelyonce.jdbc.sql.NotCombinableException;
 import io.effectivelyonce.postgres.Catalog;
 import java.io.IOException;
 import java.io.InputStream;
@@ -68,16 +70,23 @@ public final class ReachedTables {
             implements Finding {}
 
     /** @param timestamp empty if the trigger may do more than store the time */
-    private record Trigger(long table, String description, Optional<TimestampTrigger> timestamp) implements Finding {}
+    private record Trigger(String oid, long table, String description, Optional<TimestampTrigger> timestamp)
+            implements Finding {}
 
     private final TableWrite write;
     private final List<Obstacle> obstacles;
     private final List<Column> columns;
     private final Set<String> timedByTrigger = new HashSet<>();
     private boolean triggerReadsClock;
+    private AppendingTriggers appending = AppendingTriggers.NONE;
 
-    /** Reads the catalog. Which triggers fire depends on the connection's {@code session_replication_role}. */
-    public ReachedTables(Connection connection, TableWrite write) throws SQLException {
+    /**
+     * Reads the catalog. Which triggers fire depends on the connection's {@code session_replication_role}.
+     *
+     * @param sharesTransaction whether the user has chosen a shared transaction, in which {@link AppendingTriggers}
+     *     allow many rows in one statement; their proof then decides whether a trigger sees rows
+     */
+    public ReachedTables(Connection connection, TableWrite write, boolean sharesTransaction) throws SQLException {
         this.write = write;
         List<Finding> findings = query(connection);
         this.columns = only(Column.class, findings);
@@ -86,7 +95,19 @@ public final class ReachedTables {
                 connection,
                 obstacles.stream().flatMap(each -> each.function().stream()).toList());
         obstacles.removeIf(each -> each.function().filter(harmless::contains).isPresent());
-        only(Trigger.class, findings).forEach(this::add);
+        List<Trigger> triggers = only(Trigger.class, findings);
+        triggers.forEach(trigger -> add(trigger, sharesTransaction));
+        List<String> others = triggers.stream()
+                .filter(each -> each.timestamp().isEmpty())
+                .map(Trigger::oid)
+                .toList();
+        if (sharesTransaction && !others.isEmpty()) {
+            try {
+                appending = AppendingTriggers.prove(connection, this, others);
+            } catch (NotCombinableException e) {
+                obstacles.add(Obstacle.ofTrigger(e.getMessage()));
+            }
+        }
     }
 
     /** Returns the query with a JDBC parameter in the place of each variable of psql. */
@@ -155,14 +176,15 @@ public final class ReachedTables {
         // The assignment to a column of another type could fail, or call a user's cast.
         List<String> timeColumns = Catalog.texts(row, row.findColumn("time_columns"));
         return new Trigger(
+                row.getString("trigger_id"),
                 row.getLong("trigger_table"),
                 row.getString("table_name") + " has trigger " + row.getString("trigger_name"),
                 timestamp.filter(found -> beforeEachRow && timeColumns.containsAll(found.columns())));
     }
 
-    private void add(Trigger trigger) {
+    private void add(Trigger trigger, boolean mayAppend) {
         if (trigger.timestamp().isEmpty()) {
-            obstacles.add(Obstacle.ofTrigger(trigger.description()));
+            obstacles.add(new Obstacle(Cause.TRIGGER, trigger.description(), !mayAppend, Optional.empty()));
             return;
         }
         TimestampTrigger timestamp = trigger.timestamp().get();
@@ -198,12 +220,30 @@ public final class ReachedTables {
      * catch an error.
      */
     public boolean runsOnlyHarmlessCode() {
-        return obstacleToCombining().isEmpty() && columns().stream().noneMatch(Column::castByUser);
+        return obstacleToCombining().isEmpty()
+                && !appending.exist()
+                && columns().stream().noneMatch(Column::castByUser);
     }
 
     /** Returns the columns of the table, of its partitions, and of the tables that inherit from it. */
     List<Column> columns() {
         return columns.stream().filter(column -> !column.cascaded()).toList();
+    }
+
+    String table() {
+        return write.table();
+    }
+
+    /** Returns the OIDs of all reached tables. */
+    List<String> oids() {
+        return columns.stream()
+                .map(column -> Long.toString(column.table()))
+                .distinct()
+                .toList();
+    }
+
+    public AppendingTriggers appending() {
+        return appending;
     }
 
     /** Returns the OIDs of the types whose checks were examined. */

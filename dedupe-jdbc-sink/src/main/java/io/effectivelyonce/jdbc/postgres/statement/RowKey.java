@@ -31,6 +31,7 @@ record RowKey(List<Part> parts) {
     static RowKey ofIndependentRows(StatementFootprint footprint) throws NotCombinableException {
         TableStatement statement = footprint.statement();
         refuseIf(footprint.table().decoded(), "logical decoding may read each change of " + statement.table());
+        refuseIf(footprint.triggerAppends(), "a trigger records each change of " + statement.table());
         refuseIf(footprint.changesKey(), "it may change a unique key");
         refuseIf(
                 CalledFunctions.vary(statement)
@@ -81,7 +82,7 @@ record RowKey(List<Part> parts) {
             } else {
                 refuseIf(
                         value == null || !value.isLiteral(),
-                        "the value of key column " + column + " is no plain parameter");
+                        "the value of key column " + column + " is not a plain parameter");
             }
         }
         return new RowKey(parts);

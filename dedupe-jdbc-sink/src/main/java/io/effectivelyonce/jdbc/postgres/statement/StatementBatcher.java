@@ -66,7 +66,12 @@ final class StatementBatcher {
      */
     void runBatch(List<StatementRun> inEventOrder) throws DatabaseException {
         try {
-            chooseLockTimeout(inEventOrder);
+            List<StatementPlan> plans = inEventOrder.stream()
+                    .map(run -> statements.executor(run.statement()))
+                    .distinct()
+                    .map(StatementExecutor::plan)
+                    .toList();
+            chooseLockTimeout(plans);
             if (statements.batchRestriction().isPresent()) {
                 runGroup(byStatement(inEventOrder));
                 return;
@@ -74,6 +79,7 @@ final class StatementBatcher {
             for (List<StatementRun> group : groups(inEventOrder)) {
                 runGroup(RunOrder.adjacent(group));
             }
+            statements.checkAppendedTables(plans);
         } catch (SQLException e) {
             throw SqlStateClassifier.ofStatement(DatabaseKind.POSTGRES, running.toString(), e);
         }
@@ -107,12 +113,7 @@ final class StatementBatcher {
     }
 
     /** Shortens the lock timeout if the batch runs no code of the user's. Even an insert can meet a row lock. */
-    private void chooseLockTimeout(List<StatementRun> runs) throws SQLException {
-        List<StatementPlan> plans = runs.stream()
-                .map(run -> statements.executor(run.statement()))
-                .distinct()
-                .map(StatementExecutor::plan)
-                .toList();
+    private void chooseLockTimeout(List<StatementPlan> plans) throws SQLException {
         if (!plans.isEmpty() && plans.stream().allMatch(statements::runsOnlyHarmlessCode)) {
             lockTimeout.shorten();
         }

@@ -39,7 +39,7 @@ public final class StatementExecutor {
     private ArgumentEncoder encoder;
 
     /** Describes and plans the statement. It must be called outside of transactions. */
-    StatementExecutor(Connection connection, StatementConfig statement) throws SQLException {
+    StatementExecutor(Connection connection, StatementConfig statement, boolean sharesTransaction) throws SQLException {
         this.statement = statement;
         this.sql = statement.sql().bareDriverText();
         this.prepared = connection.prepareStatement(sql);
@@ -53,7 +53,7 @@ public final class StatementExecutor {
         this.sortTypes = statement.sortTypes(encoder.types());
         this.returnsRows = returnsRows(connection, sql);
         this.inLoop = LoopStatement.of(statement, types, returnsRows);
-        this.plan = new StatementPlan(connection, statement, types);
+        this.plan = new StatementPlan(connection, statement, types, sharesTransaction);
         this.combined = new CombinedExecution(connection, this, plan);
     }
 

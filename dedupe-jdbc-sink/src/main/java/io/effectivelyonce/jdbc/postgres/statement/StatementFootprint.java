@@ -71,11 +71,15 @@ record StatementFootprint(
     }
 
     /**
-     * Returns whether the order in which rows were written is visible afterwards, through a sequence, the clock or
-     * logical decoding.
+     * Returns whether the order in which rows were written is visible afterwards, through a sequence, the clock,
+     * logical decoding or the rows that a trigger appends.
      */
     boolean showsOrder() {
-        return !sources.isEmpty() || table.decoded();
+        return !sources.isEmpty() || table.decoded() || triggerAppends();
+    }
+
+    boolean triggerAppends() {
+        return table.reached().appending().exist();
     }
 
     /** Returns whether the statement may give an existing row another value in this column. */

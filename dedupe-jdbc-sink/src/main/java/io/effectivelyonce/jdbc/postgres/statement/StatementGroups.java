@@ -45,8 +45,9 @@ final class StatementGroups {
      */
     private Optional<String> relate(StatementExecutor earlier, StatementExecutor later) {
         for (StatementExecutor each : List.of(earlier, later)) {
-            if (each.plan().footprint().isEmpty()) {
-                return Optional.of(each + " may read or change any table");
+            if (each.plan().footprint().isEmpty() || footprint(each).triggerAppends()) {
+                return Optional.of(each
+                        + (each.plan().footprint().isEmpty() ? " may read or change any table" : " fires a trigger"));
             }
         }
         StatementFootprint first = footprint(earlier);

@@ -45,12 +45,16 @@ final class StatementPlan {
      * Plans the statement from the catalog. It must be called outside of transactions.
      *
      * @param types the types of the parameters as the driver names them
+     * @param sharesTransaction see {@link ReachedTables}
      */
-    StatementPlan(Connection connection, StatementConfig config, List<String> types) throws SQLException {
+    StatementPlan(Connection connection, StatementConfig config, List<String> types, boolean sharesTransaction)
+            throws SQLException {
         this.connection = connection;
         this.config = config;
         String limit = "Its executions can't be combined";
-        this.target = attempt(limit, () -> new TargetTableReader(connection, TableStatement.of(config.sql())).read());
+        this.target = attempt(
+                limit,
+                () -> new TargetTableReader(connection, TableStatement.of(config.sql()), sharesTransaction).read());
         this.footprint = target.isEmpty()
                 ? Optional.empty()
                 : attempt(
@@ -66,6 +70,9 @@ final class StatementPlan {
     }
 
     private void plan(StatementFootprint known, StatementText text) throws SQLException {
+        if (known.triggerAppends()) {
+            limits.add("Its rows keep the order of the events, because " + AppendingTriggers.REASON + ".");
+        }
         independentKey = attempt("", () -> RowKey.ofIndependentRows(known));
         if (IncrementAggregator.adds(known.statement())) {
             sums = attempt("Its amounts can't be summed", () -> planSums(known, text));
@@ -126,12 +133,15 @@ final class StatementPlan {
         for (Map.Entry<String, Expression> value : known.inserted().entrySet()) {
             refuseIf(
                     value.getValue().bareParameter().isEmpty(),
-                    "the value of " + value.getKey() + " is no plain parameter");
+                    "the value of " + value.getKey() + " is not a plain parameter");
         }
         // COPY collects the rows of each partition before it writes them.
         refuseIf(
                 known.table().decoded() && known.table().partitioned(),
                 "logical decoding would see the rows sorted by partition");
+        refuseIf(
+                known.triggerAppends() && known.table().partitioned(),
+                "the triggers would see the rows sorted by partition");
         refuseIf(hasOnConflict() && !known.sources().isEmpty(), "it has ON CONFLICT");
         return CopyInsert.of(
                         connection,

@@ -56,11 +56,13 @@ final class TargetTableReader {
     private final Connection connection;
     private final TableStatement statement;
     private final String table;
+    private final boolean sharesTransaction;
 
-    TargetTableReader(Connection connection, TableStatement statement) {
+    TargetTableReader(Connection connection, TableStatement statement, boolean sharesTransaction) {
         this.connection = connection;
         this.statement = statement;
         this.table = statement.table();
+        this.sharesTransaction = sharesTransaction;
     }
 
     TargetTable read() throws SQLException, NotCombinableException {
@@ -75,7 +77,7 @@ final class TargetTableReader {
         description.columns().forEach(column -> columns.put(column.name(), column));
         Set<String> inserted = statement.inserted(columns.keySet()).keySet();
         return new TargetTable(
-                new ReachedTables(connection, TableWrite.of(statement, inserted)),
+                new ReachedTables(connection, TableWrite.of(statement, inserted), sharesTransaction),
                 row.getLong(1),
                 columns,
                 description.uniqueIndexes().stream()

@@ -7,6 +7,7 @@ import io.effectivelyonce.database.Sql;
 import io.effectivelyonce.database.TableName;
 import io.effectivelyonce.jdbc.config.TableConfig;
 import io.effectivelyonce.jdbc.postgres.encoding.PostgresType;
+import io.effectivelyonce.jdbc.postgres.statement.AppendingTriggers;
 import io.effectivelyonce.jdbc.postgres.statement.CatalogVersion;
 import io.effectivelyonce.jdbc.postgres.statement.DefinitionVersion;
 import io.effectivelyonce.jdbc.postgres.statement.DoBlockCheck;
@@ -124,12 +125,16 @@ final class PostgresTableCatalog implements TableCatalog {
             PostgresTriggersAndCascades.trySwitchingOff(connection);
         }
         TableWrite write = write(table, config, columns);
-        ReachedTables reached = new ReachedTables(connection, write);
+        ReachedTables reached =
+                new ReachedTables(connection, write, config.transactionPerEvent() == TransactionPerEvent.NEVER);
         RowBatching rows = RowBatching.read(connection, write, reached);
         Sql.text(connection, TABLE, table.sql()).ifPresent(name -> batching.put(name, rows));
         Optional<BatchRestriction> obstacle = SharedTransactionProof.obstacle(reached);
         if (obstacle.isPresent() && config.transactionPerEvent() == TransactionPerEvent.AUTO) {
             return List.of(DoBlockCheck.separateCommits(connection, obstacle.get(), storesOffsets));
+        }
+        if (rows.appending().exist()) {
+            return List.of(new BatchRestriction(BatchRestriction.Need.EVENT_ORDER, AppendingTriggers.REASON));
         }
         return rows.rowByRow().stream()
                 .map(reason -> new BatchRestriction(BatchRestriction.Need.OWN_STATEMENTS, reason))

@@ -1,6 +1,7 @@
 package io.effectivelyonce.jdbc.postgres.table;
 
 import io.effectivelyonce.database.Sql;
+import io.effectivelyonce.jdbc.postgres.statement.AppendingTriggers;
 import io.effectivelyonce.jdbc.postgres.statement.CalledFunctions;
 import io.effectivelyonce.jdbc.postgres.statement.ReachedTables;
 import io.effectivelyonce.jdbc.postgres.statement.RowOrder;
@@ -25,15 +26,17 @@ import java.util.Set;
  * @param rowByRow a clause that says why each row needs a statement of its own; empty if rows may share a statement
  * @param sources the sequences and the clock from which the defaults of new rows take values
  * @param skipsOverwritten whether {@link OverwrittenUpserts} need not be written, provided that rows may be reordered
+ * @param appending the triggers in spite of which rows share a statement
  */
 record RowBatching(
         boolean runsOnlyHarmlessCode,
         boolean keepsOrder,
         Optional<String> rowByRow,
         Set<String> sources,
-        boolean skipsOverwritten) {
-    static final RowBatching UNKNOWN =
-            new RowBatching(false, true, Optional.of("nothing is known about it"), Set.of(), false);
+        boolean skipsOverwritten,
+        AppendingTriggers appending) {
+    static final RowBatching UNKNOWN = new RowBatching(
+            false, true, Optional.of("nothing is known about it"), Set.of(), false, AppendingTriggers.NONE);
 
     private static final String KEYS = "SELECT NOT " + RowOrder.ONE_KEY + " AS further_keys, "
             + RowOrder.IMMEDIATE_KEYS + " AS immediate, " + RowOrder.OTHER_COLLATION + " AS other_collation,"
@@ -78,18 +81,29 @@ record RowBatching(
         if (keys.getBoolean("other_collation")) {
             return rowByRow(reached, "a unique index has another collation than its column");
         }
-        boolean keepsOrder = furtherKeys || reached.triggerReadsClock();
+        boolean keepsOrder = furtherKeys
+                || reached.triggerReadsClock()
+                || reached.appending().exist();
         if (keepsOrder && !write.inserts()) {
+            String trigger =
+                    reached.appending().exist() ? "a trigger appends rows" : "a trigger stores clock_timestamp()";
             return rowByRow(
                     reached,
-                    (furtherKeys ? "the records may change a unique key" : "a trigger stores clock_timestamp()")
+                    (furtherKeys ? "the records may change a unique key" : trigger)
                             + ", and an UPDATE of many rows keeps no order");
         }
-        return new RowBatching(reached.runsOnlyHarmlessCode(), keepsOrder, Optional.empty(), sources, skipsOverwritten);
+        return new RowBatching(
+                reached.runsOnlyHarmlessCode(),
+                keepsOrder,
+                Optional.empty(),
+                sources,
+                skipsOverwritten,
+                reached.appending());
     }
 
     private static RowBatching rowByRow(ReachedTables reached, String reason) {
-        return new RowBatching(reached.runsOnlyHarmlessCode(), true, Optional.of(reason), Set.of(), false);
+        return new RowBatching(
+                reached.runsOnlyHarmlessCode(), true, Optional.of(reason), Set.of(), false, AppendingTriggers.NONE);
     }
 
     /** Returns whether the rows of these tables have to keep the order of their events, also from table to table. */

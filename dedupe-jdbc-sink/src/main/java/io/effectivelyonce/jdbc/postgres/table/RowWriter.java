@@ -59,11 +59,12 @@ final class RowWriter {
      * @throws DatabaseException a conflict, if a write of a locked row affected no row
      */
     void write(List<WritePlanner.Step> steps, boolean locked) throws SQLException, DatabaseException {
-        boolean keepOrder = RowBatching.keepOrderBetween(steps.stream()
+        List<RowBatching> tables = steps.stream()
                 .map(step -> step.write().definition())
                 .distinct()
                 .map(batching)
-                .toList());
+                .toList();
+        boolean keepOrder = RowBatching.keepOrderBetween(tables);
         Map<String, List<WritePlanner.Step>> anyOrder = new LinkedHashMap<>();
         List<WritePlanner.Step> inEventOrder = new ArrayList<>();
         for (WritePlanner.Step step : steps) {
@@ -88,6 +89,11 @@ final class RowWriter {
         }
         for (List<WritePlanner.Step> table : anyOrder.values()) {
             writeTable(table, locked);
+        }
+        if (steps.size() > 1) {
+            for (RowBatching table : tables) {
+                table.appending().checkCurrent(connection);
+            }
         }
     }
 
@@ -236,8 +242,10 @@ final class RowWriter {
             writeBatch(writes, locked);
             return;
         }
-        // COPY buffers the rows of each partition, so change data capture would see them in another order.
-        boolean mayCopy = first.kind() == Kind.INSERT && !(table.decoded() && table.partitioned());
+        // COPY buffers the rows of each partition, so change data capture and triggers would see them in another order.
+        boolean showsOrder =
+                table.decoded() || batching.apply(table).appending().exist();
+        boolean mayCopy = first.kind() == Kind.INSERT && !(showsOrder && table.partitioned());
         // The statement is built even if COPY is used, because the builder remembers which columns were written.
         String text = sql.of(first);
         Optional<CopyInsert> copy = mayCopy && writes.size() >= CopyInsert.FEW ? copy(first.form()) : Optional.empty();

@@ -165,6 +165,7 @@ column_rows AS (
 -- The triggers that can fire. The lowest two bits of tgtype mean FOR EACH ROW and BEFORE.
 trigger_rows AS (
     SELECT 'trigger' AS kind, row_number() OVER (ORDER BY id, tgname) AS ordinal,
+        enabled_triggers.oid AS trigger_id,
         id AS trigger_table,
         id::regclass AS table_name,
         tgname AS trigger_name,

@@ -45,7 +45,7 @@ class IncrementAggregatorIT {
             StatementFootprint footprint = StatementFootprint.of(
                     connection,
                     TableStatement.of(parse(ADDING)),
-                    new TargetTableReader(connection, TableStatement.of(parse(ADDING))).read(),
+                    new TargetTableReader(connection, TableStatement.of(parse(ADDING)), false).read(),
                     Stream.of("text", "int4", "numeric")
                             .map(PostgresType::named)
                             .toList());

@@ -1,4 +1,4 @@
-package io.effectivelyonce.jdbc.postgres.statement;
+package io.effectivelyonce.jdbc.postgres.trigger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

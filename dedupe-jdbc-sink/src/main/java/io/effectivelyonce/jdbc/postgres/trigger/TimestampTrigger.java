@@ -1,4 +1,4 @@
-package io.effectivelyonce.jdbc.postgres.statement;
+package io.effectivelyonce.jdbc.postgres.trigger;
 
 import io.effectivelyonce.sql.Expression;
 import io.effectivelyonce.sql.SqlSyntaxException;
@@ -18,10 +18,10 @@ import java.util.Set;
  * @param columns the columns that get the time
  * @param readsClock whether a column gets {@code clock_timestamp()}, which reveals the order of the writes
  */
-record TimestampTrigger(Set<String> columns, boolean readsClock) {
+public record TimestampTrigger(Set<String> columns, boolean readsClock) {
 
     /** This SQL selects the user's functions that have the name of a function which a recognised body may call. */
-    static final String FROM_FUNCTIONS_WITH_SAME_NAME =
+    public static final String FROM_FUNCTIONS_WITH_SAME_NAME =
             " FROM pg_proc WHERE proname = ANY ('{now,transaction_timestamp,clock_timestamp,timezone}')"
                     + " AND pronamespace <> 'pg_catalog'::regnamespace";
 
@@ -30,7 +30,7 @@ record TimestampTrigger(Set<String> columns, boolean readsClock) {
      *
      * @param ambiguous the names of built-in functions that the search path might resolve to a user's function
      */
-    static Optional<TimestampTrigger> match(String body, List<String> ambiguous) {
+    public static Optional<TimestampTrigger> match(String body, List<String> ambiguous) {
         Expression all;
         try {
             all = new Expression(SqlTokenizer.forPostgres(body).readAll());

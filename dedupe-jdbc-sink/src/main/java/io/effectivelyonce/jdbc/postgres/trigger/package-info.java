@@ -1,0 +1,2 @@
+/** Recognises harmless forms of PostgreSQL's trigger functions by their tokens. */
+package io.effectivelyonce.jdbc.postgres.trigger;
