@@ -165,6 +165,10 @@ final class Candidates {
                 WithTables.mostlyExisting(into("orders_keyed", tableUpsert("ours-keyed-upsert"))),
                 WithTables.mostlyExisting(into("orders_keyed", peerUpsert("debezium-keyed-upsert"))),
                 WithTables.mostlyExisting(into("orders_stamped", peerUpsert("debezium-stamped-upsert"))),
+                WithTables.mostlyExisting(fewer(3, into("orders_with_history", tableUpsert("ours-audited-upsert")))),
+                WithTables.mostlyExisting(
+                        sharedTransactions(into("orders_with_history", tableUpsert("ours-audited-upsert-shared")))),
+                WithTables.mostlyExisting(into("orders_with_history", peerUpsert("debezium-audited-upsert"))),
                 WithTables.mostlyExisting(follow("ours-follow-existing")),
                 table("ours-table-insert", "orders", Map.of("insert.mode", "insert")),
                 business(),

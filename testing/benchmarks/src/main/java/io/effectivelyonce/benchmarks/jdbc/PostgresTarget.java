@@ -70,7 +70,23 @@ final class PostgresTarget implements TargetDatabase {
             create table orders_audit (transaction_id bigint not null, id uuid not null, status text not null);
             create function audit_order() returns trigger language plpgsql
                 as 'begin insert into orders_audit values (txid_current(), new.id, new.status); return null; end';
-            create trigger audit after insert or update on orders_audited for each row execute function audit_order()""";
+            create trigger audit after insert or update on orders_audited for each row execute function audit_order();
+
+            create table orders_with_history (like orders including all);
+            create table orders_history (
+                number     bigserial primary key,
+                changed_at timestamptz not null default now(),
+                operation  text not null,
+                old_row    jsonb,
+                new_row    jsonb
+            );
+            create function keep_history() returns trigger language plpgsql as $$
+            begin
+                insert into orders_history (operation, old_row, new_row) values (tg_op, to_jsonb(old), to_jsonb(new));
+                return null;
+            end$$;
+            create trigger history after insert or update or delete on orders_with_history
+                for each row execute function keep_history()""";
 
     @Override
     public String benchmark() {
@@ -111,7 +127,7 @@ final class PostgresTarget implements TargetDatabase {
                 "truncate orders, orders_versioned, stock, processed_events",
                 "truncate stock_with_trigger, stock_with_notify, stock_with_audit, stock_audit",
                 "truncate orders_stamped, orders_keyed, orders_with_domain, orders_with_function",
-                "truncate orders_audited, orders_audit",
+                "truncate orders_audited, orders_audit, orders_with_history, orders_history",
                 "drop table if exists offset_claims");
     }
 

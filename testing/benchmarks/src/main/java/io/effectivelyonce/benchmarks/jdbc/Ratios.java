@@ -22,12 +22,19 @@ final class Ratios {
         report.ratio("stamped_insert_vs_insert", "ours-stamped-insert", "ours-insert");
         report.ratio("audited_insert_vs_insert", "ours-audited-insert", "ours-insert");
         report.ratio("audited_shared_vs_default", "ours-audited-insert-shared", "ours-audited-insert");
+        report.ratio("audited_insert_shared_vs_peer", "ours-audited-insert-shared", "debezium-audited-insert");
+        report.ratio("audited_upsert_shared_vs_peer", "ours-audited-upsert-shared", "debezium-audited-upsert");
         report.ratio("stamped_upsert_vs_plain", "ours-stamped-upsert", "ours-table-upsert-existing");
         report.ratio("keyed_upsert_vs_plain", "ours-keyed-upsert", "ours-table-upsert-existing");
         report.ratio("copy_with_domain_vs_plain", "ours-copy-with-domain", "ours-copy");
         report.ratio("copy_with_function_vs_plain", "ours-copy-with-function", "ours-copy");
-        for (String work :
-                List.of("stamped-insert", "audited-insert", "stamped-upsert", "keyed-upsert", "copy-with-domain")) {
+        for (String work : List.of(
+                "stamped-insert",
+                "audited-insert",
+                "audited-upsert",
+                "stamped-upsert",
+                "keyed-upsert",
+                "copy-with-domain")) {
             report.ratio(work.replace('-', '_') + "_vs_peer", "ours-" + work, "debezium-" + work);
         }
     }
