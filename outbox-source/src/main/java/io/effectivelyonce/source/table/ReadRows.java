@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
  * Rows as they were read. A key alone doesn't identify a row: after a failover or a restore, a serial key belongs to
  * another event.
  *
- * @param columns the columns of the digests; none for a stored batch of format 1, which has only keys
+ * @param columns the columns of the digests; none for a batch that an early version stored with only its keys
  */
 public record ReadRows(List<String> columns, List<Id> ids) {
     public static final ReadRows NONE = new ReadRows(List.of(), List.of());

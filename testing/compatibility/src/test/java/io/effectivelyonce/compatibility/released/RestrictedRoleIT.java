@@ -12,8 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Tests the delivery table and format 2 of the offsets table as 0.1.0 left them, with a role that may not create or
- * alter tables.
+ * Tests the delivery table and the offsets table as 0.1.0 left them, with a role that may not create or alter tables.
  */
 class RestrictedRoleIT {
     @RegisterExtension
